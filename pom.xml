@@ -21,6 +21,8 @@
     <module>domain</module>
     <module>ports-out</module>
     <module>ports-in</module>
+    <module>partition</module>
+    <module>gateway</module>
     <module>simulation</module>
     <module>adapters-grpc</module>
     <module>adapters-sbe</module>
@@ -28,9 +30,15 @@
     <module>adapters-http</module>
     <module>adapters-bpmn</module>
     <module>adapters-export</module>
+    <module>adapters-access</module>
+    <module>adapters-rest</module>
+    <module>adapters-history</module>
+    <module>cli</module>
+    <module>console</module>
     <module>load-generator</module>
     <module>bootstrap</module>
     <module>benchmarks</module>
+    <module>test-kit</module>
     <module>examples</module>
     <module>e2e-tests</module>
   </modules>
@@ -46,7 +54,10 @@
 
     <agrona.version>2.6.0</agrona.version>
     <archunit.version>1.5.0</archunit.version>
+    <errorprone.version>2.53.0</errorprone.version>
     <errorprone.annotations.version>2.50.0</errorprone.annotations.version>
+    <awssdk.version>2.59.7</awssdk.version>
+    <camunda.client.version>8.9.0</camunda.client.version>
     <dagger.version>2.60.1</dagger.version>
     <dmn.version>1.12.2</dmn.version>
     <feel.version>1.22.1</feel.version>
@@ -55,13 +66,19 @@
     <grpc.version>1.85.1</grpc.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikari.version>7.1.0</hikari.version>
+    <immutables.version>2.10.1</immutables.version>
+    <jackson.version>2.22.4</jackson.version>
+    <!-- Has no third number. -->
+    <jackson.annotations.version>2.22</jackson.annotations.version>
     <jakarta.inject.version>2.0.1</jakarta.inject.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>6.1.3</junit.version>
     <logback.version>1.6.6</logback.version>
     <micrometer.version>1.17.2</micrometer.version>
     <netty.version>4.2.20.Final</netty.version>
+    <nimbus.version>10.10</nimbus.version>
     <operaton.version>1.0.3</operaton.version>
+    <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.15</postgresql.version>
     <protobuf.version>4.36.2</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
@@ -70,7 +87,11 @@
     <sbe.version>1.38.1</sbe.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <sqlite.version>3.54.1.0</sqlite.version>
     <zeebe.version>8.9.0</zeebe.version>
+    <zeebe.model.version>8.10.0</zeebe.model.version>
+    <!-- The newest that both the exporter API and its records have. -->
+    <zeebe.exporter.version>8.8.9</zeebe.exporter.version>
     <zeebe.client.version>8.6.0</zeebe.client.version>
   </properties>
 
@@ -142,6 +163,16 @@
       </dependency>
       <dependency>
         <groupId>io.skep</groupId>
+        <artifactId>partition</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>gateway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
         <artifactId>adapters-grpc</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -168,6 +199,115 @@
       <dependency>
         <groupId>io.skep</groupId>
         <artifactId>adapters-export</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>adapters-access</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
+        <version>${awssdk.version}</version>
+        <exclusions>
+          <!-- There is one HTTP client, the smallest. -->
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>url-connection-client</artifactId>
+        <version>${awssdk.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>adapters-rest</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>adapters-history</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-annotations</artifactId>
+        <version>${jackson.annotations.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-core</artifactId>
+        <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-databind</artifactId>
+        <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>info.picocli</groupId>
+        <artifactId>picocli</artifactId>
+        <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial</groupId>
+        <artifactId>sqlite-jdbc</artifactId>
+        <version>${sqlite.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
+        <exclusions>
+          <!-- Annotations. -->
+          <exclusion>
+            <groupId>org.checkerframework</groupId>
+            <artifactId>checker-qual</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.camunda</groupId>
+        <artifactId>zeebe-exporter-api</artifactId>
+        <version>${zeebe.exporter.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.camunda</groupId>
+        <artifactId>zeebe-protocol</artifactId>
+        <version>${zeebe.exporter.version}</version>
+        <exclusions>
+          <!-- Not under the Apache licence. Only values of users and roles name its classes, and there are no such records. -->
+          <exclusion>
+            <groupId>io.camunda</groupId>
+            <artifactId>camunda-security-protocol</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -223,7 +363,19 @@
       <dependency>
         <groupId>io.camunda</groupId>
         <artifactId>zeebe-bpmn-model</artifactId>
-        <version>${zeebe.version}</version>
+        <version>${zeebe.model.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.camunda</groupId>
+        <artifactId>camunda-client-java</artifactId>
+        <version>${camunda.client.version}</version>
+        <scope>test</scope>
+        <exclusions>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-tcnative-boringssl-static</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.camunda</groupId>
@@ -286,6 +438,16 @@
         <scope>test</scope>
       </dependency>
       <dependency>
+        <groupId>org.immutables</groupId>
+        <artifactId>value-annotations</artifactId>
+        <version>${immutables.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.immutables</groupId>
+        <artifactId>annotate</artifactId>
+        <version>${immutables.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.openjdk.jmh</groupId>
         <artifactId>jmh-core</artifactId>
         <version>${jmh.version}</version>
@@ -311,6 +473,10 @@
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
           <version>3.3.1</version>
+        </plugin>
+        <plugin>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.1.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
@@ -403,6 +569,47 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Modules with an empty file of this name are checked by Error Prone; its warnings fail the build. -->
+      <id>errorprone</id>
+      <activation>
+        <file>
+          <exists>${basedir}/.errorprone</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+              <annotationProcessorPaths combine.children="append">
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- For benchmarks/run peers: its libraries are large, and nothing else needs them. -->
       <id>peers</id>

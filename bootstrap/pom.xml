@@ -21,6 +21,14 @@
   <dependencies>
     <dependency>
       <groupId>io.skep</groupId>
+      <artifactId>partition</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>gateway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
       <artifactId>adapters-grpc</artifactId>
     </dependency>
     <dependency>
@@ -42,6 +50,26 @@
     <dependency>
       <groupId>io.skep</groupId>
       <artifactId>adapters-export</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-access</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-rest</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-history</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>console</artifactId>
     </dependency>
     <dependency>
       <groupId>io.skep</groupId>
@@ -117,11 +145,26 @@
                 </excludes>
               </artifactSet>
               <filters>
-                <!-- adapters-raft has one of its own in its place. -->
+                <!-- adapters-raft has classes of its own in their place. -->
                 <filter>
                   <artifact>org.apache.ratis:ratis-common</artifact>
                   <excludes>
                     <exclude>org/apache/ratis/util/AwaitForSignal.class</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>org.apache.ratis:ratis-server</artifact>
+                  <excludes>
+                    <exclude>org/apache/ratis/server/impl/DivisionPropertiesImpl.class</exclude>
+                  </excludes>
+                </filter>
+                <!-- Whoever looks for drivers would load it, and its messages are read in English. -->
+                <filter>
+                  <artifact>org.postgresql:postgresql</artifact>
+                  <excludes>
+                    <exclude>META-INF/services/java.sql.Driver</exclude>
+                    <exclude>org/postgresql/osgi/**</exclude>
+                    <exclude>org/postgresql/translation/**</exclude>
                   </excludes>
                 </filter>
                 <!-- The rest is for Google's own services. -->

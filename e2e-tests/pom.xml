@@ -40,6 +40,11 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- Before the other client: it needs the newer HTTP library of the two. -->
+    <dependency>
+      <groupId>io.camunda</groupId>
+      <artifactId>camunda-client-java</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.camunda</groupId>
       <artifactId>zeebe-client-java</artifactId>

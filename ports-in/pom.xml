@@ -10,7 +10,7 @@
   </parent>
   <artifactId>ports-in</artifactId>
   <name>Skep :: ports-in</name>
-  <description>What Skep offers, and beside each port the use case behind it</description>
+  <description>What Skep offers</description>
 
   <dependencies>
     <dependency>

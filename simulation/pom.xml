@@ -21,7 +21,11 @@
   <dependencies>
     <dependency>
       <groupId>io.skep</groupId>
-      <artifactId>ports-in</artifactId>
+      <artifactId>partition</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>gateway</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.dagger</groupId>

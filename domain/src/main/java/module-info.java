@@ -5,6 +5,10 @@ module io.skep.domain {
   exports io.skep.domain.cluster;
   exports io.skep.domain.cluster.gossip;
   exports io.skep.domain.engine;
+  exports io.skep.domain.engine.backup;
+  exports io.skep.domain.engine.batch;
+  exports io.skep.domain.engine.clock;
+  exports io.skep.domain.engine.clustervariable;
   exports io.skep.domain.engine.compensation;
   exports io.skep.domain.engine.condition;
   exports io.skep.domain.engine.decision;
@@ -14,15 +18,20 @@ module io.skep.domain {
   exports io.skep.domain.engine.element.event;
   exports io.skep.domain.engine.element.gateway;
   exports io.skep.domain.engine.element.task;
+  exports io.skep.domain.engine.evaluation;
+  exports io.skep.domain.engine.export;
   exports io.skep.domain.engine.incident;
   exports io.skep.domain.engine.instance;
   exports io.skep.domain.engine.job;
+  exports io.skep.domain.engine.listener;
   exports io.skep.domain.engine.message;
   exports io.skep.domain.engine.outbox;
+  exports io.skep.domain.engine.purge;
   exports io.skep.domain.engine.signal;
   exports io.skep.domain.engine.store;
   exports io.skep.domain.engine.timer;
   exports io.skep.domain.engine.variable;
   exports io.skep.domain.expression;
   exports io.skep.domain.json;
+  exports io.skep.domain.search;
 }

@@ -1,6 +1,7 @@
 package io.skep.bootstrap;
 
 import io.skep.adapter.grpc.GatewayApiSettings;
+import io.skep.adapter.rest.RestSettings;
 import io.skep.bootstrap.config.BrokerConfig;
 import io.skep.bootstrap.config.GatewayConfig;
 import io.skep.bootstrap.config.Version;
@@ -14,11 +15,13 @@ import java.util.Locale;
 /// @param lines below the first one
 record Banner(String who, List<String> lines) {
 
-  static Banner of(BrokerConfig config) {
+  /// @param rest whether there is a REST API, as it turned out
+  static Banner of(BrokerConfig config, boolean rest) {
     var internalApi = config.internalApi();
     var lines = new ArrayList<String>();
     if (config.gatewayEnabled()) {
       lines.add(gateway(config.gatewayApi()));
+      if (rest) lines.add(rest(config.rest()));
     }
     lines.add(line("Command API", config.commandApi().port(), "gateways and other brokers"));
     lines.add(line("Internal API", internalApi.port(), "other brokers"));
@@ -34,16 +37,20 @@ record Banner(String who, List<String> lines) {
         "broker %d of %s".formatted(internalApi.nodeId(), internalApi.clusterName()), lines);
   }
 
-  static Banner of(GatewayConfig config) {
+  /// @param rest as above
+  static Banner of(GatewayConfig config, boolean rest) {
+    var lines = new ArrayList<String>();
+    lines.add(gateway(config.gatewayApi()));
+    if (rest) lines.add(rest(config.rest()));
+    lines.add(monitoring(config.monitoring().port()));
+    lines.add(
+        "Brokers are looked for at "
+            + String.join(
+                ", ", config.member().contactPoints().stream().map(Object::toString).toList()));
+    lines.add(next(config.gatewayApi()));
     return new Banner(
         "gateway %s of %s".formatted(config.member().memberId(), config.member().clusterName()),
-        List.of(
-            gateway(config.gatewayApi()),
-            monitoring(config.monitoring().port()),
-            "Brokers are looked for at "
-                + String.join(
-                    ", ", config.member().contactPoints().stream().map(Object::toString).toList()),
-            next(config.gatewayApi())));
+        lines);
   }
 
   /// @param nanos since the start
@@ -63,6 +70,14 @@ record Banner(String who, List<String> lines) {
   private static String gateway(GatewayApiSettings settings) {
     String how = settings.credentials() == null ? "plain text" : "TLS";
     return line("Gateway API", settings.port(), "clients and workers, " + how);
+  }
+
+  private static String rest(RestSettings settings) {
+    String scheme = settings.credentials() == null ? "http" : "https";
+    return line(
+        "REST API",
+        settings.port(),
+        "clients, and for you in a browser: %s://localhost:%d/".formatted(scheme, settings.port()));
   }
 
   private static String monitoring(int port) {

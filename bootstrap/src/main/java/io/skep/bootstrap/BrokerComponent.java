@@ -3,26 +3,36 @@ package io.skep.bootstrap;
 import dagger.BindsInstance;
 import dagger.Component;
 import dagger.Lazy;
+import io.skep.adapter.access.AccessModule;
 import io.skep.adapter.bpmn.BpmnModule;
 import io.skep.adapter.export.ExportModule;
-import io.skep.adapter.export.RecordLog;
+import io.skep.adapter.export.RecordStreams;
 import io.skep.adapter.grpc.GatewayApiServer;
 import io.skep.adapter.grpc.GrpcModule;
+import io.skep.adapter.history.HistoryModule;
+import io.skep.adapter.history.LocalHistory;
 import io.skep.adapter.http.HttpModule;
 import io.skep.adapter.http.MonitoringServer;
 import io.skep.adapter.raft.InternalApi;
 import io.skep.adapter.raft.RaftModule;
+import io.skep.adapter.rest.RestModule;
+import io.skep.adapter.rest.RestServer;
 import io.skep.adapter.sbe.CommandApiClient;
 import io.skep.adapter.sbe.CommandApiServer;
 import io.skep.adapter.sbe.EventLoops;
 import io.skep.adapter.sbe.SbeModule;
 import io.skep.bootstrap.config.BrokerConfig;
 import io.skep.domain.expression.ProcessReader;
-import io.skep.port.in.BrokerUseCasesModule;
+import io.skep.gateway.BackupsModule;
+import io.skep.gateway.GatewayUseCasesModule;
+import io.skep.partition.BrokerUseCasesModule;
+import io.skep.port.in.ClusterClock;
+import io.skep.port.in.ClusterPurge;
 import io.skep.port.in.CommandGateway;
-import io.skep.port.in.GatewayUseCasesModule;
+import io.skep.port.in.JobActivation;
 import io.skep.port.in.Node;
 import io.skep.port.in.NodeStatus;
+import io.skep.port.in.ScheduledBackups;
 import io.skep.port.in.StartProgress;
 import jakarta.inject.Singleton;
 
@@ -34,19 +44,26 @@ import jakarta.inject.Singleton;
       SystemModule.class,
       BrokerUseCasesModule.class,
       GatewayUseCasesModule.class,
+      BackupsModule.class,
+      AccessModule.class,
       GrpcModule.class,
+      RestModule.class,
       SbeModule.class,
       RaftModule.class,
       HttpModule.class,
       BpmnModule.class,
-      ExportModule.class
+      ExportModule.class,
+      HistoryModule.class,
+      RecordsModule.class
     })
 interface BrokerComponent {
   MonitoringServer monitoring();
 
   InternalApi internalApi();
 
-  RecordLog records();
+  RecordStreams records();
+
+  LocalHistory history();
 
   Node node();
 
@@ -59,6 +76,9 @@ interface BrokerComponent {
   /// Not made where the gateway is switched off.
   Lazy<GatewayApiServer> gatewayApi();
 
+  /// Likewise.
+  Lazy<RestServer> rest();
+
   CommandGateway gateway();
 
   ThreadScheduler scheduler();
@@ -68,6 +88,16 @@ interface BrokerComponent {
   NodeStatus status();
 
   ProcessReader reader();
+
+  JobActivation jobs();
+
+  ClusterClock clock();
+
+  ClusterPurge purge();
+
+  InstanceWatch watch();
+
+  ScheduledBackups scheduledBackups();
 
   @Component.Factory
   interface Factory {

@@ -2,15 +2,22 @@ package io.skep.bootstrap;
 
 import dagger.Module;
 import dagger.Provides;
-import io.skep.adapter.export.RecordLogSettings;
+import io.skep.adapter.access.AccessSettings;
+import io.skep.adapter.export.ExportSettings;
 import io.skep.adapter.grpc.GatewayApiSettings;
+import io.skep.adapter.history.HistorySettings;
 import io.skep.adapter.http.MonitoringSettings;
+import io.skep.adapter.raft.DataPlace;
 import io.skep.adapter.raft.InternalApiSettings;
+import io.skep.adapter.raft.backup.BackupSettings;
+import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.sbe.CommandApiSettings;
 import io.skep.bootstrap.config.BrokerConfig;
+import io.skep.port.in.BackupPlan;
 import io.skep.port.in.DiskSettings;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.PartitionSettings;
+import io.skep.port.in.ProcessTestSettings;
 
 /// Hands each part of a broker its settings.
 @Module
@@ -26,6 +33,16 @@ interface BrokerSettingsModule {
   }
 
   @Provides
+  static RestSettings rest(BrokerConfig config) {
+    return config.rest();
+  }
+
+  @Provides
+  static AccessSettings access(BrokerConfig config) {
+    return config.access();
+  }
+
+  @Provides
   static CommandApiSettings commandApi(BrokerConfig config) {
     return config.commandApi();
   }
@@ -33,6 +50,11 @@ interface BrokerSettingsModule {
   @Provides
   static InternalApiSettings internalApi(BrokerConfig config) {
     return config.internalApi();
+  }
+
+  @Provides
+  static DataPlace dataPlace(BrokerConfig config) {
+    return config.dataPlace();
   }
 
   @Provides
@@ -51,7 +73,27 @@ interface BrokerSettingsModule {
   }
 
   @Provides
-  static RecordLogSettings records(BrokerConfig config) {
+  static HistorySettings history(BrokerConfig config) {
+    return config.history();
+  }
+
+  @Provides
+  static ExportSettings records(BrokerConfig config) {
     return config.records();
+  }
+
+  @Provides
+  static BackupSettings backups(BrokerConfig config) {
+    return config.backups();
+  }
+
+  @Provides
+  static BackupPlan backupPlan(BrokerConfig config) {
+    return config.backupPlan();
+  }
+
+  @Provides
+  static ProcessTestSettings processTests(BrokerConfig config) {
+    return config.processTests();
   }
 }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// What the arguments ask for. Read by hand: a library for it takes longer to load than the rest of
 /// what happens before the first port is open.
@@ -21,8 +22,12 @@ record CommandLine(Task task, Role role, Path configFile, List<String> settings)
     SHOW_VERSION,
     SHOW_HELP,
     BENCH,
+    USER,
+    RESTORE,
     /// For the build and `bin/train`, see [Training].
-    TRAIN
+    TRAIN,
+    /// Likewise, see [CommandTraining].
+    TRAIN_COMMANDS
   }
 
   static final String HELP =
@@ -35,7 +40,28 @@ record CommandLine(Task task, Role role, Path configFile, List<String> settings)
         config [ROLE]     Shows the configuration of the role (broker if none is given) and where each
                           value comes from
         bench [OPTION..]  Puts load on a gateway and measures it; see skep bench --help
+        restore --backup=ID [--to=DIRECTORY]
+                          Fills a broker's data directory, which has to be empty, from a backup
+        user NAME         Writes a line for the file of users (skep.access.users), see skep user
         version           Shows the version
+
+      Work with processes, over the REST API of a gateway (--address URL, else http://127.0.0.1:8080):
+        deploy FILE..     Deploys processes, decisions and forms
+        start PROCESS     Starts an instance
+        instances         Lists instances
+        instance KEY      Shows one: what it waits for, its incidents and variables
+        set KEY           Sets variables
+        cancel KEY..      Cancels instances
+        jobs, incidents   List jobs and what went wrong
+        retry KEY         Tries again what went wrong
+        publish MESSAGE   Publishes a message; broadcast SIGNAL broadcasts a signal
+        tasks             Lists tasks for people; claim KEY USER and complete KEY work on them
+        processes         Lists what is deployed
+        status            Shows brokers and partitions
+        backup [ID]       Takes a backup, over the Monitoring API of a broker (--monitoring URL, else
+                          http://127.0.0.1:9600); backups lists them
+        completion        Writes a script for the shell, to complete these names
+      Each of these tells more with --help.
 
       Options:
         --config FILE     Reads this YAML file; else the one that SKEP_CONFIG names, else
@@ -47,6 +73,9 @@ record CommandLine(Task task, Role role, Path configFile, List<String> settings)
       goes over file, and --KEY=VALUE over both. SKEP_LOG_LEVEL sets what is logged: error, warn, info
       (the default), debug or trace.
       """;
+
+  /// Options of `restore`, whose values may be words of their own.
+  private static final Set<String> TWO_WORDS = Set.of("--backup", "--backupId", "--to");
 
   /// Arguments that make no sense. The message says what was expected.
   static final class UsageException extends RuntimeException {
@@ -65,6 +94,9 @@ record CommandLine(Task task, Role role, Path configFile, List<String> settings)
     if (!arguments.isEmpty() && arguments.getFirst().equals("bench")) {
       return new CommandLine(Task.BENCH, Role.BROKER, null, arguments.subList(1, arguments.size()));
     }
+    if (!arguments.isEmpty() && arguments.getFirst().equals("user")) {
+      return new CommandLine(Task.USER, Role.BROKER, null, arguments.subList(1, arguments.size()));
+    }
     var words = new ArrayList<String>();
     var settings = new ArrayList<String>();
     Path file = null;
@@ -72,7 +104,9 @@ record CommandLine(Task task, Role role, Path configFile, List<String> settings)
       String argument = arguments.get(i);
       if (argument.equals("--help") || argument.equals("-h")) return of(Task.SHOW_HELP);
       if (argument.equals("--version")) return of(Task.SHOW_VERSION);
-      if (argument.equals("--config")) {
+      if (TWO_WORDS.contains(argument) && i + 1 < arguments.size()) {
+        settings.add(argument.substring(2) + "=" + arguments.get(++i));
+      } else if (argument.equals("--config")) {
         if (++i == arguments.size()) {
           throw new UsageException("Expected a file after --config, but there is nothing");
         }
@@ -93,6 +127,8 @@ record CommandLine(Task task, Role role, Path configFile, List<String> settings)
   private static CommandLine of(
       List<String> words, Path file, List<String> settings, Map<String, String> variables) {
     if (words.isEmpty()) {
+      if ("true".equalsIgnoreCase(variables.get("ZEEBE_RESTORE")))
+        return new CommandLine(Task.RESTORE, Role.BROKER, file, settings);
       if ("true".equalsIgnoreCase(variables.get("ZEEBE_STANDALONE_GATEWAY"))) {
         return new CommandLine(Task.RUN, Role.GATEWAY, file, settings);
       }
@@ -113,8 +149,12 @@ record CommandLine(Task task, Role role, Path configFile, List<String> settings)
               words.size() == 1 ? Role.BROKER : role(words.get(1)),
               file,
               settings);
+      case "restore" -> new CommandLine(Task.RESTORE, Role.BROKER, file, settings);
       case "version" -> of(Task.SHOW_VERSION);
-      case "train" -> new CommandLine(Task.TRAIN, Role.BROKER, null, settings);
+      case "train" ->
+          settings.contains("commands")
+              ? of(Task.TRAIN_COMMANDS)
+              : new CommandLine(Task.TRAIN, Role.BROKER, null, settings);
       case "help" -> of(Task.SHOW_HELP);
       default ->
           throw new UsageException(

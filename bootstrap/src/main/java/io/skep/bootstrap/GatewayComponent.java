@@ -2,19 +2,23 @@ package io.skep.bootstrap;
 
 import dagger.BindsInstance;
 import dagger.Component;
+import io.skep.adapter.access.AccessModule;
 import io.skep.adapter.grpc.GatewayApiServer;
 import io.skep.adapter.grpc.GrpcModule;
 import io.skep.adapter.http.HttpModule;
 import io.skep.adapter.http.MonitoringServer;
 import io.skep.adapter.raft.GatewayMemberModule;
 import io.skep.adapter.raft.InternalApi;
+import io.skep.adapter.rest.RestModule;
+import io.skep.adapter.rest.RestServer;
 import io.skep.adapter.sbe.CommandApiClient;
 import io.skep.adapter.sbe.EventLoops;
 import io.skep.adapter.sbe.SbeModule;
 import io.skep.bootstrap.config.GatewayConfig;
+import io.skep.gateway.ForwardedBackupsModule;
+import io.skep.gateway.GatewayStatusModule;
+import io.skep.gateway.GatewayUseCasesModule;
 import io.skep.port.in.CommandGateway;
-import io.skep.port.in.GatewayStatusModule;
-import io.skep.port.in.GatewayUseCasesModule;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.StartProgress;
 import jakarta.inject.Singleton;
@@ -27,7 +31,10 @@ import jakarta.inject.Singleton;
       SystemModule.class,
       GatewayUseCasesModule.class,
       GatewayStatusModule.class,
+      ForwardedBackupsModule.class,
+      AccessModule.class,
       GrpcModule.class,
+      RestModule.class,
       SbeModule.class,
       GatewayMemberModule.class,
       HttpModule.class
@@ -42,6 +49,8 @@ interface GatewayComponent {
   EventLoops eventLoops();
 
   GatewayApiServer gatewayApi();
+
+  RestServer rest();
 
   CommandGateway gateway();
 

@@ -2,12 +2,15 @@ package io.skep.bootstrap;
 
 import dagger.Module;
 import dagger.Provides;
+import io.skep.adapter.access.AccessSettings;
 import io.skep.adapter.grpc.GatewayApiSettings;
 import io.skep.adapter.http.MonitoringSettings;
 import io.skep.adapter.raft.GatewayMemberSettings;
+import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.sbe.CommandApiSettings;
 import io.skep.bootstrap.config.GatewayConfig;
 import io.skep.port.in.GatewaySettings;
+import io.skep.port.in.ProcessTestSettings;
 
 /// Hands each part of a gateway its settings.
 @Module
@@ -23,6 +26,16 @@ interface GatewaySettingsModule {
   }
 
   @Provides
+  static RestSettings rest(GatewayConfig config) {
+    return config.rest();
+  }
+
+  @Provides
+  static AccessSettings access(GatewayConfig config) {
+    return config.access();
+  }
+
+  @Provides
   static CommandApiSettings commandApi(GatewayConfig config) {
     return config.commandApi();
   }
@@ -35,5 +48,10 @@ interface GatewaySettingsModule {
   @Provides
   static MonitoringSettings monitoring(GatewayConfig config) {
     return config.monitoring();
+  }
+
+  @Provides
+  static ProcessTestSettings processTests(GatewayConfig config) {
+    return config.processTests();
   }
 }

@@ -1,5 +1,6 @@
 package io.skep.bootstrap;
 
+import io.skep.bootstrap.CommandLine.Task;
 import io.skep.bootstrap.CommandLine.UsageException;
 import io.skep.bootstrap.config.BrokerConfig;
 import io.skep.bootstrap.config.Configuration;
@@ -8,9 +9,13 @@ import io.skep.bootstrap.config.GatewayConfig;
 import io.skep.bootstrap.config.Inputs;
 import io.skep.bootstrap.config.Role;
 import io.skep.bootstrap.config.Version;
+import io.skep.cli.CommandNames;
+import io.skep.cli.Terminal;
 import io.skep.load.LoadGenerator;
 import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -54,18 +59,32 @@ public final class Main {
 
   /// @return the exit code; for a broker or gateway that runs, only after it was stopped
   int run(List<String> arguments) {
-    boolean detailed = Logging.start(variables);
+    if (!arguments.isEmpty() && CommandNames.has(arguments.getFirst()))
+      return Terminal.run(
+          new PrintWriter(out, true, StandardCharsets.UTF_8),
+          new PrintWriter(err, true, StandardCharsets.UTF_8),
+          variables,
+          arguments);
+    boolean detailed = false;
     try {
       CommandLine line = CommandLine.parse(arguments, variables);
+      // Nothing is logged on the way to them, and somebody waits.
+      if (line.task() != Task.SHOW_HELP && line.task() != Task.TRAIN_COMMANDS)
+        detailed = Logging.start(variables);
       switch (line.task()) {
         case SHOW_HELP -> out.print(CommandLine.HELP);
         case SHOW_VERSION ->
             out.printf("Skep %s, speaks Zeebe %s%n", Version.text(), Version.PROTOCOL);
         case SHOW_CONFIGURATION -> out.print(ConfigurationPage.of(configuration(line)));
         case TRAIN -> Training.run(line.settings().contains("short"));
+        case TRAIN_COMMANDS -> CommandTraining.run();
         case BENCH -> {
           return new LoadGenerator(out, err).run(line.settings());
         }
+        case USER -> {
+          return new UserCommand(out, err).run(line.settings());
+        }
+        case RESTORE -> restore(line);
         case RUN -> serve(line.role(), configuration(line));
       }
       return OK;
@@ -83,6 +102,12 @@ public final class Main {
     }
   }
 
+  private void restore(CommandLine line) {
+    var request = RestoreCommand.parse(line.settings(), variables);
+    var broker = new CommandLine(line.task(), line.role(), line.configFile(), request.settings());
+    RestoreCommand.run(request.backupId(), BrokerConfig.of(configuration(broker)), out);
+  }
+
   private Configuration configuration(CommandLine line) {
     return Configuration.load(
         line.role(), Inputs.ofProcess(line.settings(), line.configFile()).withVariables(variables));
@@ -98,10 +123,13 @@ public final class Main {
           case BROKER -> {
             BrokerConfig config = BrokerConfig.of(configuration);
             BrokerMemory.of(config).shortages().forEach(log::warn);
+            if (config.gatewayEnabled())
+              OpenDoor.warning(config.access(), config.gatewayApi()).ifPresent(log::warn);
             yield Process.of(config, DaggerBrokerComponent.factory().create(config));
           }
           case GATEWAY -> {
             GatewayConfig config = GatewayConfig.of(configuration);
+            OpenDoor.warning(config.access(), config.gatewayApi()).ifPresent(log::warn);
             yield Process.of(config, DaggerGatewayComponent.factory().create(config));
           }
         };
@@ -116,7 +144,7 @@ public final class Main {
       await(stopped, () -> {});
       return;
     }
-    out.print(process.banner().text(sinceStartNanos()));
+    out.print(process.banner().get().text(sinceStartNanos()));
     out.flush();
     process.afterwards().run();
     await(stopped, new BackgroundThreads()::look);

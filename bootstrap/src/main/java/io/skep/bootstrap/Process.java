@@ -6,12 +6,13 @@ import io.skep.bootstrap.config.BrokerConfig;
 import io.skep.bootstrap.config.GatewayConfig;
 import io.skep.port.in.NodeStatus;
 import java.time.InstantSource;
+import java.util.function.Supplier;
 
 /// A broker or a gateway that can be started and stopped once.
 ///
 /// @param banner what to tell whoever starts it
 /// @param afterwards what may be done once everything is started; must not wait
-record Process(Steps steps, NodeStatus status, Banner banner, Runnable afterwards) {
+record Process(Steps steps, NodeStatus status, Supplier<Banner> banner, Runnable afterwards) {
 
   /// Monitoring comes first, so that probes are told what is still missing, and clients come last.
   /// The stop goes backwards: listeners, then what they have taken on, then the logs.
@@ -26,6 +27,7 @@ record Process(Steps steps, NodeStatus status, Banner banner, Runnable afterward
                 "monitoringApi",
                 () -> broker.monitoring().start(),
                 () -> broker.monitoring().stop())
+            .then("history", () -> {}, () -> broker.history().stop())
             .then("recordLog", () -> broker.records().start(), () -> broker.records().stop())
             .then(
                 "internalApi",
@@ -34,9 +36,16 @@ record Process(Steps steps, NodeStatus status, Banner banner, Runnable afterward
             .abandoning(() -> broker.internalApi().abandonStart())
             .then("commandApiClient", () -> {}, () -> broker.commandApiClient().stop())
             .then("partitions", () -> broker.node().start(), () -> broker.node().stop())
+            // They tell the partitions how far they are.
+            .then("exporters", () -> {}, () -> broker.records().stopExporters())
+            .then(
+                "scheduledBackups",
+                () -> broker.scheduledBackups().start(),
+                () -> broker.scheduledBackups().stop())
             .then(
                 "commandApi", () -> broker.commandApi().start(), () -> broker.commandApi().stop());
     if (config.gatewayEnabled()) {
+      steps.then("restApi", () -> broker.rest().get().start(), () -> broker.rest().get().stop());
       steps.then(
           "gatewayApi",
           () -> broker.gatewayApi().get().start(),
@@ -45,7 +54,7 @@ record Process(Steps steps, NodeStatus status, Banner banner, Runnable afterward
     return new Process(
         steps,
         broker.status(),
-        Banner.of(config),
+        () -> Banner.of(config, config.gatewayEnabled() && broker.rest().get().isRunning()),
         new WarmUp(broker.reader(), isAlone(config))::start);
   }
 
@@ -70,8 +79,10 @@ record Process(Steps steps, NodeStatus status, Banner banner, Runnable afterward
                 () -> gateway.internalApi().start(),
                 () -> gateway.internalApi().stop())
             .then("commandApiClient", () -> {}, () -> gateway.commandApiClient().stop())
+            .then("restApi", gateway.rest()::start, gateway.rest()::stop)
             .then("gatewayApi", gatewayApi::start, gatewayApi::stop);
-    return new Process(steps, gateway.status(), Banner.of(config), () -> {});
+    return new Process(
+        steps, gateway.status(), () -> Banner.of(config, gateway.rest().isRunning()), () -> {});
   }
 
   private static CertificateWatch certificates(MonitoringSettings monitoring) {

@@ -79,6 +79,7 @@ final class Training {
       arguments.add("zeebe.broker.network." + api + ".port=0");
     }
     arguments.add("zeebe.broker.gateway.network.port=0");
+    arguments.add("server.port=0");
     // A file is read as well: users have one.
     Path file = Files.writeString(directory.resolve("a.yaml"), "zeebe.broker.cluster.nodeId: 0\n");
     var inputs = new Inputs(arguments, Map.of(), Map.of(), file, directory, directory);
@@ -87,7 +88,8 @@ final class Training {
     Process process = Process.of(config, broker);
     process.steps().start();
     try {
-      probe(config.monitoring().port());
+      probe(config.monitoring().port(), "/ready", "/metrics");
+      probe(broker.rest().get().port(), "/v2/topology");
       work(broker.gateway());
       int port = broker.gatewayApi().get().port();
       if (isShort) {
@@ -175,8 +177,8 @@ final class Training {
     done.await();
   }
 
-  private static void probe(int port) throws IOException {
-    for (String path : List.of("/ready", "/metrics")) {
+  private static void probe(int port, String... paths) throws IOException {
+    for (String path : paths) {
       try (var socket = new Socket("127.0.0.1", port)) {
         String request =
             "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";

@@ -63,7 +63,9 @@ final class TrainingCluster implements AutoCloseable {
   }
 
   private Inputs inputs(String... settings) {
-    var arguments = List.of(settings).stream().map(setting -> "zeebe." + setting).toList();
+    var arguments = new ArrayList<String>();
+    for (String setting : settings) arguments.add("zeebe." + setting);
+    arguments.add("server.port=0");
     return new Inputs(arguments, Map.of(), Map.of(), null, directory, directory);
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,10 +50,15 @@ class LauncherTest {
         Files.readString(Program.ROOT.resolve("bin/skep"))
             .replace("/proc/self/cgroup", directory + "/proc/cgroup")
             .replace("/sys/fs/cgroup", directory + "/groups"));
+    return start(variables, "version");
+  }
+
+  private List<String> start(Map<String, String> variables, String... arguments) throws Exception {
     var all = new TreeMap<>(variables);
     all.put("JAVA_HOME", directory.resolve("jdk").toString());
-    try (Program program =
-        Program.start(directory, all, List.of(bin.resolve("skep").toString(), "version"))) {
+    var command = new ArrayList<>(List.of(bin.resolve("skep").toString()));
+    command.addAll(List.of(arguments));
+    try (Program program = Program.start(directory, all, command)) {
       assertEquals(0, program.exitCode(), program.output());
       return program.output().lines().toList();
     }
@@ -98,6 +104,72 @@ class LauncherTest {
     assertEquals(1, code);
     Path cache = directory.toRealPath().resolve("skep/lib/skep.aot");
     assertTrue(options("0::/", Map.of()).contains("-XX:AOTCache=" + cache));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "instances, -XX:+UseSerialGC",
+    "--help, -XX:+UseSerialGC",
+    "broker, -XX:+UseG1GC",
+    "--zeebe.broker.cluster.nodeId=0, -XX:+UseG1GC",
+  })
+  void shouldGiveCommandsLessThanWhatServes(String argument, String collector) throws Exception {
+    // given
+    install("skep", bin, Files.readString(Program.ROOT.resolve("bin/skep")));
+
+    // when
+    List<String> options = start(Map.of(), argument);
+
+    // then
+    assertTrue(options.contains(collector), options::toString);
+    assertEquals(argument, options.getLast());
+  }
+
+  @Test
+  void shouldStartCommandsWithWhatTheJvmLearntOfThem() throws Exception {
+    // given
+    install("skep", bin, Files.readString(Program.ROOT.resolve("bin/skep")));
+    Path lib = directory.toRealPath().resolve("skep/lib");
+    Files.setLastModifiedTime(lib.resolve("skep.jar"), FileTime.fromMillis(0));
+    Path cache = Files.createFile(lib.resolve("skep.commands.aot"));
+
+    // when
+    List<String> options = start(Map.of("JAVA_OPTS", "-XX:+UseZGC -Da=b"), "deploy", "a b.bpmn");
+
+    // then
+    assertTrue(options.contains("-XX:AOTCache=" + cache), options::toString);
+    assertFalse(options.contains("-XX:+UseSerialGC"), options::toString);
+    assertTrue(options.contains("-Da=b"), options::toString);
+    assertEquals(
+        List.of("deploy", "a b.bpmn"), options.subList(options.size() - 2, options.size()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "-Xshare:off",
+        "-XX:SharedArchiveFile=a.jsa",
+        "-XX:DumpLoadedClassList=a.txt",
+        "-XX:AOTCacheOutput=a.aot",
+        "-XX:AOTMode=record -XX:AOTConfiguration=a.conf"
+      })
+  void shouldLeaveOutWhatTheJvmLearntWhereItWouldNotStart(String option) throws Exception {
+    // given
+    install("skep", bin, Files.readString(Program.ROOT.resolve("bin/skep")));
+    Path lib = directory.resolve("skep/lib");
+    Files.setLastModifiedTime(lib.resolve("skep.jar"), FileTime.fromMillis(0));
+    Files.createFile(lib.resolve("skep.aot"));
+    Files.createFile(lib.resolve("skep.commands.aot"));
+
+    for (String command : List.of("version", "instances")) {
+      // when
+      List<String> options = start(Map.of("JAVA_OPTS", option), command);
+
+      // then
+      assertTrue(options.containsAll(List.of(option.split(" "))), options::toString);
+      assertFalse(
+          options.stream().anyMatch(one -> one.startsWith("-XX:AOTCache=")), options::toString);
+    }
   }
 
   /// Of several brokers that are started at once, each has seen that there is something to do.

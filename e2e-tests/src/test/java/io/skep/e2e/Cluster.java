@@ -77,6 +77,16 @@ final class Cluster implements AutoCloseable {
 
   /// Returns when every broker leads a partition, and every gateway knows.
   Cluster start() {
+    try {
+      startAll();
+      return this;
+    } catch (AssertionError e) {
+      close();
+      throw e;
+    }
+  }
+
+  private void startAll() {
     brokers.forEach(SkepProcess::launch);
     gateways.forEach(SkepProcess::launch);
     brokers.forEach(SkepProcess::awaitReady);
@@ -86,7 +96,6 @@ final class Cluster implements AutoCloseable {
         await(client, topology -> Set.copyOf(leaders(topology).values()).size() == BROKERS);
       }
     }
-    return this;
   }
 
   ZeebeClient client() {

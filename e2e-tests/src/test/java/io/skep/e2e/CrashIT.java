@@ -8,10 +8,12 @@ import io.camunda.zeebe.client.api.response.ActivatedJob;
 import io.camunda.zeebe.model.bpmn.Bpmn;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A broker that goes down while clients are at work, and comes up with the same data.
+@Tag("slow")
 class CrashIT {
   /// `-Dseed=` repeats the moments at which the broker goes down.
   private final long seed = Long.getLong("seed", System.nanoTime());

@@ -15,10 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A broker whose disk fills up, on a file system that really does.
+@Tag("slow")
 class FullDiskIT {
   private static final int MEGABYTE = 1 << 20;
 

@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 
 /// The ports of one process. They stay the same over restarts, as an operator's would, so that
 /// clients find it again.
-record Ports(int gateway, int command, int internal, int monitoring) {
+record Ports(int gateway, int command, int internal, int monitoring, int rest) {
   /// Below what Linux gives out by itself, so that nobody gets one while its owner is down.
   private static final int LOWEST = 10_000;
 
@@ -21,7 +21,7 @@ record Ports(int gateway, int command, int internal, int monitoring) {
   private static final Set<Integer> GIVEN = new HashSet<>();
 
   static Ports free() {
-    return new Ports(anyFree(), anyFree(), anyFree(), anyFree());
+    return new Ports(anyFree(), anyFree(), anyFree(), anyFree(), anyFree());
   }
 
   private static synchronized int anyFree() {

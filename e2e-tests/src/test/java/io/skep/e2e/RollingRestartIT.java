@@ -7,10 +7,12 @@ import java.time.Duration;
 import java.util.TreeSet;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster of which each process is restarted, one after the other, while a worker is connected.
+@Tag("slow")
 class RollingRestartIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

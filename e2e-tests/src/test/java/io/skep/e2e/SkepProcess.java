@@ -32,8 +32,17 @@ final class SkepProcess implements AutoCloseable {
   private SkepProcess(Ports ports, Path directory, String... arguments) {
     this.ports = ports;
     this.directory = directory;
-    command.add(HOME.resolve("bin/skep").toAbsolutePath().toString());
+    command.add("");
     command.addAll(List.of(arguments));
+    of(HOME);
+  }
+
+  /// From the next start on it is this build of Skep.
+  ///
+  /// @param home has `bin` and `lib`, or is a checkout that was built
+  SkepProcess of(Path home) {
+    command.set(0, home.resolve("bin/skep").toAbsolutePath().toString());
+    return this;
   }
 
   /// A broker with a gateway in it, not started yet.
@@ -47,7 +56,8 @@ final class SkepProcess implements AutoCloseable {
         .with("ZEEBE_BROKER_GATEWAY_NETWORK_PORT", ports.gateway())
         .with("ZEEBE_BROKER_NETWORK_COMMANDAPI_PORT", ports.command())
         .with("ZEEBE_BROKER_NETWORK_INTERNALAPI_PORT", ports.internal())
-        .with("ZEEBE_BROKER_NETWORK_MONITORINGAPI_PORT", ports.monitoring());
+        .with("ZEEBE_BROKER_NETWORK_MONITORINGAPI_PORT", ports.monitoring())
+        .with("SERVER_PORT", ports.rest());
   }
 
   /// A gateway of its own, not started yet.
@@ -66,6 +76,7 @@ final class SkepProcess implements AutoCloseable {
         .with("ZEEBE_GATEWAY_CLUSTER_HOST", "127.0.0.1")
         .with("ZEEBE_GATEWAY_CLUSTER_PORT", ports.internal())
         .with("ZEEBE_GATEWAY_MONITORING_PORT", ports.monitoring())
+        .with("SERVER_PORT", ports.rest())
         .with("ZEEBE_GATEWAY_CLUSTER_INITIALCONTACTPOINTS", "127.0.0.1:" + contactPort);
   }
 
@@ -110,7 +121,12 @@ final class SkepProcess implements AutoCloseable {
   /// Starts it and returns when it serves.
   SkepProcess start() {
     launch();
-    return awaitReady();
+    try {
+      return awaitReady();
+    } catch (AssertionError e) {
+      close();
+      throw e;
+    }
   }
 
   SkepProcess awaitReady() {
@@ -192,20 +208,25 @@ final class SkepProcess implements AutoCloseable {
 
   /// A page of the Monitoring API.
   HttpResponse<String> page(String path) {
-    return ask("GET", path);
+    return ask("GET", path, HttpRequest.BodyPublishers.noBody());
   }
 
   /// Has the Monitoring API do something.
   HttpResponse<String> post(String path) {
-    return ask("POST", path);
+    return post(path, "");
   }
 
-  private HttpResponse<String> ask(String method, String path) {
+  /// @param body JSON
+  HttpResponse<String> post(String path, String body) {
+    return ask("POST", path, HttpRequest.BodyPublishers.ofString(body));
+  }
+
+  private HttpResponse<String> ask(String method, String path, HttpRequest.BodyPublisher body) {
     var address = URI.create("http://127.0.0.1:" + ports.monitoring() + path);
     try {
       return HTTP.send(
           HttpRequest.newBuilder(address)
-              .method(method, HttpRequest.BodyPublishers.noBody())
+              .method(method, body)
               .timeout(Duration.ofSeconds(10))
               .build(),
           HttpResponse.BodyHandlers.ofString());

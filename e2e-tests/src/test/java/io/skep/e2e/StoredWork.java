@@ -16,6 +16,7 @@ import java.util.TreeMap;
 /// one type, which tells the story they belong to.
 final class StoredWork {
   private static final String LAST = "last";
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Duration YEARS = Duration.ofDays(3650);
 
   private final ZeebeClient client;
@@ -167,11 +168,11 @@ final class StoredWork {
         .send()
         .join();
 
+    // The timer may still have to run when the other stories have ended.
     var ended = new TreeMap<String, Map<String, Object>>();
-    for (var jobs = Calls.activate(client, LAST);
-        !jobs.isEmpty();
-        jobs = Calls.activate(client, LAST)) {
-      for (var last : jobs) {
+    long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
+    while (ended.size() < STORIES.size() && System.nanoTime() < deadlineNanos) {
+      for (var last : Calls.activate(client, LAST)) {
         var variables = new HashMap<>(last.getVariablesAsMap());
         variables.keySet().removeAll(Set.of("stuck", "incident"));
         ended.put((String) variables.remove("story"), variables);
@@ -181,6 +182,7 @@ final class StoredWork {
       }
     }
     assertEquals(STORIES, ended);
+    assertEquals(List.of(), Calls.activate(client, LAST));
   }
 
   private void complete(String type) {

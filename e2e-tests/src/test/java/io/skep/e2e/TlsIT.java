@@ -11,10 +11,12 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// TLS everywhere: clients trust the gateway's certificate, members each other's.
+@Tag("slow")
 class TlsIT {
   @TempDir Path directory;
 

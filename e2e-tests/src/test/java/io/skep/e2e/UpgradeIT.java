@@ -18,7 +18,7 @@ class UpgradeIT {
   /// Each directory was left by the test below, run with `-Dkeep=DIRECTORY` and a build of that
   /// commit in `-Dskep.home`.
   @ParameterizedTest
-  @ValueSource(strings = {"b8e8248"})
+  @ValueSource(strings = {"b8e8248", "7c45524"})
   void shouldGoOnWithWhatAFormerVersionHasStored(String commit) throws IOException {
     // given
     Unpacked.resource("/data-of-" + commit + ".zip", directory.resolve("data"));

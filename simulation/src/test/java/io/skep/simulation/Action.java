@@ -21,6 +21,7 @@ record Action(int number, long atMs, Kind kind, long seed) {
     REPAIR(3),
     CANCEL(3),
     DEPLOY(10),
+    BACK_UP(5),
     CRASH_BROKER(6, true),
     CRASH_ALL_BROKERS(2, true),
     CRASH_GATEWAY(1, true),

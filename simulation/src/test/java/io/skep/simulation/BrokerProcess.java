@@ -6,7 +6,8 @@ import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Record;
 import io.skep.domain.expression.ProcessReader;
-import io.skep.port.in.BrokerUseCasesModule;
+import io.skep.gateway.LeaderCallsModule;
+import io.skep.partition.BrokerUseCasesModule;
 import io.skep.port.in.DiskSettings;
 import io.skep.port.in.Node;
 import io.skep.port.in.PartitionCommands;
@@ -17,8 +18,10 @@ import io.skep.port.out.CheckpointStore.Image;
 import io.skep.port.out.Clock;
 import io.skep.port.out.DataDisk;
 import io.skep.port.out.HeapMemory;
+import io.skep.port.out.HistoryFeed;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.Membership;
+import io.skep.port.out.NoHistory;
 import io.skep.port.out.NoMetrics;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.PartitionLog;
@@ -32,6 +35,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// A broker from its start to its crash.
@@ -47,7 +51,9 @@ final class BrokerProcess {
   private final PartitionCommands partitions;
 
   @Singleton
-  @Component(modules = BrokerUseCasesModule.class, dependencies = Ports.class)
+  @Component(
+      modules = {BrokerUseCasesModule.class, LeaderCallsModule.class},
+      dependencies = Ports.class)
   interface Broker {
     Node node();
 
@@ -69,7 +75,8 @@ final class BrokerProcess {
       PartitionLogs logs,
       LogCodec codec,
       ProcessReader reader,
-      RecordSink records,
+      Set<RecordSink> records,
+      HistoryFeed feed,
       OperatorLog log,
       PartitionMetrics metrics,
       DataDisk disk,
@@ -90,7 +97,8 @@ final class BrokerProcess {
             this::open,
             Plants.codec(cluster),
             Plants.reader(nodeId, cluster),
-            new Records(),
+            Set.of(new Records()),
+            new NoHistory(),
             new Operator(),
             NoMetrics.create(),
             new WatchedDisk(),

@@ -19,6 +19,8 @@ enum Bug {
   INCARNATION_NOT_RAISED,
   /// A gateway that never learns of another leader.
   STALE_ROUTING,
+  /// Acknowledgements do not tell of the backups that the other partition has marked.
+  BACKUP_OF_LOOSE_ENDS,
   /// A job is given back without saying from whom.
   YIELD_OF_ANY_ACTIVATION
 }

@@ -1,5 +1,6 @@
 package io.skep.simulation;
 
+import io.skep.domain.engine.backup.BackupCommand.MarkBackup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -48,6 +49,7 @@ final class Fate {
             clients.deploy(random);
             yield "deploy a new version";
           }
+          case BACK_UP -> backUp(random);
           case CRASH_BROKER ->
               crash(random.nextInt(cluster.brokerCount()), 200 + random.nextInt(6_000));
           case CRASH_ALL_BROKERS -> crashAll(random);
@@ -63,6 +65,20 @@ final class Fate {
           case FILL_DISK -> fillDisk(random);
         };
     told.add("%3d. at %5d ms: %s".formatted(action.number(), cluster.timeline().nowMs(), what));
+  }
+
+  /// Partitions that are not told learn of it from the others.
+  private String backUp(SplittableRandom random) {
+    long backupId = cluster.timeline().nowMs() + 1;
+    int told = random.nextInt(cluster.partitionCount()) + 1;
+    for (int partitionId = 1; partitionId <= told; partitionId++)
+      for (BrokerProcess broker : cluster.brokers())
+        broker.machine.run(backUp(broker, partitionId, backupId));
+    return "back up %d of %d partitions as %d".formatted(told, cluster.partitionCount(), backupId);
+  }
+
+  private static Runnable backUp(BrokerProcess broker, int partitionId, long backupId) {
+    return () -> broker.submit(partitionId, new MarkBackup(backupId), (_, _) -> {}, _ -> {});
   }
 
   private void later(long ms, Runnable what) {

@@ -2,9 +2,9 @@ package io.skep.simulation;
 
 import dagger.BindsInstance;
 import dagger.Component;
+import io.skep.gateway.GatewayUseCasesModule;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.GatewaySettings;
-import io.skep.port.in.GatewayUseCasesModule;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.JobStreaming;
 import io.skep.port.out.BrokerClient;

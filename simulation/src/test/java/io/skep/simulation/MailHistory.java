@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Record;
+import io.skep.domain.engine.backup.BackupEvent.BackupMarked;
 import io.skep.domain.engine.deployment.DeploymentCommand.DistributeDeployment;
 import io.skep.domain.engine.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.outbox.OutboxCommand.RefuseMessage;
@@ -20,6 +21,12 @@ import java.util.TreeMap;
 final class MailHistory {
   private final Tally tally;
   private final Map<String, Mail> mails = new TreeMap<>();
+
+  /// What partitions hold in a backup, by its id and the partition's.
+  private final Map<Long, Map<Integer, Map<String, Cut>>> backups = new TreeMap<>();
+
+  /// How far the mail from one partition to another was when one of them marked a backup.
+  private record Cut(int sent, int taken, long acknowledged) {}
 
   /// From one partition to another.
   private static final class Mail {
@@ -62,9 +69,38 @@ final class MailHistory {
         if (first <= of(from, partitionId).taken && !messages.isEmpty())
           tally.count(What.MAIL_REPEATED);
       }
+      case BackupMarked(_, long backupId) -> backUp(partitionId, backupId);
       case RefuseMessage refused -> throw new AssertionError("a message met a fault: " + refused);
       default -> {}
     }
+  }
+
+  /// A cluster that goes on from a backup must neither lose a message nor take one for another.
+  private void backUp(int partitionId, long backupId) {
+    var cuts = new TreeMap<String, Cut>();
+    mails.forEach(
+        (pair, mail) -> cuts.put(pair, new Cut(mail.sent.size(), mail.taken, mail.acknowledged)));
+    var others = backups.computeIfAbsent(backupId, _ -> new TreeMap<>());
+    others.forEach(
+        (other, cutsOfOther) -> {
+          check(partitionId, cuts, other, cutsOfOther);
+          check(other, cutsOfOther, partitionId, cuts);
+          tally.count(What.BACKUPS_COMPARED);
+        });
+    others.put(partitionId, cuts);
+  }
+
+  private static void check(
+      int from, Map<String, Cut> cutsOfSender, int to, Map<String, Cut> cutsOfReceiver) {
+    var none = new Cut(0, 0, 0);
+    String pair = from + " to " + to;
+    Cut sender = cutsOfSender.getOrDefault(pair, none);
+    Cut receiver = cutsOfReceiver.getOrDefault(pair, none);
+    assertTrue(
+        receiver.taken <= sender.sent, () -> "a backup with a message that nobody sent: " + pair);
+    assertTrue(
+        sender.acknowledged <= receiver.taken,
+        () -> "a backup without a message that was acknowledged: " + pair);
   }
 
   private static String describe(Object message) {

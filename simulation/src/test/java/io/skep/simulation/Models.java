@@ -1,11 +1,13 @@
 package io.skep.simulation;
 
+import io.skep.domain.engine.Each;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.FakeResources;
 import io.skep.domain.engine.ListView;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.deployment.Resource;
 import io.skep.domain.engine.element.ProcessModel;
+import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.expression.ProcessReader;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,7 +34,8 @@ final class Models implements ProcessReader {
           "signal",
           HANDLED,
           "undone",
-          "condition");
+          "condition",
+          "heard");
 
   /// One that messages start.
   private static final String STARTED = "message-start";
@@ -151,6 +154,16 @@ final class Models implements ProcessReader {
               .at("one")
               .accompaniedBy("known", Events.condition(KEY, _ -> true))
               .end("known-end");
+      case "heard" ->
+          process
+              .processHeardBy(JobKind.START_LISTENER, JOB_TYPE)
+              .processHeardBy(JobKind.CANCEL_LISTENER, JOB_TYPE)
+              .each(Each.times(2))
+              .task("one")
+              .type(JOB_TYPE)
+              .heardBy(JobKind.BEFORE_ALL_LISTENER, JOB_TYPE)
+              .heardBy(JobKind.END_LISTENER, JOB_TYPE)
+              .end("end");
       case TIMED ->
           ModelBuilder.process(id)
               .startOnTimer("start", Events.every("R3/PT2S"))

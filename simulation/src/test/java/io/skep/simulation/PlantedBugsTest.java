@@ -53,10 +53,10 @@ class PlantedBugsTest {
   @Tag("slow")
   @Test
   void shouldTellTheFewActionsThatABugNeeds() {
-    // given
+    // given: replicas that differ. A digest may notice it before, and tells of when it was noticed
     Set<Bug> bugs = Set.of(Bug.UNORDERED_ITERATION);
     long seed = 1;
-    while (!Simulation.run(seed, bugs).isFailure()) seed++;
+    while (!(Simulation.run(seed, bugs).failure() instanceof AssertionError)) seed++;
     Result found = Simulation.run(seed, bugs);
 
     // when

@@ -41,7 +41,7 @@ final class Plants {
     ProcessReader reader = cluster.models();
     if (!cluster.bugs().contains(Bug.UNORDERED_ITERATION) || nodeId != 1) return reader;
     return (name, content) ->
-        reader.read(name, content) instanceof ProcessReader.Readable(var models)
+        reader.read(name, content) instanceof ProcessReader.Readable(var models, _, _)
             ? new ProcessReader.Readable(
                 models.stream()
                     .<ProcessModel>map(model -> cluster.models().reversed(model))
@@ -53,7 +53,8 @@ final class Plants {
   static PartitionCommands receiver(PartitionCommands partitions, Cluster cluster) {
     boolean anyActivation = cluster.bugs().contains(Bug.YIELD_OF_ANY_ACTIVATION);
     boolean noDeduplication = cluster.bugs().contains(Bug.OUTBOX_WITHOUT_DEDUPLICATION);
-    if (!anyActivation && !noDeduplication) return partitions;
+    boolean looseEnds = cluster.bugs().contains(Bug.BACKUP_OF_LOOSE_ENDS);
+    if (!anyActivation && !noDeduplication && !looseEnds) return partitions;
     Map<String, Long> received = new TreeMap<>();
     return new PartitionCommands() {
       @Override
@@ -82,6 +83,18 @@ final class Plants {
                   }
                 });
           }
+          case ReceiveMessages messages when looseEnds ->
+              pass(
+                  partitionId,
+                  messages,
+                  session,
+                  reply ->
+                      listener.onReply(
+                          reply
+                                  instanceof
+                                  Reply.Answered(Answer.MessagesReceivedSince(long upTo, _))
+                              ? new Reply.Answered(new Answer.MessagesReceived(upTo))
+                              : reply));
           case YieldJobs(var jobs) when anyActivation -> {
             var any =
                 jobs.stream().map(job -> new Activation(job.jobKey(), Activation.ANY)).toList();

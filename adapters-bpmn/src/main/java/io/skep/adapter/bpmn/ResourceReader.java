@@ -1,10 +1,14 @@
 package io.skep.adapter.bpmn;
 
 import io.skep.adapter.bpmn.decision.DmnFile;
+import io.skep.adapter.bpmn.feel.Feel;
+import io.skep.adapter.bpmn.feel.FeelSyntaxException;
 import io.skep.adapter.bpmn.model.BpmnFile;
 import io.skep.adapter.bpmn.model.UnreadableModelException;
 import io.skep.domain.engine.deployment.ResourceKind;
+import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.expression.StaticText;
 import jakarta.inject.Inject;
 import java.util.Locale;
 
@@ -29,6 +33,16 @@ final class ResourceReader implements ProcessReader {
               "unknown resource type, expected a name that ends with .bpmn, .dmn, .form or anything but .txt");
       default -> new Document(ResourceKind.FILE, resourceName, "");
     };
+  }
+
+  @Override
+  public Expression readExpression(String text) {
+    if (!text.startsWith("=")) return StaticText.string(text);
+    try {
+      return Feel.parse(text.substring(1));
+    } catch (FeelSyntaxException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
   }
 
   private static Reading decisions(byte[] content) {

@@ -2,6 +2,7 @@ package io.skep.adapter.export;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.domain.engine.RecordContext;
 import io.skep.domain.engine.decision.DecisionEvent;
 import io.skep.domain.engine.decision.DecisionEvent.DecisionEvaluated;
 import io.skep.domain.engine.decision.DecisionResult;
@@ -11,17 +12,17 @@ import io.skep.domain.engine.element.Place;
 final class DecisionVocabulary {
   private DecisionVocabulary() {}
 
-  static Vocabulary of(DecisionEvent event) {
+  static Vocabulary of(DecisionEvent event, RecordContext context) {
     return switch (event) {
       case DecisionEvaluated evaluated ->
           new Vocabulary(
               "DECISION_EVALUATION",
               evaluated.result().isFailure() ? "FAILED" : "EVALUATED",
-              to -> evaluation(evaluated, to));
+              to -> evaluation(evaluated, context, to));
     };
   }
 
-  private static void evaluation(DecisionEvaluated evaluated, JsonLine to) {
+  private static void evaluation(DecisionEvaluated evaluated, RecordContext context, JsonLine to) {
     DecisionResult result = evaluated.result();
     to.text("decisionId", result.decision().id())
         .text("decisionName", result.decision().name())
@@ -32,7 +33,8 @@ final class DecisionVocabulary {
     to.text("decisionOutput", new String(result.output(), UTF_8))
         .text("failedDecisionId", result.failedDecisionId())
         .text("evaluationFailureMessage", result.failureMessage())
-        .json("variables", evaluated.variables().toString());
+        .json("variables", evaluated.variables().toString())
+        .json("evaluatedDecisions", EvaluatedDecisions.json(result));
     Place place = evaluated.place();
     to.text("elementId", place == null ? "" : place.element().id())
         .number("elementInstanceKey", place == null ? -1 : place.key())
@@ -40,5 +42,8 @@ final class DecisionVocabulary {
         .number("processDefinitionKey", place == null ? -1 : place.definition().key())
         .number("processInstanceKey", place == null ? -1 : place.processInstanceKey())
         .text("tenantId", result.requirements().tenantId());
+    InstanceWords.root(context, to);
+    if (context != null && !context.details().businessId().isEmpty())
+      to.text("businessId", context.details().businessId());
   }
 }

@@ -4,10 +4,14 @@ import io.skep.domain.engine.deployment.DeployedDecision;
 import io.skep.domain.engine.deployment.DeployedProcess;
 import io.skep.domain.engine.deployment.DeployedResource;
 import io.skep.domain.engine.deployment.DeploymentEvent;
+import io.skep.domain.engine.deployment.ProcessDefinition;
+import io.skep.domain.engine.deployment.Resource;
 import io.skep.domain.engine.deployment.ResourceKind;
 import io.skep.domain.engine.deployment.StartSubscription;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /// What events of deployments are called.
 final class DeploymentVocabulary {
@@ -17,9 +21,9 @@ final class DeploymentVocabulary {
   static Vocabulary of(DeploymentEvent event) {
     return switch (event) {
       case DeploymentEvent.ProcessDeployed(var definition) ->
-          new Vocabulary("PROCESS", "CREATED", to -> process(definition.deployed(), to));
+          new Vocabulary("PROCESS", "CREATED", to -> process(definition, to));
       case DeploymentEvent.ProcessDeleted(var definition, _) ->
-          new Vocabulary("PROCESS", "DELETED", to -> process(definition.deployed(), to));
+          new Vocabulary("PROCESS", "DELETED", to -> process(definition, to));
       case DeploymentEvent.VersionDeployed(var resource) -> resource("CREATED", resource);
       case DeploymentEvent.VersionDeleted(var resource) -> resource("DELETED", resource);
       case DeploymentEvent.DecisionDeployed(var decision, var requirements) ->
@@ -53,14 +57,20 @@ final class DeploymentVocabulary {
   }
 
   private static void deployment(DeploymentEvent.ResourcesDeployed deployed, JsonLine to) {
-    to.json("processesMetadata", list(deployed.processes(), DeploymentVocabulary::process));
+    to.json(
+        "processesMetadata", JsonLine.list(deployed.processes(), DeploymentVocabulary::process));
     var requirements = of(ResourceKind.DECISION_REQUIREMENTS, deployed);
     to.json("decisionsMetadata", decisions(requirements));
-    to.json("decisionRequirementsMetadata", list(requirements, DeploymentVocabulary::resource));
-    to.json("formMetadata", list(of(ResourceKind.FORM, deployed), DeploymentVocabulary::resource));
     to.json(
-        "resourceMetadata", list(of(ResourceKind.FILE, deployed), DeploymentVocabulary::resource));
-    to.text("tenantId", deployed.tenantId());
+        "decisionRequirementsMetadata",
+        JsonLine.list(requirements, DeploymentVocabulary::resource));
+    to.json(
+        "formMetadata",
+        JsonLine.list(of(ResourceKind.FORM, deployed), DeploymentVocabulary::resource));
+    to.json(
+        "resourceMetadata",
+        JsonLine.list(of(ResourceKind.FILE, deployed), DeploymentVocabulary::resource));
+    to.number("deploymentKey", deployed.key()).text("tenantId", deployed.tenantId());
   }
 
   private static List<DeployedResource> of(
@@ -74,18 +84,7 @@ final class DeploymentVocabulary {
         requirements.stream()
             .flatMap(each -> each.decisions().stream().map(one -> new Deployed(one, each)))
             .toList();
-    return list(decisions, (each, to) -> decision(each.decision, each.requirements, to));
-  }
-
-  private static <T> String list(List<T> items, BiConsumer<T, JsonLine> writer) {
-    var list = new StringBuilder("[");
-    for (T item : items) {
-      if (list.length() > 1) list.append(',');
-      var entry = new JsonLine().begin();
-      writer.accept(item, entry);
-      list.append(entry.endObject().drain());
-    }
-    return list.append(']').toString();
+    return JsonLine.list(decisions, (each, to) -> decision(each.decision, each.requirements, to));
   }
 
   private static void process(DeployedProcess process, JsonLine to) {
@@ -93,7 +92,29 @@ final class DeploymentVocabulary {
         .number("version", process.version())
         .number("processDefinitionKey", process.key())
         .text("resourceName", process.resource().name())
+        .flag("duplicate", process.duplicate())
         .text("tenantId", process.tenantId());
+  }
+
+  private static void process(ProcessDefinition definition, JsonLine to) {
+    process(definition.deployed(), to);
+    to.text("versionTag", definition.model().versionTag());
+    to.number("deploymentKey", definition.deploymentKey() == 0 ? -1 : definition.deploymentKey());
+    content(definition.deployed().resource(), to);
+  }
+
+  /// Files are told with what they hold: those who show an instance show its model.
+  private static void content(Resource resource, JsonLine to) {
+    to.text("resource", Base64.getEncoder().encodeToString(resource.content()));
+    to.text("checksum", Base64.getEncoder().encodeToString(md5(resource.content())));
+  }
+
+  private static byte[] md5(byte[] content) {
+    try {
+      return MessageDigest.getInstance("MD5").digest(content);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("Expected the JDK to have MD5, as all do", e);
+    }
   }
 
   private static Vocabulary resource(String intent, DeployedResource resource) {
@@ -103,7 +124,13 @@ final class DeploymentVocabulary {
           case FORM -> "FORM";
           case FILE -> "RESOURCE";
         };
-    return new Vocabulary(valueType, intent, to -> resource(resource, to));
+    return new Vocabulary(
+        valueType,
+        intent,
+        to -> {
+          resource(resource, to);
+          if (resource.kind() != ResourceKind.FILE) content(resource.resource(), to);
+        });
   }
 
   private static void resource(DeployedResource resource, JsonLine to) {
@@ -125,6 +152,7 @@ final class DeploymentVocabulary {
     }
     to.text("resourceName", resource.resource().name())
         .text("versionTag", resource.versionTag())
+        .flag("duplicate", resource.duplicate())
         .number("deploymentKey", resource.deploymentKey())
         .text("tenantId", resource.tenantId());
   }

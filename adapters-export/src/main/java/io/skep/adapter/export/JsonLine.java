@@ -1,32 +1,50 @@
 package io.skep.adapter.export;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.skep.domain.json.Json;
 import java.util.List;
+import java.util.function.BiConsumer;
 
-/// Writes flat JSON objects, one a line.
+/// Writes a flat JSON object, and another one after that.
 final class JsonLine {
   private final StringBuilder text = new StringBuilder();
   private boolean first;
+  private long shape;
 
   JsonLine begin() {
+    text.setLength(0);
     text.append('{');
     first = true;
+    shape = 0;
     return this;
   }
 
-  JsonLine beginObject(String name) {
-    name(name);
-    return begin();
+  /// @return the object, as text
+  String endText() {
+    return text.append('}').toString();
   }
 
-  JsonLine endObject() {
-    text.append('}');
-    first = false;
-    return this;
+  /// @return the object, as text in UTF-8
+  byte[] end() {
+    return endText().getBytes(UTF_8);
   }
 
-  void end() {
-    text.append("}\n");
+  /// A hash of the names and their order. It is stored, and stays as it is.
+  long shape() {
+    return shape;
+  }
+
+  /// A JSON array of objects.
+  static <T> String list(List<T> items, BiConsumer<T, JsonLine> writer) {
+    var list = new StringBuilder("[");
+    for (T item : items) {
+      if (list.length() > 1) list.append(',');
+      var entry = new JsonLine().begin();
+      writer.accept(item, entry);
+      list.append(entry.endText());
+    }
+    return list.append(']').toString();
   }
 
   JsonLine number(String name, long value) {
@@ -65,25 +83,11 @@ final class JsonLine {
     return this;
   }
 
+  /// @param name a word, without anything that JSON would escape
   private void name(String name) {
     if (!first) text.append(',');
     first = false;
-    Json.appendQuoted(text, name);
-    text.append(':');
-  }
-
-  int length() {
-    return text.length();
-  }
-
-  /// Takes back what was written since it had that length.
-  void cutTo(int length) {
-    text.setLength(length);
-  }
-
-  String drain() {
-    String lines = text.toString();
-    text.setLength(0);
-    return lines;
+    text.append('"').append(name).append("\":");
+    shape = shape * 0x9E37_79B9_7F4A_7C15L + name.hashCode();
   }
 }

@@ -1,6 +1,8 @@
 package io.skep.adapter.export;
 
+import io.skep.domain.engine.RecordContext;
 import io.skep.domain.engine.deployment.StartSubscription;
+import io.skep.domain.engine.element.Element;
 import io.skep.domain.engine.message.MessageContent;
 import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
@@ -65,7 +67,8 @@ final class MessageVocabulary {
         SUBSCRIPTION,
         intent,
         to -> {
-          to.number("processInstanceKey", waiting.processInstanceKey())
+          to.number("subscriptionKey", waiting.subscriptionKey())
+              .number("processInstanceKey", waiting.processInstanceKey())
               .number("elementInstanceKey", waiting.elementInstanceKey())
               .text("bpmnProcessId", waiting.bpmnProcessId())
               .text("messageName", waiting.address().messageName())
@@ -77,26 +80,32 @@ final class MessageVocabulary {
         });
   }
 
-  static Vocabulary of(ProcessSubscriptionEvent event) {
+  static Vocabulary of(ProcessSubscriptionEvent event, RecordContext context) {
     return switch (event) {
       case ProcessSubscriptionEvent.SubscriptionOpening _ ->
-          subscription("CREATING", event, NO_MESSAGE, _ -> {});
+          subscription("CREATING", event, context, NO_MESSAGE, _ -> {});
       case ProcessSubscriptionEvent.SubscriptionOpened _ ->
-          subscription("CREATED", event, NO_MESSAGE, _ -> {});
+          subscription("CREATED", event, context, NO_MESSAGE, _ -> {});
       case ProcessSubscriptionEvent.MessageCorrelated correlated ->
           subscription(
               "CORRELATED",
               event,
+              context,
               correlated.messageKey(),
               to -> to.json("variables", correlated.variables().toString()));
       case ProcessSubscriptionEvent.SubscriptionClosed _ ->
-          subscription("DELETED", event, NO_MESSAGE, _ -> {});
+          subscription("DELETED", event, context, NO_MESSAGE, _ -> {});
     };
   }
 
   private static Vocabulary subscription(
-      String intent, ProcessSubscriptionEvent event, long messageKey, Consumer<JsonLine> more) {
+      String intent,
+      ProcessSubscriptionEvent event,
+      RecordContext context,
+      long messageKey,
+      Consumer<JsonLine> more) {
     var definition = event.place().definition();
+    Element element = definition.model().element(event.start().event());
     return new Vocabulary(
         PROCESS_SUBSCRIPTION,
         intent,
@@ -107,9 +116,15 @@ final class MessageVocabulary {
               .number("messageKey", messageKey)
               .text("messageName", event.start().messageName())
               .text("correlationKey", event.start().correlationKey())
-              .text("elementId", definition.model().element(event.start().event()).id())
+              .text("elementId", element.id())
+              .text("elementType", element.type().name())
+              .number("processDefinitionKey", definition.key())
+              .number("subscriptionKey", event.key())
               .flag("interrupting", event.start().interrupting())
               .text("tenantId", definition.tenantId());
+          InstanceWords.root(context, to);
+          if (context != null && !context.details().businessId().isEmpty())
+            to.text("businessId", context.details().businessId());
           more.accept(to);
         });
   }

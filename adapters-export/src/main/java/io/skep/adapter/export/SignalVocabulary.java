@@ -1,11 +1,14 @@
 package io.skep.adapter.export;
 
+import io.skep.domain.engine.RecordContext;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.deployment.StartSubscription;
+import io.skep.domain.engine.element.Element;
 import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.signal.SignalSubscription;
 import io.skep.domain.json.JsonObject;
+import java.util.function.Consumer;
 
 /// What is said of signals and of those who listen for them.
 final class SignalVocabulary {
@@ -14,14 +17,14 @@ final class SignalVocabulary {
 
   private SignalVocabulary() {}
 
-  static Vocabulary of(SignalEvent event) {
+  static Vocabulary of(SignalEvent event, RecordContext context) {
     return switch (event) {
       case SignalEvent.SignalBroadcast(_, String name, var variables, String tenantId) ->
           signal("BROADCASTED", name, variables, tenantId);
       case SignalEvent.SubscriptionCreated(_, long elementKey, var start, Place place) ->
-          subscription("CREATED", elementKey, start, place);
+          subscription("CREATED", elementKey, start, place, context);
       case SignalEvent.SubscriptionDeleted(_, long elementKey, var start, Place place) ->
-          subscription("DELETED", elementKey, start, place);
+          subscription("DELETED", elementKey, start, place, context);
     };
   }
 
@@ -37,35 +40,52 @@ final class SignalVocabulary {
   }
 
   private static Vocabulary subscription(
-      String intent, long elementKey, SignalSubscription.Start start, Place place) {
-    String eventId = place.definition().model().element(start.event()).id();
-    return subscription(intent, place.definition(), eventId, elementKey, start.signalName());
+      String intent,
+      long elementKey,
+      SignalSubscription.Start start,
+      Place place,
+      RecordContext context) {
+    Element event = place.definition().model().element(start.event());
+    return subscription(
+        intent,
+        place.definition(),
+        event,
+        elementKey,
+        start.signalName(),
+        to -> {
+          to.number("processInstanceKey", place.processInstanceKey());
+          InstanceWords.root(context, to);
+        });
   }
 
   static Vocabulary start(String intent, StartSubscription subscription) {
     return subscription(
         intent,
         subscription.definition(),
-        subscription.event().id(),
+        subscription.event(),
         NO_INSTANCE,
-        subscription.name());
+        subscription.name(),
+        _ -> {});
   }
 
   private static Vocabulary subscription(
       String intent,
       ProcessDefinition definition,
-      String eventId,
+      Element event,
       long elementKey,
-      String signalName) {
+      String signalName,
+      Consumer<JsonLine> more) {
     return new Vocabulary(
         "SIGNAL_SUBSCRIPTION",
         intent,
         to ->
-            to.number("processDefinitionKey", definition.key())
-                .text("bpmnProcessId", definition.bpmnProcessId())
-                .text("catchEventId", eventId)
-                .number("catchEventInstanceKey", elementKey)
-                .text("signalName", signalName)
-                .text("tenantId", definition.tenantId()));
+            more.accept(
+                to.number("processDefinitionKey", definition.key())
+                    .text("bpmnProcessId", definition.bpmnProcessId())
+                    .text("catchEventId", event.id())
+                    .text("bpmnElementType", event.type().name())
+                    .number("catchEventInstanceKey", elementKey)
+                    .text("signalName", signalName)
+                    .text("tenantId", definition.tenantId())));
   }
 }

@@ -1,5 +1,6 @@
 package io.skep.adapter.export;
 
+import io.skep.domain.engine.RecordContext;
 import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.usertask.UserTaskDetails;
 import io.skep.domain.engine.usertask.UserTaskEvent;
@@ -8,11 +9,11 @@ import io.skep.domain.engine.usertask.UserTaskEvent;
 final class UserTaskVocabulary {
   private UserTaskVocabulary() {}
 
-  static Vocabulary of(UserTaskEvent event) {
-    return new Vocabulary("USER_TASK", event.step().name(), to -> write(event, to));
+  static Vocabulary of(UserTaskEvent event, RecordContext context) {
+    return new Vocabulary("USER_TASK", event.step().name(), to -> write(event, context, to));
   }
 
-  private static void write(UserTaskEvent event, JsonLine to) {
+  private static void write(UserTaskEvent event, RecordContext context, JsonLine to) {
     UserTaskDetails details = event.details();
     Place place = event.place();
     to.number("userTaskKey", event.key())
@@ -31,5 +32,8 @@ final class UserTaskVocabulary {
         .number("elementInstanceKey", place.key())
         .number("processInstanceKey", place.processInstanceKey());
     EventVocabulary.definition(place.definition(), to);
+    to.number("processDefinitionVersion", place.definition().version());
+    InstanceWords.root(context, to);
+    InstanceWords.details(context, to);
   }
 }

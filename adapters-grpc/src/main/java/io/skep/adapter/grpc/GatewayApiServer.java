@@ -17,6 +17,7 @@ import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import io.skep.port.in.Access;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.JobStreaming;
@@ -49,6 +50,7 @@ public final class GatewayApiServer {
   private final JobStreaming streaming;
   private final TopologyQuery topology;
   private final GatewayMetrics metrics;
+  private final Access access;
   private final Duration ping;
   private final Duration pingTimeout;
 
@@ -66,8 +68,20 @@ public final class GatewayApiServer {
       JobActivation jobs,
       JobStreaming streaming,
       TopologyQuery topology,
-      GatewayMetrics metrics) {
-    this(settings, loops, reads, commands, jobs, streaming, topology, metrics, PING, PING_TIMEOUT);
+      GatewayMetrics metrics,
+      Access access) {
+    this(
+        settings,
+        loops,
+        reads,
+        commands,
+        jobs,
+        streaming,
+        topology,
+        metrics,
+        access,
+        PING,
+        PING_TIMEOUT);
   }
 
   GatewayApiServer(
@@ -79,6 +93,7 @@ public final class GatewayApiServer {
       JobStreaming streaming,
       TopologyQuery topology,
       GatewayMetrics metrics,
+      Access access,
       Duration ping,
       Duration pingTimeout) {
     this.settings = settings;
@@ -89,6 +104,7 @@ public final class GatewayApiServer {
     this.streaming = streaming;
     this.topology = topology;
     this.metrics = metrics;
+    this.access = access;
     this.ping = ping;
     this.pingTimeout = pingTimeout;
   }
@@ -132,6 +148,8 @@ public final class GatewayApiServer {
         .keepAliveTime(ping.toMillis(), MILLISECONDS)
         .keepAliveTimeout(pingTimeout.toMillis(), MILLISECONDS)
         .intercept(open)
+        // The one that is added last comes first: who may not do something takes no room.
+        .intercept(new AccessControl(access))
         .addStreamTracerFactory(new CallMetrics(metrics))
         .addService(LongVariables.in(service.bindService()))
         .addService(health.getHealthService())

@@ -55,6 +55,7 @@ import io.skep.domain.engine.Answer.InstanceCompleted;
 import io.skep.domain.engine.Answer.InstanceCreated;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.ReferencedCommand;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeleteResource;
 import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
@@ -175,7 +176,7 @@ final class GatewayService extends GatewayImplBase {
     UnaryCall.run(
         commands,
         client,
-        () -> Requests.create(request),
+        () -> ReferencedCommand.of(Requests.create(request), request.getOperationReference()),
         CONFIGURED_TIMEOUT,
         InstanceCreated.class,
         Responses::created);
@@ -188,7 +189,9 @@ final class GatewayService extends GatewayImplBase {
     UnaryCall.run(
         commands,
         client,
-        () -> Requests.create(request),
+        () ->
+            ReferencedCommand.of(
+                Requests.create(request), request.getRequest().getOperationReference()),
         request.getRequestTimeout(),
         InstanceCompleted.class,
         answer -> Responses.completed(answer, settings.maxMessageBytes()));
@@ -199,7 +202,10 @@ final class GatewayService extends GatewayImplBase {
       CancelProcessInstanceRequest request, StreamObserver<CancelProcessInstanceResponse> client) {
     run(
         client,
-        () -> new CancelProcessInstance(request.getProcessInstanceKey()),
+        () ->
+            ReferencedCommand.of(
+                new CancelProcessInstance(request.getProcessInstanceKey()),
+                request.getOperationReference()),
         CancelProcessInstanceResponse.getDefaultInstance());
   }
 
@@ -209,14 +215,19 @@ final class GatewayService extends GatewayImplBase {
       StreamObserver<MigrateProcessInstanceResponse> client) {
     run(
         client,
-        () -> Requests.migrate(request),
+        () -> ReferencedCommand.of(Requests.migrate(request), request.getOperationReference()),
         MigrateProcessInstanceResponse.getDefaultInstance());
   }
 
   @Override
   public void modifyProcessInstance(
       ModifyProcessInstanceRequest request, StreamObserver<ModifyProcessInstanceResponse> client) {
-    run(client, () -> Requests.modify(request), ModifyProcessInstanceResponse.getDefaultInstance());
+    run(
+        client,
+        () ->
+            ReferencedCommand.of(
+                ModificationRequests.modify(request), request.getOperationReference()),
+        ModifyProcessInstanceResponse.getDefaultInstance());
   }
 
   @Override
@@ -284,7 +295,10 @@ final class GatewayService extends GatewayImplBase {
       UpdateJobRetriesRequest request, StreamObserver<UpdateJobRetriesResponse> client) {
     run(
         client,
-        () -> new UpdateJobRetries(request.getJobKey(), request.getRetries()),
+        () ->
+            ReferencedCommand.of(
+                new UpdateJobRetries(request.getJobKey(), request.getRetries()),
+                request.getOperationReference()),
         UpdateJobRetriesResponse.getDefaultInstance());
   }
 
@@ -293,7 +307,10 @@ final class GatewayService extends GatewayImplBase {
       UpdateJobTimeoutRequest request, StreamObserver<UpdateJobTimeoutResponse> client) {
     run(
         client,
-        () -> new UpdateJobTimeout(request.getJobKey(), request.getTimeout()),
+        () ->
+            ReferencedCommand.of(
+                new UpdateJobTimeout(request.getJobKey(), request.getTimeout()),
+                request.getOperationReference()),
         UpdateJobTimeoutResponse.getDefaultInstance());
   }
 
@@ -302,7 +319,9 @@ final class GatewayService extends GatewayImplBase {
       ResolveIncidentRequest request, StreamObserver<ResolveIncidentResponse> client) {
     run(
         client,
-        () -> new ResolveIncident(request.getIncidentKey()),
+        () ->
+            ReferencedCommand.of(
+                new ResolveIncident(request.getIncidentKey()), request.getOperationReference()),
         ResolveIncidentResponse.getDefaultInstance());
   }
 
@@ -313,10 +332,12 @@ final class GatewayService extends GatewayImplBase {
         commands,
         client,
         () ->
-            new SetVariables(
-                request.getElementInstanceKey(),
-                Requests.variables(request.getVariablesBytes()),
-                request.getLocal()),
+            ReferencedCommand.of(
+                new SetVariables(
+                    request.getElementInstanceKey(),
+                    Requests.variables(request.getVariablesBytes()),
+                    request.getLocal()),
+                request.getOperationReference()),
         CONFIGURED_TIMEOUT,
         Done.class,
         done -> SetVariablesResponse.newBuilder().setKey(done.key()).build());
@@ -334,7 +355,7 @@ final class GatewayService extends GatewayImplBase {
         done ->
             PublishMessageResponse.newBuilder()
                 .setKey(done.key())
-                .setTenantId(Tenants.DEFAULT)
+                .setTenantId(Tenants.shown(request.getTenantId()))
                 .build());
   }
 
@@ -350,7 +371,7 @@ final class GatewayService extends GatewayImplBase {
         done ->
             BroadcastSignalResponse.newBuilder()
                 .setKey(done.key())
-                .setTenantId(Tenants.DEFAULT)
+                .setTenantId(Tenants.shown(request.getTenantId()))
                 .build());
   }
 
@@ -359,7 +380,9 @@ final class GatewayService extends GatewayImplBase {
       DeleteResourceRequest request, StreamObserver<DeleteResourceResponse> client) {
     run(
         client,
-        () -> new DeleteResource(request.getResourceKey()),
+        () ->
+            ReferencedCommand.of(
+                new DeleteResource(request.getResourceKey()), request.getOperationReference()),
         DeleteResourceResponse.newBuilder()
             .setResourceKey(Long.toString(request.getResourceKey()))
             .build());

@@ -11,7 +11,6 @@ import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.EvaluateConditionalRe
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.EvaluateDecisionRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.FailJobRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.MigrateProcessInstanceRequest;
-import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ModifyProcessInstanceRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ProcessInstanceCreationStartInstruction;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.PublishMessageRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.StreamActivatedJobsRequest;
@@ -21,15 +20,14 @@ import io.skep.domain.engine.condition.ConditionCommand.EvaluateConditional;
 import io.skep.domain.engine.decision.DecisionCommand.EvaluateDecision;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.deployment.Resource;
+import io.skep.domain.engine.element.InstanceDetails;
 import io.skep.domain.engine.instance.InstanceCommand;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.engine.instance.InstanceCommand.CreateWithDetails;
 import io.skep.domain.engine.instance.InstanceCommand.ResultRequest;
-import io.skep.domain.engine.instance.ModificationCommand.Activation;
 import io.skep.domain.engine.instance.ModificationCommand.CreateAtElements;
 import io.skep.domain.engine.instance.ModificationCommand.Mapping;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
-import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
-import io.skep.domain.engine.instance.ModificationCommand.ScopeVariables;
 import io.skep.domain.engine.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.job.JobCommand.FailJob;
 import io.skep.domain.engine.job.JobCommand.ThrowError;
@@ -40,8 +38,6 @@ import io.skep.port.in.JobStreaming;
 import java.util.List;
 
 /// From requests to commands.
-///
-/// An `operationReference` is accepted and not passed on: records do not carry it yet.
 final class Requests {
   private Requests() {}
 
@@ -64,7 +60,7 @@ final class Requests {
         request.getProcessesList().stream()
             .map(file -> new Resource(file.getName(), file.getDefinition().toByteArray()))
             .toList();
-    return new DeployResources(resources, Tenants.DEFAULT);
+    return new DeployResources(resources, Tenants.of("DeployProcess", Tenants.DEFAULT));
   }
 
   static EvaluateDecision evaluate(EvaluateDecisionRequest request) {
@@ -94,9 +90,6 @@ final class Requests {
   private static InstanceCommand create(
       String rpc, CreateProcessInstanceRequest request, ResultRequest result) {
     String tenantId = Tenants.of(rpc, request.getTenantId());
-    refuseIf(request.getRuntimeInstructionsCount() > 0, rpc, "runtime instructions");
-    refuseIf(request.getTagsCount() > 0, rpc, "tags");
-    refuseIf(!request.getBusinessId().isEmpty(), rpc, "a business id");
     var create =
         new CreateProcessInstance(
             request.getBpmnProcessId(),
@@ -105,24 +98,27 @@ final class Requests {
             variables(request.getVariablesBytes()),
             result,
             tenantId);
-    if (request.getStartInstructionsCount() == 0) return create;
-    return new CreateAtElements(
-        create,
+    List<String> elementIds =
         request.getStartInstructionsList().stream()
             .map(ProcessInstanceCreationStartInstruction::getElementId)
-            .toList());
+            .toList();
+    if (isDetailed(request))
+      return new CreateWithDetails(create, elementIds, details(request), false);
+    return elementIds.isEmpty() ? create : new CreateAtElements(create, elementIds);
   }
 
-  static ModifyProcessInstance modify(ModifyProcessInstanceRequest request) {
-    String rpc = "ModifyProcessInstance";
-    refuseIf(request.getMoveInstructionsCount() > 0, rpc, "move instructions");
-    for (var instruction : request.getTerminateInstructionsList())
-      refuseIf(!instruction.getElementId().isEmpty(), rpc, "ids of elements to terminate");
-    return new ModifyProcessInstance(
-        request.getProcessInstanceKey(),
-        request.getActivateInstructionsList().stream().map(Requests::activation).toList(),
-        request.getTerminateInstructionsList().stream()
-            .map(ModifyProcessInstanceRequest.TerminateInstruction::getElementInstanceKey)
+  private static boolean isDetailed(CreateProcessInstanceRequest request) {
+    return request.getTagsCount() > 0
+        || !request.getBusinessId().isEmpty()
+        || request.getRuntimeInstructionsCount() > 0;
+  }
+
+  private static InstanceDetails details(CreateProcessInstanceRequest request) {
+    return new InstanceDetails(
+        List.copyOf(request.getTagsList()),
+        request.getBusinessId(),
+        request.getRuntimeInstructionsList().stream()
+            .map(instruction -> instruction.getTerminate().getAfterElementId())
             .toList());
   }
 
@@ -134,22 +130,6 @@ final class Requests {
         plan.getMappingInstructionsList().stream()
             .map(each -> new Mapping(each.getSourceElementId(), each.getTargetElementId()))
             .toList());
-  }
-
-  private static Activation activation(ModifyProcessInstanceRequest.ActivateInstruction from) {
-    var variables =
-        from.getVariableInstructionsList().stream()
-            .map(each -> new ScopeVariables(each.getScopeId(), variables(each.getVariablesBytes())))
-            .toList();
-    return new Activation(from.getElementId(), from.getAncestorElementInstanceKey(), variables);
-  }
-
-  /// Better refused than forgotten: the instance would do something else than was asked for.
-  private static void refuseIf(boolean given, String rpc, String what) {
-    if (!given) return;
-    throw Status.UNIMPLEMENTED
-        .withDescription("Expected %s without %s, which are not supported yet".formatted(rpc, what))
-        .asRuntimeException();
   }
 
   /// @param maxBytes how large the jobs of an answer may get together

@@ -13,6 +13,7 @@ import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.Deployment;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.EvaluateConditionalResponse;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ProcessInstanceReference;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ProcessMetadata;
+import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.UserTaskProperties;
 import io.grpc.Status;
 import io.skep.domain.engine.Answer.ConditionsEvaluated;
 import io.skep.domain.engine.Answer.InstanceCompleted;
@@ -20,6 +21,7 @@ import io.skep.domain.engine.Answer.InstanceCreated;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.deployment.DeployedProcess;
 import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.usertask.ListenedTask;
 import io.skep.domain.json.JsonObject;
 
 /// From answers to responses.
@@ -55,13 +57,16 @@ final class Responses {
   }
 
   static CreateProcessInstanceResponse created(InstanceCreated answer) {
-    return CreateProcessInstanceResponse.newBuilder()
-        .setProcessDefinitionKey(answer.processDefinitionKey())
-        .setBpmnProcessId(answer.bpmnProcessId())
-        .setVersion(answer.version())
-        .setProcessInstanceKey(answer.processInstanceKey())
-        .setTenantId(answer.tenantId())
-        .build();
+    var response =
+        CreateProcessInstanceResponse.newBuilder()
+            .setProcessDefinitionKey(answer.processDefinitionKey())
+            .setBpmnProcessId(answer.bpmnProcessId())
+            .setVersion(answer.version())
+            .setProcessInstanceKey(answer.processInstanceKey())
+            .setTenantId(answer.tenantId())
+            .addAllTags(answer.tags());
+    if (!answer.businessId().isEmpty()) response.setBusinessId(answer.businessId());
+    return response.build();
   }
 
   static EvaluateConditionalResponse evaluated(ConditionsEvaluated answer) {
@@ -82,7 +87,7 @@ final class Responses {
   static CreateProcessInstanceWithResultResponse completed(
       InstanceCompleted answer, int maxMessageBytes) {
     InstanceCreated instance = answer.instance();
-    var response =
+    var result =
         CreateProcessInstanceWithResultResponse.newBuilder()
             .setProcessDefinitionKey(instance.processDefinitionKey())
             .setBpmnProcessId(instance.bpmnProcessId())
@@ -90,7 +95,9 @@ final class Responses {
             .setProcessInstanceKey(instance.processInstanceKey())
             .setTenantId(instance.tenantId())
             .setVariablesBytes(text(answer.variables()))
-            .build();
+            .addAllTags(instance.tags());
+    if (!instance.businessId().isEmpty()) result.setBusinessId(instance.businessId());
+    CreateProcessInstanceWithResultResponse response = result.build();
     int bytes = response.getSerializedSize();
     if (bytes <= maxMessageBytes) return response;
     // As for other answers (see OpenCalls), but this client has to know which instance it was.
@@ -119,9 +126,26 @@ final class Responses {
             .setVariablesBytes(text(job.variables()))
             .setTenantId(job.tenantId())
             .setKind(kind(job))
-            .setListenerEventType(listenerEventType(job));
-    if (job.kind().isTaskListener()) answer.setUserTask(ListenedTask.of(job));
+            .setListenerEventType(listenerEventType(job))
+            .addAllTags(job.tags());
+    if (job.kind().isTaskListener()) answer.setUserTask(task(ListenedTask.of(job.customHeaders())));
     return answer.build();
+  }
+
+  private static UserTaskProperties task(ListenedTask task) {
+    var properties =
+        UserTaskProperties.newBuilder()
+            .setAction(task.action())
+            .setAssignee(task.assignee())
+            .setDueDate(task.dueDate())
+            .setFollowUpDate(task.followUpDate())
+            .addAllCandidateGroups(task.candidateGroups())
+            .addAllCandidateUsers(task.candidateUsers())
+            .addAllChangedAttributes(task.changedAttributes())
+            .setPriority(task.priority())
+            .setUserTaskKey(task.userTaskKey());
+    if (task.formKey() != 0) properties.setFormKey(task.formKey());
+    return properties.build();
   }
 
   private static JobKind kind(ActivatedJob job) {
@@ -134,6 +158,8 @@ final class Responses {
   private static ListenerEventType listenerEventType(ActivatedJob job) {
     return switch (job.kind()) {
       case BPMN_ELEMENT, AD_HOC_SUB_PROCESS -> ListenerEventType.UNSPECIFIED;
+      // The protocol has no names for these.
+      case BEFORE_ALL_LISTENER, CANCEL_LISTENER -> ListenerEventType.UNSPECIFIED;
       case START_LISTENER -> ListenerEventType.START;
       case END_LISTENER -> ListenerEventType.END;
       case CREATING_LISTENER -> ListenerEventType.CREATING;

@@ -15,12 +15,9 @@ final class Statuses {
 
   private Statuses() {}
 
-  /// The wording is the one of Zeebe: clients show it, and some look for the code in it.
   static StatusRuntimeException of(Rejection rejection, Command command) {
     return status(rejection.reason())
-        .withDescription(
-            "Command '%s' rejected with code '%s': %s"
-                .formatted(command.kind().intent(), rejection.reason(), rejection.message()))
+        .withDescription(rejection.textFor(command))
         .asRuntimeException();
   }
 
@@ -40,7 +37,7 @@ final class Statuses {
   static StatusRuntimeException of(Refused refused) {
     var status =
         switch (refused.reason()) {
-          case NOT_LEADER, UNREACHABLE -> Status.UNAVAILABLE;
+          case NOT_LEADER, UNREACHABLE, NO_SUCH_PARTITION -> Status.UNAVAILABLE;
           case RESOURCE_EXHAUSTED -> Status.RESOURCE_EXHAUSTED;
           // May have been run. Of the codes for that this is the one that clients repeat where no
           // harm can come of it, such as for CompleteJob, and nowhere else: see

@@ -1,30 +1,58 @@
 package io.skep.adapter.grpc;
 
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.TenantFilter;
+import io.grpc.Context;
 import io.grpc.Status;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.RestrictedCommand;
+import io.skep.port.in.TenantScope;
 import java.util.List;
 
-/// Whose things a request is about. There is one tenant: multi-tenancy is off.
+/// Whose things a request is about, and whose its caller may see.
 final class Tenants {
-  static final String DEFAULT = "<default>";
+  static final String DEFAULT = io.skep.domain.engine.Tenants.DEFAULT;
+
+  /// Set for each call while tenants are kept apart.
+  static final Context.Key<TenantScope> SCOPE = Context.keyWithDefault("tenants", TenantScope.OFF);
 
   private Tenants() {}
 
   /// @param rpc named in the refusal
-  /// @throws io.grpc.StatusRuntimeException if it is another tenant
+  /// @throws io.grpc.StatusRuntimeException if it is a tenant that the caller cannot use
   static String of(String rpc, String tenantId) {
-    if (tenantId.isBlank() || tenantId.equals(DEFAULT)) return DEFAULT;
-    throw Status.INVALID_ARGUMENT
-        .withDescription(
-            "Expected to handle gRPC request %s with no tenant or '%s', but the tenant is '%s' and multi-tenancy is disabled"
-                .formatted(rpc, DEFAULT, tenantId))
-        .asRuntimeException();
+    check(rpc, tenantId, SCOPE.get().problemOf(tenantId));
+    return shown(tenantId);
   }
 
   /// @param filter whether the tenants are those given, or whatever tenants the client has
-  /// @throws io.grpc.StatusRuntimeException if another tenant is asked for
+  /// @throws io.grpc.StatusRuntimeException if it is a tenant that the caller cannot use
   static List<String> of(String rpc, TenantFilter filter, List<String> tenantIds) {
-    if (filter != TenantFilter.ASSIGNED) for (String tenantId : tenantIds) of(rpc, tenantId);
-    return List.of(DEFAULT);
+    TenantScope scope = SCOPE.get();
+    if (filter == TenantFilter.ASSIGNED) {
+      check(rpc, "ASSIGNED", scope.problemOfAssigned());
+      return scope.assigned();
+    }
+    if (tenantIds.isEmpty()) return List.of(of(rpc, ""));
+    return tenantIds.stream().map(tenantId -> of(rpc, tenantId)).distinct().toList();
+  }
+
+  private static void check(String rpc, String tenantId, TenantScope.Problem problem) {
+    if (problem == null) return;
+    Status status = problem.isDenied() ? Status.PERMISSION_DENIED : Status.INVALID_ARGUMENT;
+    throw status
+        .withDescription(
+            "Expected to handle gRPC request %s with tenant identifier '%s', but %s"
+                .formatted(rpc, tenantId, problem.reason()))
+        .asRuntimeException();
+  }
+
+  /// The tenant of what was made for a request that names this one.
+  static String shown(String tenantId) {
+    return tenantId.isBlank() ? DEFAULT : tenantId;
+  }
+
+  /// Keeps a command from what its caller may not see.
+  static Command restrict(Command command) {
+    return RestrictedCommand.of(command, SCOPE.get().tenantIds());
   }
 }

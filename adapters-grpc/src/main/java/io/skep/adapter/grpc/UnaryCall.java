@@ -3,6 +3,7 @@ package io.skep.adapter.grpc;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.AttributedCommand;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
 import io.skep.port.in.CommandGateway;
@@ -44,7 +45,7 @@ final class UnaryCall<A extends Answer, R> implements Reply.Listener {
     try {
       Command made = command.get();
       commands.send(
-          made,
+          AttributedCommand.of(Tenants.restrict(made), AccessControl.USERNAME.get()),
           timeoutMs,
           ClientPatience.leftMs(),
           new UnaryCall<>(client, made, answerType, response));

@@ -24,6 +24,7 @@ import io.grpc.reflection.v1.ServerReflectionResponse;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.Rejection;
+import io.skep.port.in.Access;
 import io.skep.port.out.Reply.Answered;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -241,6 +242,7 @@ class GatewayApiServerTest {
             gateway,
             gateway,
             gateway,
+            Access.OPEN,
             Duration.ofSeconds(10),
             Duration.ofMillis(100));
     server.start();

@@ -14,8 +14,11 @@ import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CreateProcessInstance
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CreateProcessInstanceResponse;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CreateProcessInstanceWithResultRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.FailJobRequest;
+import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ProcessInstanceCreationRuntimeInstruction;
+import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ProcessInstanceCreationStartInstruction;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ResolveIncidentRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.SetVariablesRequest;
+import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.TerminateProcessInstanceInstruction;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ThrowErrorRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.UpdateJobRetriesRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.UpdateJobTimeoutRequest;
@@ -24,9 +27,12 @@ import io.grpc.StatusRuntimeException;
 import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.Answer.InstanceCompleted;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.ReferencedCommand;
+import io.skep.domain.engine.element.InstanceDetails;
 import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.engine.instance.InstanceCommand.CreateWithDetails;
 import io.skep.domain.engine.instance.InstanceCommand.ResultRequest;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.job.JobCommand.FailJob;
@@ -68,7 +74,8 @@ class InstanceRpcsTest {
 
     // then
     assertEquals(
-        new CreateProcessInstance("order", -1, 5, VARIABLES, null, "<default>"),
+        new ReferencedCommand(
+            new CreateProcessInstance("order", -1, 5, VARIABLES, null, "<default>"), 9),
         gateway.nextCommand());
     assertEquals(
         CreateProcessInstanceResponse.newBuilder()
@@ -77,8 +84,39 @@ class InstanceRpcsTest {
             .setVersion(3)
             .setProcessInstanceKey(12)
             .setTenantId("<default>")
+            .addTags("vip")
+            .setBusinessId("o-1")
             .build(),
         response);
+  }
+
+  @Test
+  void shouldCreateAnInstanceWithTagsAndABusinessIdUpToAnElement() throws InterruptedException {
+    // given
+    gateway.answerWith(CREATED);
+
+    // when
+    stub.createProcessInstance(
+        CreateProcessInstanceRequest.newBuilder()
+            .setBpmnProcessId("order")
+            .addTags("vip")
+            .setBusinessId("o-1")
+            .addRuntimeInstructions(
+                ProcessInstanceCreationRuntimeInstruction.newBuilder()
+                    .setTerminate(
+                        TerminateProcessInstanceInstruction.newBuilder().setAfterElementId("pay")))
+            .addStartInstructions(
+                ProcessInstanceCreationStartInstruction.newBuilder().setElementId("check"))
+            .build());
+
+    // then
+    assertEquals(
+        new CreateWithDetails(
+            new CreateProcessInstance("order", 0, 0, JsonObject.empty(), null, "<default>"),
+            List.of("check"),
+            new InstanceDetails(List.of("vip"), "o-1", List.of("pay")),
+            false),
+        gateway.nextCommand());
   }
 
   @Test

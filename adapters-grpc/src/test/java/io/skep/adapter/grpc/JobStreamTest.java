@@ -94,6 +94,7 @@ class JobStreamTest {
             .setDeadline(25)
             .setVariables("{\"a\":1}")
             .setTenantId("<default>")
+            .addTags("vip")
             .setListenerEventType(ListenerEventType.UNSPECIFIED)
             .build(),
         client.next().getJobs(0));
@@ -302,7 +303,8 @@ class JobStreamTest {
               number,
               json,
               texts.get(random.nextInt(texts.size())),
-              io.skep.domain.engine.job.JobKind.BPMN_ELEMENT);
+              io.skep.domain.engine.job.JobKind.BPMN_ELEMENT,
+              java.util.List.of());
 
       // when
       var response = ActivateJobsResponse.newBuilder().addJobs(Responses.job(job)).build();

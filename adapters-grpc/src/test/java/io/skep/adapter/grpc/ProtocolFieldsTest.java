@@ -54,19 +54,11 @@ class ProtocolFieldsTest {
           "DeleteResourceRequest.deleteHistory",
           "no history is kept");
 
-  /// The same for a field that many requests have: records do not carry it.
-  private static final String OPERATION_REFERENCE = ".operationReference";
-
   /// Fields of responses that always have their default value, and why.
   private static final Map<String, String> UNSET =
       Map.ofEntries(
           Map.entry("ActivatedJob.kind", "BPMN_ELEMENT is the default"),
-          Map.entry("ActivatedJob.tags", "instances have none"),
           Map.entry("ActivatedJob.userTask", "for listeners of user tasks only"),
-          Map.entry("CreateProcessInstanceResponse.businessId", "refused in the request"),
-          Map.entry("CreateProcessInstanceResponse.tags", "refused in the request"),
-          Map.entry("CreateProcessInstanceWithResultResponse.businessId", "refused in the request"),
-          Map.entry("CreateProcessInstanceWithResultResponse.tags", "refused in the request"),
           Map.entry("DeleteResourceResponse.batchOperation", "no history is kept"),
           Map.entry("Deployment.decision", "not in this deployment"),
           Map.entry("Deployment.decisionRequirements", "not in this deployment"),
@@ -118,7 +110,6 @@ class ProtocolFieldsTest {
     }
 
     // then
-    ignored.removeIf(field -> field.endsWith(OPERATION_REFERENCE));
     var outdated = new TreeSet<>(IGNORED.keySet());
     outdated.removeIf(listed -> ignored.removeIf(field -> isWithin(field, listed)));
     assertEquals(Set.of(), ignored, "neither heeded nor refused, nor in the list above");

@@ -68,21 +68,6 @@ class RefusedRequestsTest {
   }
 
   @Test
-  void shouldRefuseWhatItWouldHaveToForget() {
-    // when
-    var failure =
-        failure(
-            () ->
-                stub.createProcessInstance(
-                    CreateProcessInstanceRequest.newBuilder().addTags("late").build()));
-
-    // then
-    assertEquals(Status.Code.UNIMPLEMENTED, failure.getStatus().getCode());
-    assertTrue(failure.getMessage().contains("tags"), failure::getMessage);
-    assertTrue(gateway.sent.isEmpty());
-  }
-
-  @Test
   void shouldRefuseRequestsThatAreTooLarge() {
     // when
     var failure =

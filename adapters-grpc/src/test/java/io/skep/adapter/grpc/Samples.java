@@ -17,7 +17,8 @@ import java.util.List;
 
 /// What partitions answer in the tests.
 final class Samples {
-  static final InstanceCreated CREATED = new InstanceCreated(11, "order", 3, 12, "<default>");
+  static final InstanceCreated CREATED =
+      new InstanceCreated(11, "order", 3, 12, "<default>", List.of("vip"), "o-1");
   static final JsonObject VARIABLES = json("{\"a\":1}");
 
   static final DecisionEvaluated EVALUATED = evaluated();
@@ -79,7 +80,8 @@ final class Samples {
         25,
         json(variables),
         "<default>",
-        io.skep.domain.engine.job.JobKind.BPMN_ELEMENT);
+        io.skep.domain.engine.job.JobKind.BPMN_ELEMENT,
+        List.of("vip"));
   }
 
   static JsonObject json(String text) {

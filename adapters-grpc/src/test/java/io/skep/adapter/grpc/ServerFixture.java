@@ -12,6 +12,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.skep.port.in.Access;
 import java.time.Duration;
 import org.junit.jupiter.api.function.Executable;
 
@@ -63,6 +64,10 @@ final class ServerFixture implements AutoCloseable {
   }
 
   static GatewayApiServer server(GatewayApiSettings settings, FakeGateway gateway) {
+    return server(settings, gateway, Access.OPEN);
+  }
+
+  static GatewayApiServer server(GatewayApiSettings settings, FakeGateway gateway, Access access) {
     return new GatewayApiServer(
         settings,
         LOOPS,
@@ -71,7 +76,8 @@ final class ServerFixture implements AutoCloseable {
         gateway,
         gateway,
         gateway,
-        gateway);
+        gateway,
+        access);
   }
 
   static GatewayApiSettings settings(

@@ -90,7 +90,8 @@ class TaskListenerJobsTest {
             9,
             parse("{}".getBytes(UTF_8)),
             "<default>",
-            JobKind.ASSIGNING_LISTENER);
+            JobKind.ASSIGNING_LISTENER,
+            List.of());
 
     // when
     var task = Responses.job(job).getUserTask();

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /// Which page lies at which path. The short paths are answered straight and not by a redirect,
@@ -19,12 +21,36 @@ final class Endpoints {
   /// What is done by a POST.
   private final Map<String, Supplier<Response>> actions = new LinkedHashMap<>();
 
+  private final TestPages tests;
+  private final ExporterPages exporters;
+  private final BackupPages backups;
+
   @Inject
-  Endpoints(StatusPages status, MetricsPage metrics, Optional<ClusterPlan> plan) {
-    at(metrics::page, "/metrics", "/actuator/prometheus");
+  Endpoints(
+      StatusPages status,
+      MetricsPage metrics,
+      Optional<ClusterPlan> plan,
+      TestPages tests,
+      ExporterPages exporters,
+      BackupPages backups,
+      HistoryMeters history) {
+    this.tests = tests;
+    this.exporters = exporters;
+    this.backups = backups;
+    at(
+        () -> {
+          history.refresh();
+          return metrics.page();
+        },
+        "/metrics",
+        "/actuator/prometheus");
     at(status::readiness, "/ready", "/actuator/health/readiness");
     at(status::startup, "/startup", "/actuator/health/startup");
-    at(status::health, "/health", "/actuator/health/status", "/actuator/health");
+    at(
+        () -> status.health(exporters.problems(), backups.problem(), history.problems()),
+        "/health",
+        "/actuator/health/status",
+        "/actuator/health");
     at(status::liveness, "/actuator/health/liveness");
     at(status::info, "/actuator/info");
     at(status::partitions, "/actuator/partitions");
@@ -37,11 +63,22 @@ final class Endpoints {
             });
     List<String> paths = new ArrayList<>(pages.keySet());
     paths.addAll(actions.keySet());
+    paths.addAll(tests.paths());
+    paths.addAll(exporters.paths());
+    paths.addAll(backups.paths());
     at(() -> StatusPages.index(paths), "/", "/actuator");
   }
 
   private void at(Supplier<Response> page, String... paths) {
     for (String path : paths) pages.put(path, page);
+  }
+
+  /// @param body as it came
+  CompletionStage<Response> answer(String method, String target, Sender sender, byte[] body) {
+    CompletionStage<Response> later = tests.answer(method, path(target), sender, body);
+    if (later == null) later = exporters.answer(method, path(target), query(target), sender);
+    if (later == null) later = backups.answer(method, path(target), sender, body);
+    return later == null ? CompletableFuture.completedStage(answer(method, target, sender)) : later;
   }
 
   /// @param method such as `GET`
@@ -69,13 +106,17 @@ final class Endpoints {
     return page.get();
   }
 
-  private static Response notAllowed(String method, String path, String expected, String allow) {
+  static Response notAllowed(String method, String path, String expected, String allow) {
     return Response.error(
             405,
             "Method Not Allowed",
             path,
             "Expected %s, but it is %s".formatted(expected, method))
         .with("Allow", allow);
+  }
+
+  private static String query(String target) {
+    return target.substring(target.indexOf('?') + 1);
   }
 
   private static String path(String target) {

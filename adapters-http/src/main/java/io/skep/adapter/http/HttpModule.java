@@ -7,14 +7,21 @@ import dagger.Provides;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.skep.port.in.Backups;
+import io.skep.port.in.ClusterClock;
 import io.skep.port.in.ClusterPlan;
+import io.skep.port.in.ClusterPurge;
+import io.skep.port.in.Exporting;
+import io.skep.port.in.HistoryMoves;
+import io.skep.port.in.ScheduledBackups;
 import io.skep.port.out.GatewayMetrics;
 import io.skep.port.out.PartitionMetrics;
 import jakarta.inject.Singleton;
 
 /// The Monitoring API and the meters that it shows. Needs [MonitoringSettings], NodeStatus and
-/// TopologyQuery, and takes [ClusterPlan] where there is one; offers [MonitoringServer], whose
-/// constructor Dagger finds by itself.
+/// TopologyQuery, and takes [ClusterPlan], [Exporting], [ClusterClock], [ClusterPurge], [Backups]
+/// and [HistoryMoves] where there are such; offers [MonitoringServer], whose constructor Dagger
+/// finds by itself.
 @Module
 public interface HttpModule {
   @Binds
@@ -28,6 +35,24 @@ public interface HttpModule {
 
   @BindsOptionalOf
   ClusterPlan clusterPlan();
+
+  @BindsOptionalOf
+  Exporting exporting();
+
+  @BindsOptionalOf
+  ClusterClock clusterClock();
+
+  @BindsOptionalOf
+  ClusterPurge clusterPurge();
+
+  @BindsOptionalOf
+  Backups backups();
+
+  @BindsOptionalOf
+  ScheduledBackups scheduledBackups();
+
+  @BindsOptionalOf
+  HistoryMoves historyMoves();
 
   @Provides
   @Singleton

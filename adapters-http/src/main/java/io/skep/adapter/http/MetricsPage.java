@@ -12,17 +12,24 @@ final class MetricsPage {
   private final PrometheusMeterRegistry registry;
   private final ProcessMeters process;
   private final StatusMeters status;
+  private final BackupMeters backups;
 
   @Inject
-  MetricsPage(PrometheusMeterRegistry registry, ProcessMeters process, StatusMeters status) {
+  MetricsPage(
+      PrometheusMeterRegistry registry,
+      ProcessMeters process,
+      StatusMeters status,
+      BackupMeters backups) {
     this.registry = registry;
     this.process = process;
     this.status = status;
+    this.backups = backups;
   }
 
   Response page() {
     process.bind();
     status.refresh();
+    backups.refresh();
     return Response.text(CONTENT_TYPE, registry.scrape(CONTENT_TYPE));
   }
 }

@@ -17,6 +17,7 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.timeout.WriteTimeoutHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.skep.port.in.Access;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.net.InetSocketAddress;
@@ -36,6 +37,7 @@ public final class MonitoringServer {
   private final MonitoringSettings settings;
   private final Endpoints endpoints;
   private final ProcessMeters process;
+  private final Access access;
   private final Duration idle;
   private final Duration request;
   private EventLoopGroup loop;
@@ -43,19 +45,22 @@ public final class MonitoringServer {
   private Channel listener;
 
   @Inject
-  MonitoringServer(MonitoringSettings settings, Endpoints endpoints, ProcessMeters process) {
-    this(settings, endpoints, process, Duration.ofSeconds(60), Duration.ofSeconds(10));
+  MonitoringServer(
+      MonitoringSettings settings, Endpoints endpoints, ProcessMeters process, Access access) {
+    this(settings, endpoints, process, access, Duration.ofSeconds(60), Duration.ofSeconds(10));
   }
 
   MonitoringServer(
       MonitoringSettings settings,
       Endpoints endpoints,
       ProcessMeters process,
+      Access access,
       Duration idle,
       Duration request) {
     this.settings = settings;
     this.endpoints = endpoints;
     this.process = process;
+    this.access = access;
     this.idle = idle;
     this.request = request;
   }
@@ -124,6 +129,7 @@ public final class MonitoringServer {
               new HttpServerCodec(MAX_LINE_BYTES, MAX_HEADER_BYTES, 8192),
               new HttpServerKeepAliveHandler(),
               new HttpObjectAggregator(MAX_BODY_BYTES),
+              new Administrators(access),
               new RequestHandler(endpoints, deadline));
     }
   }

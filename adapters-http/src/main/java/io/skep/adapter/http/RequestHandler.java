@@ -5,6 +5,7 @@ import static io.netty.handler.codec.http.HttpHeaderNames.CONTENT_LENGTH;
 import static io.netty.handler.codec.http.HttpHeaderNames.CONTENT_TYPE;
 import static io.netty.handler.codec.http.HttpHeaderValues.CLOSE;
 
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -20,6 +21,8 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,12 +54,30 @@ final class RequestHandler extends ChannelInboundHandlerAdapter {
 
   private void answer(ChannelHandlerContext context, FullHttpRequest request) {
     answering = true;
-    FullHttpResponse response;
+    boolean malformed = request.decoderResult().isFailure();
+    boolean headOnly = request.method().equals(HttpMethod.HEAD);
+    CompletionStage<Response> answer;
     try {
-      response = response(request);
+      answer =
+          malformed
+              ? CompletableFuture.completedStage(refuse(request.decoderResult().cause()))
+              : answer(request);
     } finally {
       request.release();
     }
+    answer.thenAccept(
+        response -> {
+          // Some answers come from elsewhere.
+          if (context.executor().inEventLoop()) write(context, response, headOnly, malformed);
+          else context.executor().execute(() -> write(context, response, headOnly, malformed));
+        });
+  }
+
+  private void write(
+      ChannelHandlerContext context, Response answer, boolean headOnly, boolean malformed) {
+    FullHttpResponse response = encode(answer, headOnly);
+    // Where a malformed request ends and the next one begins is anybody's guess.
+    if (malformed) response.headers().set(CONNECTION, CLOSE);
     context
         .writeAndFlush(response)
         .addListener(
@@ -85,21 +106,17 @@ final class RequestHandler extends ChannelInboundHandlerAdapter {
     waiting.clear();
   }
 
-  private FullHttpResponse response(FullHttpRequest request) {
-    boolean malformed = request.decoderResult().isFailure();
-    Response answer = malformed ? refuse(request.decoderResult().cause()) : answer(request);
-    FullHttpResponse response = encode(answer, request.method().equals(HttpMethod.HEAD));
-    // Where a malformed request ends and the next one begins is anybody's guess.
-    if (malformed) response.headers().set(CONNECTION, CLOSE);
-    return response;
-  }
-
-  private Response answer(FullHttpRequest request) {
+  private CompletionStage<Response> answer(FullHttpRequest request) {
     try {
-      return endpoints.answer(request.method().name(), request.uri(), Sender.of(request.headers()));
+      return endpoints.answer(
+          request.method().name(),
+          request.uri(),
+          Sender.of(request.headers()),
+          ByteBufUtil.getBytes(request.content()));
     } catch (RuntimeException e) {
       LOG.error("Expected to answer {} {}, but it failed", request.method(), request.uri(), e);
-      return Response.error(500, "Internal Server Error", request.uri(), e.toString());
+      return CompletableFuture.completedStage(
+          Response.error(500, "Internal Server Error", request.uri(), e.toString()));
     }
   }
 
@@ -116,7 +133,7 @@ final class RequestHandler extends ChannelInboundHandlerAdapter {
     };
   }
 
-  private static FullHttpResponse encode(Response answer, boolean headOnly) {
+  static FullHttpResponse encode(Response answer, boolean headOnly) {
     var response =
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1,

@@ -14,6 +14,11 @@ record Response(int status, String contentType, byte[] body, Map<String, String>
     return new Response(200, contentType, body.getBytes(UTF_8), Map.of());
   }
 
+  /// It is done, and there is nothing to say.
+  static Response empty(int status) {
+    return new Response(status, "application/json", new byte[0], Map.of());
+  }
+
   /// @param value as [JsonText] takes it
   static Response json(int status, Object value) {
     return new Response(status, "application/json", JsonText.of(value).getBytes(UTF_8), Map.of());

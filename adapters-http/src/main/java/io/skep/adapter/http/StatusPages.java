@@ -7,6 +7,7 @@ import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.in.NodeStatus.Report;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +32,15 @@ final class StatusPages {
     return page(status.readiness());
   }
 
-  Response health() {
-    return page(status.health());
+  /// @param exporters what is wrong with them. It is told, and does not make the process ill: no
+  ///   restart would help, and some do that to whoever is
+  /// @param backups likewise, as is `history`
+  Response health(String exporters, String backups, String history) {
+    var checks = new ArrayList<>(status.health().checks());
+    if (!exporters.isEmpty()) checks.add(new Check("exporters", true, exporters));
+    if (!backups.isEmpty()) checks.add(new Check("backups", true, backups));
+    if (!history.isEmpty()) checks.add(new Check("history", true, history));
+    return page(new Report(checks));
   }
 
   Response liveness() {
@@ -46,7 +54,9 @@ final class StatusPages {
       components.put(
           check.name(),
           check.isUp()
-              ? Map.of("status", "UP")
+              ? check.detail().isEmpty()
+                  ? Map.of("status", "UP")
+                  : fields("status", "UP", "details", Map.of("problem", check.detail()))
               : fields("status", "DOWN", "details", Map.of("missing", check.detail())));
     }
     var missing =

@@ -3,7 +3,9 @@ package io.skep.adapter.http;
 import io.skep.adapter.http.MonitoringSettings.Property;
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.Topology;
+import io.skep.port.in.Access;
 import io.skep.port.in.ClusterPlan;
+import io.skep.port.in.HistoryMoves.MoveReport;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.out.Credentials;
 import java.io.ByteArrayOutputStream;
@@ -32,7 +34,13 @@ final class MonitoringFixture implements AutoCloseable {
   final GatewayMeters gateway;
   final MonitoringServer server;
   final FakePlan plan = new FakePlan();
+  final FakeClock clock = new FakeClock();
+  final FakePurge purge = new FakePurge();
+  final FakeExporting exporting = new FakeExporting();
+  List<MoveReport> moves = List.of(new MoveReport(1, 0, ""));
   Topology topology = Topology.unknown();
+  final FakeBackups backups = new FakeBackups();
+  final FakeSchedule scheduled = new FakeSchedule();
   private final HttpClient client = HttpClient.newHttpClient();
 
   MonitoringFixture() {
@@ -60,16 +68,28 @@ final class MonitoringFixture implements AutoCloseable {
         new Endpoints(
             new StatusPages(status, settings),
             new MetricsPage(
-                registry, process, new StatusMeters(registry, status, () -> topology, settings)),
-            Optional.of(plan));
-    server = new MonitoringServer(settings, endpoints, process, idle, request);
+                registry,
+                process,
+                new StatusMeters(registry, status, () -> topology, settings),
+                new BackupMeters(registry, Optional.of(backups), Optional.of(scheduled))),
+            Optional.of(plan),
+            new TestPages(Optional.of(clock), Optional.of(purge)),
+            new ExporterPages(Optional.of(exporting)),
+            new BackupPages(Optional.of(backups), Optional.of(scheduled)),
+            new HistoryMeters(registry, Optional.of(() -> moves)));
+    server = new MonitoringServer(settings, endpoints, process, Access.OPEN, idle, request);
     server.start();
   }
 
   HttpResponse<String> send(String method, String path) throws Exception {
+    return send(method, path, "");
+  }
+
+  HttpResponse<String> send(String method, String path, String body) throws Exception {
     return client.send(
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + path))
-            .method(method, BodyPublishers.noBody())
+            .method(
+                method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
             .build(),
         BodyHandlers.ofString());
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.port.in.Access;
 import java.net.ConnectException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -208,7 +209,7 @@ class MonitoringServerTest {
             List.of(),
             Map.of());
     var registry = HttpModule.registry();
-    var second = new MonitoringServer(settings, null, new ProcessMeters(registry));
+    var second = new MonitoringServer(settings, null, new ProcessMeters(registry), Access.OPEN);
 
     // when
     var failure = assertThrows(IllegalStateException.class, second::start);

@@ -1,5 +1,7 @@
 package io.skep.adapter.raft;
 
+import io.skep.adapter.raft.membership.ClusterMembership;
+import io.skep.adapter.raft.membership.DataClaim;
 import io.skep.port.out.LogException;
 import java.util.Map;
 import java.util.Set;

@@ -1,6 +1,15 @@
 package io.skep.adapter.raft;
 
 import io.skep.adapter.raft.disk.Disk;
+import io.skep.adapter.raft.membership.AddressBook;
+import io.skep.adapter.raft.membership.ClusterMembership;
+import io.skep.adapter.raft.membership.GossipNode;
+import io.skep.adapter.raft.membership.PeerAddresses;
+import io.skep.adapter.raft.ratis.Inspections;
+import io.skep.adapter.raft.ratis.PeerNames;
+import io.skep.adapter.raft.ratis.Promises;
+import io.skep.adapter.raft.ratis.RatisServer;
+import io.skep.adapter.raft.ratis.ReplicationGate;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Broker;
 import io.skep.port.in.DiskRoom;
@@ -14,7 +23,7 @@ import java.util.List;
 
 /// A broker's internal API: Ratis' server with its port, which gossip shares.
 @Singleton
-final class BrokerInternalApi implements InternalApi {
+public final class BrokerInternalApi implements InternalApi {
   private final InternalApiSettings settings;
   private final ClusterMembership membership;
   private final PeerAddresses addresses;
@@ -24,7 +33,7 @@ final class BrokerInternalApi implements InternalApi {
   private boolean abandoned;
 
   @Inject
-  BrokerInternalApi(
+  public BrokerInternalApi(
       InternalApiSettings settings,
       ClusterMembership membership,
       PeerAddresses addresses,
@@ -32,7 +41,7 @@ final class BrokerInternalApi implements InternalApi {
     this(settings, membership, addresses, disk, new Promises(Disk.REAL::syncDirectory));
   }
 
-  BrokerInternalApi(
+  public BrokerInternalApi(
       InternalApiSettings settings,
       ClusterMembership membership,
       PeerAddresses addresses,
@@ -127,7 +136,7 @@ final class BrokerInternalApi implements InternalApi {
   }
 
   /// @throws IllegalStateException if it is not running
-  synchronized RunningApi running() {
+  public synchronized RunningApi running() {
     if (running == null) {
       throw new IllegalStateException(
           "Expected the internal API to run before a partition is opened, but it does not");

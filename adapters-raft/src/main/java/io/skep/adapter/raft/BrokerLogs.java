@@ -1,6 +1,8 @@
 package io.skep.adapter.raft;
 
 import io.skep.adapter.raft.disk.Disk;
+import io.skep.adapter.raft.log.SingleReplicaLog;
+import io.skep.adapter.raft.ratis.RatisPartitionLog;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.port.out.PartitionLog;
 import io.skep.port.out.PartitionLogs;
@@ -11,18 +13,18 @@ import jakarta.inject.Singleton;
 /// Opens this broker's partitions: in Ratis' server those that others have copies of, the rest
 /// without it.
 @Singleton
-final class BrokerLogs implements PartitionLogs {
+public final class BrokerLogs implements PartitionLogs {
   private final InternalApiSettings settings;
   private final BrokerInternalApi api;
   private final Disk disk;
 
   @Inject
-  BrokerLogs(InternalApiSettings settings, BrokerInternalApi api) {
+  public BrokerLogs(InternalApiSettings settings, BrokerInternalApi api) {
     this(settings, api, Disk.REAL);
   }
 
   /// @param disk where logs are that Ratis does not write
-  BrokerLogs(InternalApiSettings settings, BrokerInternalApi api, Disk disk) {
+  public BrokerLogs(InternalApiSettings settings, BrokerInternalApi api, Disk disk) {
     this.settings = settings;
     this.api = api;
     this.disk = disk;

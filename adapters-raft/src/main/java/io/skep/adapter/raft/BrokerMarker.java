@@ -1,8 +1,11 @@
 package io.skep.adapter.raft;
 
 import io.skep.adapter.raft.disk.Disk;
+import io.skep.adapter.raft.disk.DurableFiles;
 import io.skep.adapter.raft.disk.OwnerOnly;
 import io.skep.adapter.raft.disk.PlainDigits;
+import io.skep.adapter.raft.membership.DataClaim;
+import io.skep.adapter.raft.ratis.RatisServer;
 import io.skep.port.out.LogException;
 import java.io.IOException;
 import java.io.StringReader;
@@ -24,7 +27,7 @@ import java.util.UUID;
 /// anything, and entries that were acknowledged could be lost. Ratis creates a missing log without
 /// a word; so this file remembers. If the file is lost with the logs, other brokers remember: see
 /// [Admission].
-final class BrokerMarker implements AutoCloseable {
+public final class BrokerMarker implements AutoCloseable {
   private static final String FORMAT = "1";
   private static final String PARTITION = "partition.";
   private static final String PARTITIONS = "partitions";
@@ -168,13 +171,13 @@ final class BrokerMarker implements AutoCloseable {
 
   /// The id of a partition's group. What is there already keeps the id that it was made with, which
   /// up to version 0.1.0 depended on the user's language.
-  synchronized UUID groupOf(int partitionId) {
+  public synchronized UUID groupOf(int partitionId) {
     UUID known = partitions.get(partitionId);
     return known != null ? known : RatisServer.groupId(identity.get("cluster"), partitionId);
   }
 
   /// Where a partition's log, votes and snapshots are.
-  Path logOf(UUID group) {
+  public Path logOf(UUID group) {
     return file.resolveSibling(PARTITIONS).resolve(group.toString());
   }
 
@@ -186,7 +189,7 @@ final class BrokerMarker implements AutoCloseable {
   /// To be asked before a partition is opened.
   ///
   /// @throws LogException if this broker has held the partition before and its log is gone
-  synchronized void expectLog(int partitionId, UUID group) {
+  public synchronized void expectLog(int partitionId, UUID group) {
     if (!partitions.containsKey(partitionId)) return;
     Path log = logOf(group);
     if (Files.exists(log.resolve("current").resolve("raft-meta"))) return;
@@ -199,7 +202,7 @@ final class BrokerMarker implements AutoCloseable {
 
   /// From now on the partition's log must be there. To be called before anything in it is
   /// acknowledged.
-  synchronized void remember(int partitionId, UUID group) {
+  public synchronized void remember(int partitionId, UUID group) {
     if (!group.equals(partitions.put(partitionId, group))) persist();
   }
 

@@ -1,5 +1,11 @@
 package io.skep.adapter.raft;
 
+import io.skep.adapter.raft.membership.GossipLinks;
+import io.skep.adapter.raft.membership.GossipService;
+import io.skep.adapter.raft.ratis.Inspections;
+import io.skep.adapter.raft.ratis.PromisedCall;
+import io.skep.adapter.raft.ratis.Promises;
+import io.skep.adapter.raft.ratis.ReplicationGate;
 import java.util.EnumSet;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcServices;

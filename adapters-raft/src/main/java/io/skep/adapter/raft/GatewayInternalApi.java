@@ -1,17 +1,20 @@
 package io.skep.adapter.raft;
 
+import io.skep.adapter.raft.membership.ClusterMembership;
+import io.skep.adapter.raft.membership.GossipNode;
+import io.skep.adapter.raft.membership.ProfileCodec;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 
 /// The internal API of a gateway without a broker: it connects to brokers, and listens nowhere.
 @Singleton
-final class GatewayInternalApi implements InternalApi {
+public final class GatewayInternalApi implements InternalApi {
   private final GatewayMemberSettings settings;
   private final ClusterMembership membership;
   private GossipNode gossip;
 
   @Inject
-  GatewayInternalApi(GatewayMemberSettings settings, ClusterMembership membership) {
+  public GatewayInternalApi(GatewayMemberSettings settings, ClusterMembership membership) {
     this.settings = settings;
     this.membership = membership;
   }

@@ -3,6 +3,7 @@ package io.skep.adapter.raft;
 import dagger.Binds;
 import dagger.Module;
 import dagger.Provides;
+import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.port.out.Membership;
 import jakarta.inject.Singleton;
 

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /// The threads beside those of Ratis: one that looks after all partitions at regular times, and one
 /// that writes snapshots, one after the other so that partitions do not fight for the disk.
-final class Housekeeping implements AutoCloseable {
+public final class Housekeeping implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
 
   private final ScheduledExecutorService clock =
@@ -27,7 +27,7 @@ final class Housekeeping implements AutoCloseable {
   /// it is not done twice at a time. It may block, others do not wait for it.
   ///
   /// @param periodMs 1 or more; also before the first time
-  Cancellable every(long periodMs, Runnable task) {
+  public Cancellable every(long periodMs, Runnable task) {
     var running = new AtomicBoolean();
     var failures = new AtomicInteger();
     Runnable once =
@@ -53,7 +53,7 @@ final class Housekeeping implements AutoCloseable {
     return () -> future.cancel(false);
   }
 
-  ExecutorService snapshots() {
+  public ExecutorService snapshots() {
     return snapshots;
   }
 
@@ -70,7 +70,7 @@ final class Housekeeping implements AutoCloseable {
   }
 
   /// Something that goes on until it is cancelled.
-  interface Cancellable {
+  public interface Cancellable {
     void cancel();
   }
 }

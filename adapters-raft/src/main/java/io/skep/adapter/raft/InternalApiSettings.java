@@ -1,6 +1,7 @@
 package io.skep.adapter.raft;
 
 import io.skep.adapter.raft.log.LogWriter;
+import io.skep.adapter.raft.ratis.RatisProperties;
 import io.skep.domain.cluster.Address;
 import io.skep.port.out.Credentials;
 import java.nio.file.Path;

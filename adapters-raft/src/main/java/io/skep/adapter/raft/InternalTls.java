@@ -11,16 +11,16 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 
 /// TLS on the internal API, in which both ends show that they are members.
-final class InternalTls {
+public final class InternalTls {
   private InternalTls() {}
 
   /// Has Ratis ask for certificates, and show ours.
-  static void require(Parameters parameters, Credentials credentials) {
+  public static void require(Parameters parameters, Credentials credentials) {
     GrpcConfigKeys.TLS.setConf(
         parameters, new GrpcTlsConfig(credentials.keyManager(), credentials.trustManager(), true));
   }
 
-  static SslContext ofClient(Credentials credentials) {
+  public static SslContext ofClient(Credentials credentials) {
     try {
       var builder =
           SslContextBuilder.forClient()

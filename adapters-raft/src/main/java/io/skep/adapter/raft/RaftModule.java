@@ -3,20 +3,32 @@ package io.skep.adapter.raft;
 import dagger.Binds;
 import dagger.Module;
 import dagger.Provides;
+import io.skep.adapter.raft.backup.BackupSettings;
+import io.skep.adapter.raft.backup.StoredBackups;
+import io.skep.adapter.raft.membership.ClusterMembership;
+import io.skep.adapter.raft.membership.PeerAddresses;
+import io.skep.port.out.BackupStore;
 import io.skep.port.out.DataDisk;
 import io.skep.port.out.Membership;
 import io.skep.port.out.PartitionLogs;
+import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 
-/// A broker's replicated logs and its place in the cluster. Needs [InternalApiSettings] and
-/// [io.skep.port.in.DiskRoom].
+/// A broker's replicated logs and its place in the cluster. Needs [InternalApiSettings],
+/// [DataPlace], [BackupSettings] and [io.skep.port.in.DiskRoom].
 @Module
 public interface RaftModule {
-  @Binds
-  InternalApi internalApi(BrokerInternalApi api);
+  @Provides
+  static InternalApi internalApi(
+      DataPlace place, Provider<BrokerInternalApi> api, Provider<MemoryLogs> memory) {
+    return place == DataPlace.MEMORY ? memory.get() : api.get();
+  }
 
-  @Binds
-  PartitionLogs partitionLogs(BrokerLogs logs);
+  @Provides
+  static PartitionLogs partitionLogs(
+      DataPlace place, Provider<BrokerLogs> logs, Provider<MemoryLogs> memory) {
+    return place == DataPlace.MEMORY ? memory.get() : logs.get();
+  }
 
   @Binds
   Membership membership(ClusterMembership membership);
@@ -26,6 +38,9 @@ public interface RaftModule {
 
   @Binds
   DataDisk dataDisk(DataDirectory directory);
+
+  @Binds
+  BackupStore backupStore(StoredBackups backups);
 
   @Provides
   @Singleton

@@ -1,5 +1,8 @@
 package io.skep.adapter.raft;
 
+import io.skep.adapter.raft.log.MemberLog;
+import io.skep.adapter.raft.membership.GossipNode;
+import io.skep.adapter.raft.ratis.RatisServer;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -12,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /// What exists between the start and the stop of a broker's internal API.
 ///
 /// @param logs those that are open
-record RunningApi(
+public record RunningApi(
     BrokerMarker marker,
     Admission admission,
     RatisServer server,

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.raft.RecordingReplica.Outcome;
+import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.port.out.LogException;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.raft.Cluster.Broker;
+import io.skep.adapter.raft.membership.DataClaim;
 import io.skep.port.out.LogException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,6 +2,10 @@ package io.skep.adapter.raft;
 
 import io.skep.adapter.raft.RecordingReplica.Outcome;
 import io.skep.adapter.raft.disk.Disk;
+import io.skep.adapter.raft.membership.ClusterMembership;
+import io.skep.adapter.raft.membership.PeerAddresses;
+import io.skep.adapter.raft.ratis.Promises;
+import io.skep.adapter.raft.ratis.RatisPartitionLog;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
@@ -20,7 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 
 /// Brokers in this process that talk over the loopback interface.
-final class Cluster implements AutoCloseable {
+public final class Cluster implements AutoCloseable {
   String name = "test-" + UUID.randomUUID();
   String host = "127.0.0.1";
   int port;
@@ -34,9 +38,9 @@ final class Cluster implements AutoCloseable {
   /// What [#commit] has had committed, in order.
   final List<String> committed = new CopyOnWriteArrayList<>();
 
-  Duration electionTimeout = Duration.ofMillis(200);
+  public Duration electionTimeout = Duration.ofMillis(200);
   Duration snapshotInterval = Duration.ofHours(1);
-  long entriesBetweenSnapshots = Long.MAX_VALUE;
+  public long entriesBetweenSnapshots = Long.MAX_VALUE;
   long bytesBetweenSnapshots = Long.MAX_VALUE;
   long entriesKept = 0;
   Credentials credentials;
@@ -47,7 +51,7 @@ final class Cluster implements AutoCloseable {
   Kind kind = Kind.SINGLE_REPLICA;
 
   /// Where logs are that Ratis does not write.
-  Disk disk = Disk.REAL;
+  public Disk disk = Disk.REAL;
 
   enum Kind {
     SINGLE_REPLICA,
@@ -55,15 +59,15 @@ final class Cluster implements AutoCloseable {
   }
 
   /// What has a broker's disk keep names in a directory, by its node id.
-  IntFunction<Promises.Sync> sync = _ -> Disk.REAL::syncDirectory;
+  public IntFunction<Promises.Sync> sync = _ -> Disk.REAL::syncDirectory;
 
-  Cluster(Path directory, int size, int partitionCount) {
+  public Cluster(Path directory, int size, int partitionCount) {
     this.directory = directory;
     this.size = size;
     this.partitionCount = partitionCount;
   }
 
-  InternalApiSettings settings(int nodeId) {
+  public InternalApiSettings settings(int nodeId) {
     return new InternalApiSettings(
         nodeId,
         size,
@@ -91,7 +95,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /// Starts a broker that is down and opens its partitions.
-  Broker start(int nodeId) {
+  public Broker start(int nodeId) {
     var broker = new Broker(nodeId);
     broker.open();
     return broker;
@@ -101,12 +105,12 @@ final class Cluster implements AutoCloseable {
     return new Broker(nodeId);
   }
 
-  Broker broker(int nodeId) {
+  public Broker broker(int nodeId) {
     return brokers.get(nodeId);
   }
 
   /// The broker that leads a partition, as soon as one does. It may lose the lead at any time.
-  Broker leader(int partitionId) {
+  public Broker leader(int partitionId) {
     var found = new AtomicReference<Broker>();
     RecordingReplica.await(
         "a leader",
@@ -121,7 +125,7 @@ final class Cluster implements AutoCloseable {
 
   /// Has an entry committed by whoever leads, though the lead may move meanwhile. It may be there
   /// twice then.
-  void commit(String text) {
+  public void commit(String text) {
     for (Outcome outcome = null; outcome == null || outcome.committed.get() == 0; ) {
       outcome = leader(1).propose(text);
       RecordingReplica.await("'" + text + "' to end", outcome::hasEnded);
@@ -136,12 +140,12 @@ final class Cluster implements AutoCloseable {
       if (replica.misled != null) throw new AssertionError(replica.misled);
   }
 
-  final class Broker {
-    final int nodeId;
-    final BrokerInternalApi api;
-    final FakeRoom room = new FakeRoom();
-    final Map<Integer, RecordingReplica> replicas = new ConcurrentHashMap<>();
-    final Map<Integer, PartitionLog> logs = new ConcurrentHashMap<>();
+  public final class Broker {
+    public final int nodeId;
+    public final BrokerInternalApi api;
+    public final FakeRoom room = new FakeRoom();
+    public final Map<Integer, RecordingReplica> replicas = new ConcurrentHashMap<>();
+    public final Map<Integer, PartitionLog> logs = new ConcurrentHashMap<>();
     private final InternalApiSettings settings;
 
     private Broker(int nodeId) {
@@ -163,7 +167,7 @@ final class Cluster implements AutoCloseable {
       addresses.put(nodeId, api.port());
     }
 
-    void open() {
+    public void open() {
       for (Replicas partition :
           PartitionDistribution.roundRobin(size, partitionCount, size).of(nodeId)) {
         var replica = new RecordingReplica();
@@ -173,40 +177,40 @@ final class Cluster implements AutoCloseable {
       }
     }
 
-    PartitionLog open(Replicas partition, Replica replica) {
+    public PartitionLog open(Replicas partition, Replica replica) {
       return kind == Kind.RATIS
           ? RatisPartitionLog.open(partition, replica, settings, api.running())
           : new BrokerLogs(settings, api, disk).open(partition, replica);
     }
 
-    boolean leads(int partitionId) {
+    public boolean leads(int partitionId) {
       var replica = replicas.get(partitionId);
       return replica != null && replica.leading;
     }
 
-    RecordingReplica replica() {
+    public RecordingReplica replica() {
       return replicas.get(1);
     }
 
-    PartitionLog log() {
+    public PartitionLog log() {
       return logs.get(1);
     }
 
-    Outcome propose(String text) {
+    public Outcome propose(String text) {
       var outcome = new Outcome();
       log().propose(RecordingReplica.bytes(text), outcome);
       return outcome;
     }
 
     /// Proposes and waits until it was committed.
-    void commit(String text) {
+    public void commit(String text) {
       Outcome outcome = propose(text);
       RecordingReplica.await("'" + text + "' to end", outcome::hasEnded);
       if (outcome.committed.get() != 1)
         throw new AssertionError("Expected it to be committed, but: " + outcome.failure);
     }
 
-    void stop() {
+    public void stop() {
       brokers.remove(nodeId, this);
       api.stop();
     }

@@ -1,6 +1,7 @@
 package io.skep.adapter.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.raft.Cluster.Broker;
@@ -93,6 +94,26 @@ class ClusterLogTest {
 
     // then
     assertEquals(Failure.REFUSED, outcome.failure);
+  }
+
+  @Test
+  void shouldConfirmTheLeadAsLongAsAMajorityFollows() {
+    // given
+    startAll();
+    RecordingReplica.await("broker 0 to lead", () -> cluster.broker(0).leads(1));
+    cluster.commit("before");
+    Broker leader = cluster.leader(1);
+
+    // then
+    assertTrue(leader.log().confirmLead().toCompletableFuture().join());
+    Broker follower = cluster.broker((leader.nodeId + 1) % 3);
+    assertFalse(follower.log().confirmLead().toCompletableFuture().join());
+
+    // when
+    for (int i = 1; i < 3; i++) cluster.broker((leader.nodeId + i) % 3).stop();
+
+    // then
+    assertFalse(leader.log().confirmLead().toCompletableFuture().join());
   }
 
   @Test

@@ -3,8 +3,8 @@ package io.skep.adapter.raft;
 import io.skep.port.in.DiskRoom;
 
 /// Room as a test gives it.
-final class FakeRoom implements DiskRoom {
-  volatile boolean isEnough = true;
+public final class FakeRoom implements DiskRoom {
+  public volatile boolean isEnough = true;
 
   @Override
   public boolean isEnoughToProcess() {

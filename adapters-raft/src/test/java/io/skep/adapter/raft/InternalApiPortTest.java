@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.adapter.raft.membership.ClusterMembership;
+import io.skep.adapter.raft.membership.PeerAddresses;
 import io.skep.domain.cluster.Address;
 import java.io.IOException;
 import java.net.InetAddress;

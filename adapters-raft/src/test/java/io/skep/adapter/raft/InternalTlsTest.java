@@ -2,6 +2,7 @@ package io.skep.adapter.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.domain.Certificates;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Topology;
@@ -13,9 +14,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class InternalTlsTest {
   @TempDir Path directory;
   private final AtomicReference<Identity> files = new AtomicReference<>();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.skep.adapter.raft.Cluster.Broker;
+import io.skep.adapter.raft.ratis.RatisServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -22,17 +22,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /// A replica whose state is the list of what was applied to it.
-class RecordingReplica implements Replica {
+public class RecordingReplica implements Replica {
   /// What was applied, in order. Only whole when nothing is going on.
-  final List<String> state = Collections.synchronizedList(new ArrayList<>());
+  public final List<String> state = Collections.synchronizedList(new ArrayList<>());
 
   /// The same as of this process: what was not restored from a snapshot.
   final List<String> applied = Collections.synchronizedList(new ArrayList<>());
 
   final List<Long> terms = Collections.synchronizedList(new ArrayList<>());
-  final List<Long> indices = Collections.synchronizedList(new ArrayList<>());
-  final AtomicInteger restores = new AtomicInteger();
-  volatile boolean leading;
+  public final List<Long> indices = Collections.synchronizedList(new ArrayList<>());
+  public final AtomicInteger restores = new AtomicInteger();
+  public volatile boolean leading;
   volatile boolean held;
 
   /// Whether it was held when it last lost the lead.
@@ -42,15 +42,15 @@ class RecordingReplica implements Replica {
   volatile boolean awaitedOnceHeld;
 
   private volatile boolean awaited;
-  volatile Throwable failure;
+  public volatile Throwable failure;
   volatile String poison;
   volatile Throwable poisoned = new IllegalStateException("poisoned");
   volatile CountDownLatch gate = new CountDownLatch(0);
 
   /// How many entries it may still apply.
-  volatile Semaphore applies = new Semaphore(Integer.MAX_VALUE);
+  public volatile Semaphore applies = new Semaphore(Integer.MAX_VALUE);
 
-  volatile boolean wantsCheckpoint;
+  public volatile boolean wantsCheckpoint;
   private volatile Archive archive;
 
   /// Where the first texts are stored.
@@ -60,10 +60,10 @@ class RecordingReplica implements Replica {
   private final Queue<Own> uncommitted = new ConcurrentLinkedQueue<>();
 
   /// Who has applied the last entry.
-  volatile Thread applier;
+  public volatile Thread applier;
 
   private volatile long lastApplied = -1;
-  volatile long lastCommitted = -1;
+  public volatile long lastCommitted = -1;
 
   /// What the log should not have said, `null` if there was nothing.
   volatile String misled;
@@ -71,7 +71,7 @@ class RecordingReplica implements Replica {
   private record Own(long index, Outcome outcome) {}
 
   /// Whether a checkpoint waits at the gate.
-  volatile boolean atGate;
+  public volatile boolean atGate;
 
   @Override
   public void apply(long index, byte[] content, Proposal own) {
@@ -242,15 +242,15 @@ class RecordingReplica implements Replica {
     public void failed() {}
   }
 
-  static byte[] bytes(String text) {
+  public static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  static void await(String what, BooleanSupplier condition) {
+  public static void await(String what, BooleanSupplier condition) {
     await(what, 15_000, condition);
   }
 
-  static void await(String what, long timeoutMs, BooleanSupplier condition) {
+  public static void await(String what, long timeoutMs, BooleanSupplier condition) {
     long deadline = System.nanoTime() + timeoutMs * 1_000_000;
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > deadline)
@@ -259,7 +259,7 @@ class RecordingReplica implements Replica {
     }
   }
 
-  static void pause(long ms) {
+  public static void pause(long ms) {
     try {
       Thread.sleep(ms);
     } catch (InterruptedException e) {
@@ -268,10 +268,10 @@ class RecordingReplica implements Replica {
   }
 
   /// How a proposal ended, and how often.
-  static class Outcome implements Proposal {
-    final AtomicInteger committed = new AtomicInteger();
+  public static class Outcome implements Proposal {
+    public final AtomicInteger committed = new AtomicInteger();
     final AtomicInteger failed = new AtomicInteger();
-    volatile Failure failure;
+    public volatile Failure failure;
 
     void committed() {
       committed.incrementAndGet();
@@ -283,7 +283,7 @@ class RecordingReplica implements Replica {
       failed.incrementAndGet();
     }
 
-    boolean hasEnded() {
+    public boolean hasEnded() {
       return endings() > 0;
     }
 

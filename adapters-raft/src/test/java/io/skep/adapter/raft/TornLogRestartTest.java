@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Brokers that come up with a log that was torn or damaged while they were down.
 @ParameterizedClass
 @EnumSource
+@Tag("slow")
 class TornLogRestartTest {
   @Parameter Cluster.Kind kind;
   private final long seed = Long.getLong("seed", System.nanoTime());

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -94,6 +95,7 @@ class TornLogTest {
     assertEquals(log.entries.subList(0, found.size()), found, how);
   }
 
+  @Tag("slow")
   @Test
   void shouldCutOffTheLastEntryWhereverItIsTorn() throws IOException {
     int synced = last() - 2;

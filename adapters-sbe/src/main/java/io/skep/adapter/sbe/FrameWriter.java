@@ -143,7 +143,7 @@ final class FrameWriter {
     return switch (reason) {
       case NOT_LEADER -> RefusalReason.NOT_LEADER;
       case RESOURCE_EXHAUSTED -> RefusalReason.RESOURCE_EXHAUSTED;
-      case UNREACHABLE -> RefusalReason.UNREACHABLE;
+      case UNREACHABLE, NO_SUCH_PARTITION -> RefusalReason.UNREACHABLE;
       case INTERRUPTED -> RefusalReason.INTERRUPTED;
       case TIMEOUT -> RefusalReason.TIMEOUT;
       case MALFORMED -> RefusalReason.MALFORMED;

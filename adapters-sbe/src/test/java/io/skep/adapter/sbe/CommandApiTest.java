@@ -88,8 +88,9 @@ class CommandApiTest {
     }
   }
 
+  /// But for one that gateways find by themselves.
   @ParameterizedTest
-  @EnumSource(Reason.class)
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NO_SUCH_PARTITION")
   void shouldCarryRefusalsWithTheLeader(Reason reason) throws Exception {
     // given
     fixture.send(new TriggerDue());

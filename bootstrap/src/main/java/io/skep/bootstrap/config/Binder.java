@@ -54,12 +54,31 @@ final class Binder {
   }
 
   private <T> Value<T> value(Key<T> key, List<List<Setting>> sources) {
+    if (key.equals(RecordKeys.EXPORTERS)) return exporters(sources);
     for (List<Setting> source : sources) {
       Setting setting = find(key, source);
       if (setting != null) return parse(key, setting);
     }
     T value = key.defaultText() == null ? null : key.type().parser().apply(key.defaultText());
     return new Value<>(key, value, Configuration.DEFAULT);
+  }
+
+  /// The only key that is read from all sources together.
+  @SuppressWarnings("unchecked") // what is read is of this key's type
+  private <T> Value<T> exporters(List<List<Setting>> sources) {
+    var tree = new ExporterTree(RecordKeys.EXPORTERS.name(), this::fill, problems);
+    return (Value<T>) tree.read(RecordKeys.EXPORTERS, sources);
+  }
+
+  private String fill(String value, Setting setting) {
+    try {
+      return placeholders.fill(value);
+    } catch (IllegalArgumentException e) {
+      problems.add(
+          "Expected a value for %s, but %s (%s)"
+              .formatted(setting.name(), e.getMessage(), setting.origin()));
+      return value;
+    }
   }
 
   /// What a source says of a key; of several names the key's own counts first.

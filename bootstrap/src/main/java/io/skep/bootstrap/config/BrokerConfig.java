@@ -1,33 +1,49 @@
 package io.skep.bootstrap.config;
 
-import io.skep.adapter.export.RecordLogSettings;
+import io.skep.adapter.access.AccessSettings;
+import io.skep.adapter.export.ExportSettings;
 import io.skep.adapter.grpc.GatewayApiSettings;
+import io.skep.adapter.history.HistorySettings;
 import io.skep.adapter.http.MonitoringSettings;
+import io.skep.adapter.raft.DataPlace;
 import io.skep.adapter.raft.InternalApiSettings;
+import io.skep.adapter.raft.backup.BackupSettings;
+import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.sbe.CommandApiSettings;
 import io.skep.bootstrap.config.NetworkKeys.Api;
 import io.skep.domain.cluster.Address;
+import io.skep.port.in.BackupPlan;
 import io.skep.port.in.DiskSettings;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.LimitSettings;
 import io.skep.port.in.PartitionSettings;
+import io.skep.port.in.ProcessTestSettings;
 import io.skep.port.out.Credentials;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.IntSupplier;
 
 /// The settings of every part of a broker.
 ///
-/// @param gatewayEnabled whether the broker serves clients itself; if not, `gateway` and
-///   `gatewayApi` are there and not used
+/// @param gatewayEnabled whether the broker serves clients itself; if not, `gateway`, `gatewayApi`
+///   and `rest` are there and not used
 public record BrokerConfig(
     boolean gatewayEnabled,
     GatewaySettings gateway,
     GatewayApiSettings gatewayApi,
+    RestSettings rest,
+    AccessSettings access,
     CommandApiSettings commandApi,
     InternalApiSettings internalApi,
+    DataPlace dataPlace,
     MonitoringSettings monitoring,
     PartitionSettings partitions,
     DiskSettings disk,
-    RecordLogSettings records) {
+    ProcessTestSettings processTests,
+    ExportSettings records,
+    HistorySettings history,
+    BackupSettings backups,
+    BackupPlan backupPlan) {
 
   /// More than any log could hold under way.
   private static final int NO_LIMIT = 1_000_000;
@@ -39,15 +55,25 @@ public record BrokerConfig(
       InternalApiSettings.MAX_ENTRY_BYTES - GatewayConfig.DEFAULT_MESSAGE_BYTES;
 
   public static BrokerConfig of(Configuration configuration) {
-    return new Mapping(configuration).brokerConfig();
+    return new Mapping(configuration, FreePorts::any).brokerConfig();
+  }
+
+  /// As [#of], but where any port will do it is 0, for the listener to find one that is free. Until
+  /// it begins, which may be much later, others may take what is free now.
+  public static BrokerConfig ofEmbedded(Configuration configuration) {
+    return new Mapping(configuration, () -> 0).brokerConfig();
   }
 
   /// From keys to settings.
-  private record Mapping(Configuration configuration, String host, int offset) {
+  ///
+  /// @param anyPort that nobody uses
+  private record Mapping(
+      Configuration configuration, IntSupplier anyPort, String host, int offset) {
 
-    Mapping(Configuration configuration) {
+    Mapping(Configuration configuration, IntSupplier anyPort) {
       this(
           configuration,
+          anyPort,
           configuration.of(NetworkKeys.HOST),
           configuration.of(NetworkKeys.PORT_OFFSET));
     }
@@ -59,12 +85,26 @@ public record BrokerConfig(
           configuration.of(BrokerKeys.GATEWAY_ENABLE),
           GatewayConfig.gateway(configuration, GatewayKeys.EMBEDDED),
           gatewayApi,
+          RestKeys.settings(
+              configuration,
+              gatewayApi,
+              anyPort,
+              10 * offset,
+              configuration.of(BrokerKeys.IN_MEMORY)
+                  ? null
+                  : configuration.dataDirectory().resolve("documents")),
+          AccessKeys.settings(configuration, GatewayKeys.EMBEDDED),
           commandApi,
           internalApi(commandApi),
+          configuration.of(BrokerKeys.IN_MEMORY) ? DataPlace.MEMORY : DataPlace.DIRECTORY,
           monitoring(gatewayApi.credentials(), commandApi.credentials()),
           partitions(),
           disk(),
-          records());
+          ProcessTestKeys.settings(configuration),
+          RecordKeys.settings(configuration),
+          HistoryKeys.settings(configuration),
+          BackupKeys.settings(configuration),
+          BackupKeys.plan(configuration));
     }
 
     private GatewayApiSettings gatewayApi() {
@@ -151,7 +191,8 @@ public record BrokerConfig(
           limit(),
           configuration.of(BrokerKeys.RESIDENT_INSTANCES),
           configuration.of(BrokerKeys.ACCEPT_CHANGED_OUTCOMES),
-          DRAIN);
+          DRAIN,
+          configuration.of(ListenerKeys.USER_TASK, List.of()));
     }
 
     private DiskSettings disk() {
@@ -178,13 +219,9 @@ public record BrokerConfig(
           configuration.of(BrokerKeys.AIMD_BACKOFF_RATIO));
     }
 
-    private RecordLogSettings records() {
-      return new RecordLogSettings(configuration.file(RecordKeys.FILE));
-    }
-
     private int port(Key<Integer> key) {
       int port = configuration.of(key);
-      return port == 0 ? FreePorts.any() : port + 10 * offset;
+      return port == 0 ? anyPort.getAsInt() : port + 10 * offset;
     }
   }
 }

@@ -28,6 +28,16 @@ final class BrokerKeys {
   static final Key<Path> DIRECTORY =
       Key.of(BROKER + "data.directory", path(), "data", "Where the broker keeps all that lasts")
           .alias("camunda.data.primary-storage.directory", "");
+
+  /// Not a key of Zeebe's.
+  static final Key<Boolean> IN_MEMORY =
+      Key.of(
+          "skep.broker.data.inMemory",
+          bool(),
+          "false",
+          "Whether the broker keeps its data in memory and loses them when it stops, for tests;"
+              + " clusterSize is 1 then");
+
   static final Key<Integer> LOG_SEGMENT_SIZE =
       Key.of(
               BROKER + "data.logSegmentSize",
@@ -221,6 +231,7 @@ final class BrokerKeys {
       List.of(
           GATEWAY_ENABLE,
           DIRECTORY,
+          IN_MEMORY,
           LOG_SEGMENT_SIZE,
           SNAPSHOT_PERIOD,
           LOG_BETWEEN_SNAPSHOTS,

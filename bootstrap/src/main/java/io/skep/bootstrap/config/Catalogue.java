@@ -29,16 +29,25 @@ final class Catalogue {
                   NetworkKeys.ALL,
                   BrokerKeys.ALL,
                   PartitioningKeys.ALL,
+                  ListenerKeys.ALL,
                   SecurityKeys.BROKER_NETWORK.all(),
                   SecurityKeys.EMBEDDED_GATEWAY.all(),
                   GatewayKeys.EMBEDDED.common(),
-                  RecordKeys.ALL),
+                  RestKeys.ALL,
+                  ProcessTestKeys.ALL,
+                  AccessKeys.ALL,
+                  RecordKeys.ALL,
+                  HistoryKeys.ALL,
+                  BackupKeys.ALL),
               KnownKeys.of(role));
       case GATEWAY ->
           new Catalogue(
               Lists.concat(
                   GatewayKeys.STANDALONE.common(),
                   GatewayKeys.standaloneOnly(),
+                  RestKeys.ALL,
+                  ProcessTestKeys.ALL,
+                  AccessKeys.ALL,
                   SecurityKeys.GATEWAY.all(),
                   SecurityKeys.GATEWAY_CLUSTER.all()),
               KnownKeys.of(role));

@@ -63,6 +63,11 @@ public final class Configuration {
     return path == null ? null : locations.file(path);
   }
 
+  /// Where a path in the configuration leads.
+  Path located(Path path) {
+    return locations.file(path);
+  }
+
   /// Where the broker's data are, or will be.
   Path dataDirectory() {
     return locations.data(of(BrokerKeys.DIRECTORY));

@@ -16,11 +16,12 @@ final class EnvironmentSource {
           "\\w+_SERVICE_HOST|\\w+_SERVICE_PORT(_\\w+)?|\\w+_PORT_\\d+_(TCP|UDP)(_\\w+)?"
               + "|ZEEBE_GATEWAY_ADDRESS");
 
-  /// `management.server` is Spring Boot's, and `camunda` what Zeebe's keys are called since 8.8.
+  /// `management.server` and `server.port` are Spring Boot's, and `camunda` what Zeebe's keys are
+  /// called since 8.8.
   private static final Pattern OURS =
       Pattern.compile(
-          "(?i)(ZEEBE|SKEP)_(BROKER|GATEWAY)_\\w+|MANAGEMENT_SERVER_(PORT|ADDRESS)"
-              + "|CAMUNDA_(CLUSTER|DATA)_\\w+");
+          "(?i)(ZEEBE|SKEP)_(BROKER|GATEWAY)_\\w+|MANAGEMENT_SERVER_(PORT|ADDRESS)|SERVER_PORT"
+              + "|CAMUNDA_(CLUSTER|DATA|REST|SECURITY_MULTITENANCY)_\\w+|SKEP_(ACCESS|DOCUMENTS)_\\w+|ZEEBE_CLOCK_CONTROLLED");
 
   private EnvironmentSource() {}
 

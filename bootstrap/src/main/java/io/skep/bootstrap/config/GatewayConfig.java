@@ -1,13 +1,16 @@
 package io.skep.bootstrap.config;
 
+import io.skep.adapter.access.AccessSettings;
 import io.skep.adapter.grpc.CallLimits;
 import io.skep.adapter.grpc.GatewayApiSettings;
 import io.skep.adapter.http.MonitoringSettings;
 import io.skep.adapter.http.MonitoringSettings.Property;
 import io.skep.adapter.raft.GatewayMemberSettings;
+import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.sbe.CommandApiSettings;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.GatewaySettings.LongPolling;
+import io.skep.port.in.ProcessTestSettings;
 import io.skep.port.out.Credentials;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -16,8 +19,11 @@ import java.util.LinkedHashMap;
 public record GatewayConfig(
     GatewaySettings gateway,
     GatewayApiSettings gatewayApi,
+    RestSettings rest,
+    AccessSettings access,
     CommandApiSettings commandApi,
     GatewayMemberSettings member,
+    ProcessTestSettings processTests,
     MonitoringSettings monitoring) {
 
   static final int DEFAULT_MESSAGE_BYTES = 4 << 20;
@@ -29,9 +35,13 @@ public record GatewayConfig(
     String host = configuration.of(keys.host);
     Credentials ofMembers = SecurityKeys.GATEWAY_CLUSTER.credentials(configuration);
     Credentials ofClients = SecurityKeys.GATEWAY.credentials(configuration);
+    GatewayApiSettings gatewayApi =
+        gatewayApi(configuration, keys, host, port(configuration, keys.port), ofClients);
     return new GatewayConfig(
         gateway(configuration, keys),
-        gatewayApi(configuration, keys, host, port(configuration, keys.port), ofClients),
+        gatewayApi,
+        RestKeys.settings(configuration, gatewayApi, FreePorts::any, 0, null),
+        AccessKeys.settings(configuration, keys),
         // It only calls: where it would listen does not matter.
         CommandApiSettings.of(
                 configuration.of(GatewayKeys.CLUSTER_NAME),
@@ -47,6 +57,7 @@ public record GatewayConfig(
             configuration.of(GatewayKeys.CONTACT_POINTS),
             Version.text(),
             ofMembers),
+        ProcessTestKeys.settings(configuration),
         monitoring(
             configuration,
             configuration.of(GatewayKeys.MONITORING_HOST, host),

@@ -80,6 +80,7 @@ final class GatewayKeys {
   final Key<Duration> longPollingTimeout;
   final Key<Duration> longPollingProbeTimeout;
   final Key<Integer> minEmptyResponses;
+  final Key<Boolean> multiTenancy;
 
   private final String prefix;
 
@@ -139,6 +140,13 @@ final class GatewayKeys {
             number(1, 1_000_000),
             "3",
             "After how many looks without jobs requests wait without a look of their own");
+    multiTenancy =
+        key(
+                "multiTenancy.enabled",
+                bool(),
+                "false",
+                "Whether tenants are kept apart, see [Security](security.md#tenants). The same on every gateway")
+            .alias("camunda.security.multi-tenancy.checks-enabled", "");
   }
 
   private <T> Key<T> key(String name, ValueType<T> type, String defaultText, String description) {
@@ -161,6 +169,7 @@ final class GatewayKeys {
         longPollingTimeout,
         longPollingProbeTimeout,
         minEmptyResponses,
+        multiTenancy,
         MAX_CALLS);
   }
 

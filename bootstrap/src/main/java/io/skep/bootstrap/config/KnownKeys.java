@@ -53,29 +53,46 @@ final class KnownKeys {
               B + "cluster.membership.*",
               B + "cluster.configManager.*",
               B + "cluster.messageCompression"),
+          harmless("Every record is exported", B + "exporting.skipRecords"),
           harmless(
-              "Exporters cannot be loaded yet; skep.broker.recordLog.file writes records as JSON",
-              B + "exporters.*",
-              B + "exporting.*",
+              "The metrics that it would add are not there yet",
               B + "executionMetricsExporterEnabled"),
           harmless(
               "Nobody else has to reach the Monitoring API under another name",
               B + "network.monitoringApi.advertisedHost",
               B + "network.monitoringApi.advertisedPort"),
-          harmless("There are no backups yet", B + "data.backup.*"),
+          harmless(
+              "Backups are stored as they are, by few connections",
+              B + "data.backup.s3.compression",
+              B + "data.backup.s3.maxConcurrentConnections",
+              B + "data.backup.s3.connectionAcquisitionTimeout"),
+          harmless(
+              "Old backups are deleted after each new one, and once an hour",
+              "camunda.data.primary-storage.backup.retention.cleanup-schedule"),
+          harmless(
+              "Each backup holds the cluster as of one moment, and the log is not stored in between",
+              "camunda.data.primary-storage.backup.continuous",
+              "camunda.data.primary-storage.backup.checkpoint-interval"),
+          harmless(
+              "Checksums are those that the S3 client sends by itself",
+              B + "data.backup.s3.supportLegacyMd5"),
+          refused(
+              UNSET,
+              "Backups are kept in a directory or a bucket that speaks S3, as Google's do",
+              B + "data.backup.gcs.*",
+              B + "data.backup.azure.*"),
           harmless("Not supported yet", B + "experimental.engine.validators.*"),
           refused(
               OFF,
-              "Nobody's rights would be checked",
+              "Rights go by the roles of skep.access.users and skep.access.oidc.*",
               B + "experimental.engine.authorizations.enableAuthorization"));
 
   /// Neither the broker's nor the gateway's.
   private static final List<KnownKey> OTHERS =
       Lists.concat(
-          harmless("The clock cannot be moved", "zeebe.clock.controlled"),
           harmless("SKEP_LOG_LEVEL and ZEEBE_LOG_LEVEL set the log level", "zeebe.log.*"),
           harmless("This is for clients", "zeebe.client.*"),
-          harmless("There are no backups yet", "zeebe.restore.*"));
+          harmless("skep restore brings back a backup", "zeebe.restore.*"));
 
   private KnownKeys() {}
 
@@ -98,16 +115,18 @@ final class KnownKeys {
     return Lists.concat(
         refused(
             List.of("", "none"),
-            "Clients would not be authenticated",
+            "Clients say who they are by skep.access.users or skep.access.oidc.*",
             prefix + "security.authentication.mode"),
         harmless(
-            "Clients are not authenticated yet", prefix + "security.authentication.identity.*"),
-        refused(OFF, "Tenants would see each other's data", prefix + "multiTenancy.enabled"),
+            "Tokens are taken by skep.access.oidc.*",
+            prefix + "security.authentication.identity.*"),
         refused(
             UNSET,
             "Interceptors may guard the gateway, and cannot be loaded",
             prefix + "interceptors.*"),
-        harmless("There is no REST API yet", prefix + "filters.*", prefix + "rest.*"),
+        refused(
+            UNSET, "Filters may guard the REST API, and cannot be loaded", prefix + "filters.*"),
+        harmless("The REST API has server.port and camunda.rest.enabled", prefix + "rest.*"),
         harmless(
             "A gateway calls the members of the cluster and is not called by them",
             prefix + "cluster.host",

@@ -101,6 +101,8 @@ final class NameCheck {
     String root = dot < 0 ? path : path.substring(0, dot);
     return Distance.between(root, "zeebe") <= 2
         || path.startsWith("skep.broker.")
+        || path.startsWith("skep.access.")
+        || path.startsWith("skep.documents.")
         || path.startsWith("skep.gateway.");
   }
 

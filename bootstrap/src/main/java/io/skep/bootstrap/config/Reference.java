@@ -89,8 +89,12 @@ final class Reference {
                 NetworkKeys.ALL,
                 BrokerKeys.ALL,
                 PartitioningKeys.ALL,
+                ListenerKeys.ALL,
                 SecurityKeys.BROKER_NETWORK.all(),
-                RecordKeys.ALL)),
+                ProcessTestKeys.ALL,
+                RecordKeys.ALL,
+                HistoryKeys.ALL,
+                BackupKeys.ALL)),
         keys(
             "Gateway in a broker",
             """
@@ -104,8 +108,17 @@ final class Reference {
             Lists.concat(
                 GatewayKeys.STANDALONE.common(),
                 GatewayKeys.standaloneOnly(),
+                ProcessTestKeys.ALL,
                 SecurityKeys.GATEWAY.all(),
                 SecurityKeys.GATEWAY_CLUSTER.all())),
+        keys(
+            "REST API",
+            "Of a gateway, and of a broker with one. The address is that of the Gateway API.\n",
+            RestKeys.ALL),
+        keys(
+            "Access",
+            "Who may do what, with a gateway and with a broker that has one: see [Security](security.md).\n",
+            AccessKeys.ALL),
         aliases(),
         VARIABLES,
         unsupported());

@@ -73,8 +73,13 @@ record Sources(
               String path = Paths.ofName(name);
               if (path.startsWith("zeebe.")
                   || path.startsWith("skep.broker.")
+                  || path.startsWith("skep.access.")
+                  || path.startsWith("skep.documents.")
                   || path.startsWith("camunda.cluster.")
                   || path.startsWith("camunda.data.")
+                  || path.startsWith("camunda.rest.")
+                  || path.startsWith("camunda.security.multitenancy.")
+                  || path.equals("server.port")
                   || path.startsWith("management.server.")) {
                 settings.add(new Setting(path, name, value, "system property " + name));
               }

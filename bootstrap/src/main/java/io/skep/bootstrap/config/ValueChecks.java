@@ -40,6 +40,7 @@ final class ValueChecks {
       wrong(BrokerKeys.DISK_REPLICATION, "to be less than", BrokerKeys.DISK_PROCESSING);
     }
     if (problems.isEmpty()) distribution();
+    problems.addAll(BackupKeys.problems(configuration));
     int offset = configuration.of(NetworkKeys.PORT_OFFSET);
     var ports = new ArrayList<Listener>();
     if (configuration.of(BrokerKeys.GATEWAY_ENABLE)) {

@@ -9,6 +9,9 @@ public final class Version {
   /// The version of Zeebe whose Gateway API is spoken: what clients are told, because they compare.
   public static final String PROTOCOL = "8.6.0";
 
+  /// The version of the REST API that is spoken, for the same reason.
+  public static final String REST = "8.9.0";
+
   private Version() {}
 
   /// Such as `0.1.0`.

@@ -36,10 +36,14 @@ class ArchitectureTest {
         "domain.cluster",
         "port.out",
         "port.in",
+        "gateway",
+        "partition",
+        "adapter.access",
         "adapter.grpc",
         "adapter.sbe",
         "adapter.raft",
         "adapter.http",
+        "adapter.rest",
         "adapter.bpmn",
         "adapter.export",
         "load",
@@ -81,7 +85,10 @@ class ArchitectureTest {
     "portsOutDependOnDomainOnly, port.out.KnowsWhoCalls",
     "portsOutDependOnDomainOnly, port.out.IsInjected",
     "portsInDependOnPortsOutAndDomainOnly, port.in.Logs",
-    "useCasesAreHidden, port.in.OpenUseCase",
+    "useCasesDependOnPortsAndDomainOnly, partition.LogsByItself",
+    "gatewayAndPartitionDoNotKnowEachOther, partition.KnowsTheGateway",
+    "onlyBootstrapKnowsUseCases, adapter.http.CallsAUseCase",
+    "useCasesAreHidden, gateway.OpenUseCase",
     "onlyTheEngineCallsDeciders, domain.engine.timer.Timers",
     "onlyTheStateAppliesEvents, domain.engine.timer.Timers",
     "library io.netty.., port.in.SpeaksNetty",
@@ -120,7 +127,7 @@ class ArchitectureTest {
                                 "domain.engine.Engine",
                                 "domain.engine.State",
                                 "domain.Innocent",
-                                "port.in.InnocentUseCase"
+                                "gateway.InnocentUseCase"
                               }) {
                             assertFalse(
                                 report.contains("<" + VIOLATIONS + "." + name + ">")

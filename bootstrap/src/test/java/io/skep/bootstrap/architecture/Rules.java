@@ -30,13 +30,18 @@ record Rules(String root) {
     LIBRARIES.put("io.grpc..", new String[] {"adapter.grpc..", "load.."});
     // The gRPC server is one of Netty's, and is told which event loops to take.
     LIBRARIES.put(
-        "io.netty..", new String[] {"adapter.grpc..", "adapter.sbe..", "adapter.http..", "load.."});
+        "io.netty..",
+        new String[] {
+          "adapter.grpc..", "adapter.sbe..", "adapter.http..", "adapter.rest..", "load.."
+        });
     LIBRARIES.put("com.google.protobuf..", new String[] {"adapter.grpc..", "load.."});
     LIBRARIES.put("io.camunda.zeebe.gateway.protocol..", new String[] {"adapter.grpc..", "load.."});
     LIBRARIES.put("org.HdrHistogram..", new String[] {"load.."});
     LIBRARIES.put("org.apache.ratis..", new String[] {"adapter.raft.."});
     LIBRARIES.put("org.agrona.concurrent..", new String[] {"adapter.sbe.."});
-    LIBRARIES.put("io.micrometer..", new String[] {"adapter.http.."});
+    // The exporter API hands a registry of meters to exporters.
+    LIBRARIES.put("io.micrometer..", new String[] {"adapter.export..", "adapter.http.."});
+    LIBRARIES.put("io.camunda.zeebe.exporter..", new String[] {"adapter.export.."});
     LIBRARIES.put("io.prometheus..", new String[] {"adapter.http.."});
     LIBRARIES.put("io.camunda.zeebe.model..", new String[] {"adapter.bpmn.."});
     LIBRARIES.put("org.camunda..", new String[] {"adapter.bpmn.."});
@@ -121,7 +126,13 @@ record Rules(String root) {
         .resideInAPackage(in("load.."))
         .should()
         .dependOnClassesThat(
-            resideInAnyPackage(in("domain.."), in("port.."), in("adapter.."), in("bootstrap..")));
+            resideInAnyPackage(
+                in("domain.."),
+                in("port.."),
+                in("gateway.."),
+                in("partition.."),
+                in("adapter.."),
+                in("bootstrap..")));
   }
 
   ArchRule onlyBootstrapKnowsTheLoadGenerator() {
@@ -163,11 +174,40 @@ record Rules(String root) {
                 "javax.annotation.processing.."));
   }
 
+  /// What is behind the ports talks to the world by ports alone.
+  ArchRule useCasesDependOnPortsAndDomainOnly() {
+    return classes()
+        .that(resideInAnyPackage(in("gateway.."), in("partition..")))
+        .should()
+        .onlyDependOnClassesThat(
+            resideInAnyPackage(
+                in("gateway.."),
+                in("partition.."),
+                in("port.."),
+                in("domain.."),
+                "java..",
+                "jakarta.inject..",
+                "dagger..",
+                "javax.annotation.processing.."));
+  }
+
+  /// They run in different processes, and meet at a port.
+  ArchRule gatewayAndPartitionDoNotKnowEachOther() {
+    return slices().matching(in("(gateway|partition)..")).should().notDependOnEachOther();
+  }
+
+  ArchRule onlyBootstrapKnowsUseCases() {
+    return noClasses()
+        .that(resideOutsideOfPackages(in("gateway.."), in("partition.."), in("bootstrap..")))
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(in("gateway.."), in("partition.."));
+  }
+
   /// What a use case is made of is nobody's business but Dagger's.
   ArchRule useCasesAreHidden() {
     return classes()
-        .that()
-        .resideInAPackage(in("port.in.."))
+        .that(resideInAnyPackage(in("gateway.."), in("partition..")))
         .and()
         .haveSimpleNameEndingWith("UseCase")
         .should()
@@ -245,6 +285,9 @@ record Rules(String root) {
     rules.put("onlyBootstrapKnowsTheLoadGenerator", onlyBootstrapKnowsTheLoadGenerator());
     rules.put("portsOutDependOnDomainOnly", portsOutDependOnDomainOnly());
     rules.put("portsInDependOnPortsOutAndDomainOnly", portsInDependOnPortsOutAndDomainOnly());
+    rules.put("useCasesDependOnPortsAndDomainOnly", useCasesDependOnPortsAndDomainOnly());
+    rules.put("gatewayAndPartitionDoNotKnowEachOther", gatewayAndPartitionDoNotKnowEachOther());
+    rules.put("onlyBootstrapKnowsUseCases", onlyBootstrapKnowsUseCases());
     rules.put("useCasesAreHidden", useCasesAreHidden());
     rules.put("onlyTheEngineCallsDeciders", onlyTheEngineCallsDeciders());
     rules.put("onlyTheStateAppliesEvents", onlyTheStateAppliesEvents());

@@ -87,7 +87,7 @@ class BrokerConfigTest {
     assertEquals(Duration.ofSeconds(2), broker.disk().interval());
     assertEquals(3L << 30, broker.disk().processingBytes());
     assertEquals(512L << 20, broker.disk().replicationBytes());
-    assertEquals(Path.of("/tmp/records"), broker.records().file());
+    assertEquals("/tmp/records", broker.records().exporters().getFirst().arguments().get("file"));
     assertTrue(
         broker.monitoring().properties().stream()
             .anyMatch(

@@ -38,6 +38,7 @@ class CatalogueTest {
           entry("boolean", "false"),
           entry("choice", "fixed"),
           entry("list of addresses", "sample:4711"),
+          entry("schedule", "0 0 3 * * *"),
           entry("tree", ONE_PARTITION));
 
   private static final List<KeyOfRole> KEYS = keys();
@@ -54,7 +55,10 @@ class CatalogueTest {
   static List<KeyOfRole> keys() {
     var keys = new ArrayList<KeyOfRole>();
     for (Role role : Role.values()) {
-      for (Key<?> key : Catalogue.of(role).keys()) keys.add(new KeyOfRole(role, key));
+      for (Key<?> key : Catalogue.of(role).keys())
+        // Their values are keys themselves: ExporterTreeTest, ListenerKeysTest.
+        if (key != RecordKeys.EXPORTERS && key != ListenerKeys.USER_TASK)
+          keys.add(new KeyOfRole(role, key));
     }
     return keys;
   }
@@ -64,7 +68,7 @@ class CatalogueTest {
   void shouldReadTheKeyFromEnvironmentFileAndCommandLine(KeyOfRole one) {
     // given
     Key<?> key = one.key();
-    String sample = SAMPLES.get(key.type().kind());
+    String sample = sample(key);
     Object expected = key.type().parser().apply(sample);
 
     // when
@@ -80,12 +84,19 @@ class CatalogueTest {
     assertEquals("x.yaml:1", file.source(key));
   }
 
+  @Test
+  void shouldKeepTenantsApartIfCamundasVariableSaysSo() {
+    var given = new Given(directory);
+    given.variable("CAMUNDA_SECURITY_MULTITENANCY_CHECKSENABLED", "true");
+    assertTrue(given.broker().of(GatewayKeys.EMBEDDED.multiTenancy));
+  }
+
   @ParameterizedTest
   @MethodSource("keys")
   void shouldReadTheKeyUnderEachOfItsOtherNames(KeyOfRole one) {
     for (Key.Alias alias : one.key().aliases()) {
       // given
-      String sample = SAMPLES.get(one.key().type().kind());
+      String sample = sample(one.key());
 
       // when
       var configuration =
@@ -97,6 +108,11 @@ class CatalogueTest {
     }
   }
 
+  private static String sample(Key<?> key) {
+    if (key.equals(HistoryKeys.POSTGRES_URL)) return "jdbc:postgresql://sample/history";
+    return key.equals(BackupKeys.STORE) ? "FILESYSTEM" : SAMPLES.get(key.type().kind());
+  }
+
   /// Other keys that have to fit.
   private Given given(KeyOfRole one) {
     var given = new Given(directory);
@@ -106,6 +122,11 @@ class CatalogueTest {
     }
     if (one.key().equals(NetworkKeys.MAX_MESSAGE_SIZE)) {
       given.property("zeebe.broker.data.logSegmentSize", "64MB");
+    }
+    if (one.key().equals(BackupKeys.STORE)) given.property(BackupKeys.DIRECTORY.name(), "sample");
+    if (one.key().equals(BackupKeys.SCHEDULE)) {
+      given.property(BackupKeys.STORE.name(), "FILESYSTEM");
+      given.property(BackupKeys.DIRECTORY.name(), "sample");
     }
     if (one.key().equals(PartitioningKeys.SCHEME)) {
       given.property(PartitioningKeys.FIXED.name(), ONE_PARTITION);

@@ -94,15 +94,19 @@ class LocationsTest {
   void shouldGoOnWritingTheRecordLogOfTheInstallation() throws Exception {
     // given
     given.argument("skep.broker.recordLog.file=records.jsonl");
-    Path before = BrokerConfig.of(given.broker()).records().file();
+    String before = recordLog();
 
     // when
     Files.createFile(installation.resolve("records.jsonl"));
 
     // then
-    assertEquals(here.resolve("records.jsonl"), before);
-    assertEquals(
-        installation.resolve("records.jsonl"), BrokerConfig.of(given.broker()).records().file());
+    assertEquals(here.resolve("records.jsonl").toString(), before);
+    assertEquals(installation.resolve("records.jsonl").toString(), recordLog());
+  }
+
+  private String recordLog() {
+    var exporters = BrokerConfig.of(given.broker()).records().exporters();
+    return (String) exporters.getFirst().arguments().get("file");
   }
 
   @Test

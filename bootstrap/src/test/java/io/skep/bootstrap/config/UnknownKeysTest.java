@@ -145,7 +145,6 @@ class UnknownKeysTest {
     "zeebe.broker.data.runtimeDirectory, fast",
     "zeebe.broker.experimental.rocksdb.memoryLimit, 1GB",
     "zeebe.broker.experimental.rocksdb.columnFamilyOptions.compaction_style, x",
-    "zeebe.broker.exporters.jsonl.className, a.B",
     "zeebe.broker.cluster.heartbeatInterval, 100ms",
     "zeebe.broker.gateway.cluster.port, 1",
   })
@@ -161,7 +160,6 @@ class UnknownKeysTest {
   @ParameterizedTest
   @CsvSource({
     "zeebe.gateway.security.authentication.mode, identity",
-    "zeebe.gateway.multiTenancy.enabled, true",
     "zeebe.gateway.interceptors[0].className, a.B",
     "zeebe.broker.experimental.engine.authorizations.enableAuthorization, true",
   })

@@ -3,6 +3,7 @@ package io.skep.bootstrap.memory;
 import dagger.Binds;
 import dagger.Module;
 import dagger.Provides;
+import dagger.multibindings.IntoSet;
 import io.skep.adapter.sbe.codec.SbeLogCodec;
 import io.skep.port.in.DiskSettings;
 import io.skep.port.out.BrokerClient;
@@ -10,8 +11,10 @@ import io.skep.port.out.Clock;
 import io.skep.port.out.DataDisk;
 import io.skep.port.out.GatewayMetrics;
 import io.skep.port.out.HeapMemory;
+import io.skep.port.out.HistoryFeed;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.Membership;
+import io.skep.port.out.NoHistory;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.PartitionLogs;
 import io.skep.port.out.PartitionMetrics;
@@ -41,7 +44,13 @@ interface MemoryModule {
   OperatorLog operatorLog(Silence silence);
 
   @Binds
+  @IntoSet
   RecordSink recordSink(Silence silence);
+
+  @Provides
+  static HistoryFeed historyFeed() {
+    return new NoHistory();
+  }
 
   @Binds
   PartitionMetrics partitionMetrics(Silence silence);

@@ -1,9 +1,13 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.backup.KnownBackup;
+import io.skep.domain.engine.clock.ClockSetting;
 import io.skep.domain.engine.decision.DecisionResult;
 import io.skep.domain.engine.deployment.DeployedProcess;
 import io.skep.domain.engine.deployment.DeployedResource;
 import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.listener.GlobalListener;
+import io.skep.domain.engine.purge.PurgeCommand.SentUpTo;
 import io.skep.domain.engine.store.SealedForm;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
@@ -17,9 +21,18 @@ public sealed interface Answer
         Answer.InstanceCreated,
         Answer.InstanceCompleted,
         Answer.DecisionEvaluated,
+        Answer.ExpressionEvaluated,
         Answer.ConditionsEvaluated,
         Answer.JobsActivated,
-        Answer.MessagesReceived {
+        Answer.HistoryRead,
+        Answer.MessageTaken,
+        Answer.MessagesReceived,
+        Answer.MessagesReceivedSince,
+        Answer.BackupMarked,
+        Answer.BackupsRead,
+        Answer.ClockRead,
+        Answer.Purged,
+        Answer.GlobalListenersRead {
 
   /// As bytes, between members.
   SealedForm<Answer> FORM = new SealedForm<>(Answer.class);
@@ -43,12 +56,41 @@ public sealed interface Answer
       String bpmnProcessId,
       int version,
       long processInstanceKey,
-      String tenantId)
-      implements Answer {}
+      String tenantId,
+      List<String> tags,
+      String businessId)
+      implements Answer {
+
+    /// An instance without tags and business id.
+    public InstanceCreated(
+        long processDefinitionKey,
+        String bpmnProcessId,
+        int version,
+        long processInstanceKey,
+        String tenantId) {
+      this(
+          processDefinitionKey,
+          bpmnProcessId,
+          version,
+          processInstanceKey,
+          tenantId,
+          List.of(),
+          "");
+    }
+
+    /// Whether it has what most instances lack.
+    public boolean isDetailed() {
+      return !tags.isEmpty() || !businessId.isEmpty();
+    }
+  }
 
   record InstanceCompleted(InstanceCreated instance, JsonObject variables) implements Answer {}
 
   record DecisionEvaluated(DecisionResult result) implements Answer {}
+
+  /// @param result canonical JSON text
+  /// @param warnings what was taken for null, for the person who asked
+  record ExpressionEvaluated(byte[] result, List<String> warnings) implements Answer {}
 
   /// @param key of the evaluation
   /// @param instances those that were started
@@ -59,6 +101,37 @@ public sealed interface Answer
   ///   turn too long; they are there to be asked for at once, even if there are none in the answer
   record JobsActivated(List<ActivatedJob> jobs, boolean truncated) implements Answer {}
 
+  /// @param result see [io.skep.domain.search.ResultForm]; of records as brokers keep them
+  record HistoryRead(byte[] result) implements Answer {}
+
+  /// @param processInstanceKey of the first that has taken the message
+  record MessageTaken(long messageKey, long processInstanceKey, String tenantId)
+      implements Answer {}
+
   /// @param upToNumber the highest number that was received without a gap
   record MessagesReceived(long upToNumber) implements Answer {}
+
+  /// As [MessagesReceived], of a partition that has marked a backup.
+  ///
+  /// @param backupId of the last backup that it has marked, 1 or more
+  record MessagesReceivedSince(long upToNumber, long backupId) implements Answer {}
+
+  /// @param backupId of the last backup that the partition has marked, 1 or more
+  /// @param isNew whether it was this command that marked it
+  record BackupMarked(long backupId, boolean isNew) implements Answer {}
+
+  /// @param backups those that were asked for
+  /// @param refusal the name of why nothing was done, empty if it was
+  /// @param message what to tell the person who asked
+  record BackupsRead(List<KnownBackup> backups, String refusal, String message) implements Answer {}
+
+  /// @param nowMs the time of processes, epoch milliseconds
+  record ClockRead(ClockSetting setting, long nowMs) implements Answer {}
+
+  /// @param wasEmpty whether there was nothing to be purged
+  /// @param sent the last messages to other partitions from before
+  record Purged(boolean wasEmpty, List<SentUpTo> sent) implements Answer {}
+
+  /// @param listeners those that were asked for, or the one that has changed
+  record GlobalListenersRead(List<GlobalListener> listeners) implements Answer {}
 }

@@ -1,22 +1,32 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.backup.BackupCommand;
+import io.skep.domain.engine.batch.BatchCommand;
+import io.skep.domain.engine.clock.ClockCommand;
+import io.skep.domain.engine.clustervariable.ClusterVariableCommand;
 import io.skep.domain.engine.condition.ConditionCommand;
 import io.skep.domain.engine.decision.DecisionCommand;
 import io.skep.domain.engine.deployment.DeploymentCommand;
 import io.skep.domain.engine.element.AdHocCommand;
 import io.skep.domain.engine.element.ElementCommand;
+import io.skep.domain.engine.evaluation.EvaluationCommand;
+import io.skep.domain.engine.export.ExportCommand;
 import io.skep.domain.engine.incident.IncidentCommand;
 import io.skep.domain.engine.instance.InstanceCommand;
 import io.skep.domain.engine.job.JobCommand;
 import io.skep.domain.engine.job.JobDecisionCommand;
+import io.skep.domain.engine.listener.GlobalListenerCommand;
+import io.skep.domain.engine.message.CorrelationCommand;
 import io.skep.domain.engine.message.MessageCommand;
 import io.skep.domain.engine.outbox.OutboxCommand;
+import io.skep.domain.engine.purge.PurgeCommand;
 import io.skep.domain.engine.signal.SignalCommand;
 import io.skep.domain.engine.store.SealedForm;
 import io.skep.domain.engine.timer.TimerCommand;
 import io.skep.domain.engine.usertask.TaskListenerCommand;
 import io.skep.domain.engine.usertask.UserTaskCommand;
 import io.skep.domain.engine.variable.VariableCommand;
+import io.skep.domain.search.ReadingCommand;
 
 /// What a partition can be asked to do. A command may be rejected.
 ///
@@ -25,7 +35,9 @@ import io.skep.domain.engine.variable.VariableCommand;
 /// [io.skep.domain.engine.store.RecordForm].
 public sealed interface Command
     permits DeploymentCommand,
+        BatchCommand,
         DecisionCommand,
+        EvaluationCommand,
         InstanceCommand,
         ConditionCommand,
         ElementCommand,
@@ -37,13 +49,29 @@ public sealed interface Command
         VariableCommand,
         IncidentCommand,
         MessageCommand,
+        CorrelationCommand,
         SignalCommand,
         TimerCommand,
-        OutboxCommand {
+        OutboxCommand,
+        ExportCommand,
+        ReferencedCommand,
+        RestrictedCommand,
+        AttributedCommand,
+        ClockCommand,
+        ClusterVariableCommand,
+        PurgeCommand,
+        GlobalListenerCommand,
+        BackupCommand,
+        ReadingCommand {
 
   /// As bytes, in the state and between members.
   SealedForm<Command> FORM = new SealedForm<>(Command.class);
 
   /// The constant that says what this command is to those who pass it on.
   CommandKind kind();
+
+  /// The command without what may come with it: a name, tenants, a reference.
+  default Command itself() {
+    return this;
+  }
 }

@@ -13,6 +13,8 @@ public final class CommandKind {
   private final Function<Command, Destination> destination;
   private final boolean isStep;
   private final boolean endsWork;
+  private final boolean isByKey;
+  private final boolean isByPeople;
   private final String valueType;
   private final String intent;
 
@@ -23,12 +25,16 @@ public final class CommandKind {
       Function<Command, Destination> destination,
       boolean isStep,
       boolean endsWork,
+      boolean isByKey,
+      boolean isByPeople,
       String valueType,
       String intent,
       Map<String, String> fieldNames) {
     this.destination = destination;
     this.isStep = isStep;
     this.endsWork = endsWork;
+    this.isByKey = isByKey;
+    this.isByPeople = isByPeople;
     this.valueType = valueType;
     this.intent = intent;
     this.fieldNames = fieldNames;
@@ -40,9 +46,10 @@ public final class CommandKind {
   public static <C extends Command> CommandKind toKey(
       String valueType, String intent, ToLongFunction<C> key) {
     return CommandKind.<C>to(
-        valueType,
-        intent,
-        command -> new Destination.Fixed(Routing.ofKey(key.applyAsLong(command))));
+            valueType,
+            intent,
+            command -> new Destination.Fixed(Routing.ofKey(key.applyAsLong(command))))
+        .byKey();
   }
 
   /// What a client sends that is not about a key.
@@ -50,12 +57,19 @@ public final class CommandKind {
   public static <C extends Command> CommandKind to(
       String valueType, String intent, Function<C, Destination> destination) {
     return new CommandKind(
-        (Function<Command, Destination>) destination, false, false, valueType, intent, Map.of());
+        (Function<Command, Destination>) destination,
+        false,
+        false,
+        false,
+        false,
+        valueType,
+        intent,
+        Map.of());
   }
 
   /// What brokers and gateways send, who know the partition; also what partitions send each other.
   public static CommandKind ofMembers(String valueType, String intent) {
-    return new CommandKind(null, false, false, valueType, intent, Map.of());
+    return new CommandKind(null, false, false, false, false, valueType, intent, Map.of());
   }
 
   /// As above, without a name in the record stream.
@@ -65,7 +79,7 @@ public final class CommandKind {
 
   /// What only ever follows from other commands. It is refused if it comes from outside.
   public static CommandKind step(String valueType, String intent) {
-    return new CommandKind(null, true, false, valueType, intent, Map.of());
+    return new CommandKind(null, true, false, false, false, valueType, intent, Map.of());
   }
 
   /// As above, without a name in the record stream.
@@ -76,26 +90,42 @@ public final class CommandKind {
   /// It is taken however much there is to do, for it lets work end: to refuse it would keep the
   /// load up.
   public CommandKind endingWork() {
-    return new CommandKind(destination, isStep, true, valueType, intent, fieldNames);
+    return new CommandKind(
+        destination, isStep, true, isByKey, isByPeople, valueType, intent, fieldNames);
+  }
+
+  /// It names something by its key, and not the tenant whose it is.
+  public CommandKind byKey() {
+    return new CommandKind(
+        destination, isStep, endsWork, true, isByPeople, valueType, intent, fieldNames);
+  }
+
+  /// It changes what runs or is deployed, and is asked for by people now and then: one wants to
+  /// know later who it was. Not for what workers and applications do all the time.
+  public CommandKind byPeople() {
+    return new CommandKind(
+        destination, isStep, endsWork, isByKey, true, valueType, intent, fieldNames);
   }
 
   /// In the record stream a component has another name than here.
   public CommandKind naming(String component, String name) {
     var names = new LinkedHashMap<>(fieldNames);
     names.put(component, name);
-    return new CommandKind(destination, isStep, endsWork, valueType, intent, names);
+    return new CommandKind(
+        destination, isStep, endsWork, isByKey, isByPeople, valueType, intent, names);
   }
 
   /// Which partition a command of this kind is for.
   ///
   /// @throws IllegalArgumentException if it is nothing that clients send to one partition
   public Destination destination(Command command) {
+    Command own = command.itself();
     if (destination == null) {
       throw new IllegalArgumentException(
           "Expected a client's command for one partition, but it is %s"
-              .formatted(command.getClass().getSimpleName()));
+              .formatted(own.getClass().getSimpleName()));
     }
-    return destination.apply(command);
+    return destination.apply(own);
   }
 
   /// Whether it never leaves its turn.
@@ -105,6 +135,14 @@ public final class CommandKind {
 
   public boolean endsWork() {
     return endsWork;
+  }
+
+  public boolean isByKey() {
+    return isByKey;
+  }
+
+  public boolean isByPeople() {
+    return isByPeople;
   }
 
   /// Whether it has a name in the record stream.

@@ -1,6 +1,17 @@
 package io.skep.domain.engine;
 
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.backup.BackupCommand;
+import io.skep.domain.engine.backup.Backups;
+import io.skep.domain.engine.batch.BatchCommand;
+import io.skep.domain.engine.batch.BatchCommand.ContinueBatches;
+import io.skep.domain.engine.batch.BatchCommand.EndBatchItem;
+import io.skep.domain.engine.batch.Batches;
+import io.skep.domain.engine.batch.RunningBatch;
+import io.skep.domain.engine.clock.ClockCommand;
+import io.skep.domain.engine.clock.Clocks;
+import io.skep.domain.engine.clustervariable.ClusterVariableCommand;
+import io.skep.domain.engine.clustervariable.ClusterVariables;
 import io.skep.domain.engine.condition.ConditionCommand;
 import io.skep.domain.engine.condition.ConditionalStarts;
 import io.skep.domain.engine.condition.Conditions;
@@ -15,6 +26,9 @@ import io.skep.domain.engine.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.element.ElementEvent.FollowUpsLeft;
 import io.skep.domain.engine.element.ElementEvent.FollowUpsTaken;
 import io.skep.domain.engine.element.Elements;
+import io.skep.domain.engine.evaluation.EvaluationCommand;
+import io.skep.domain.engine.evaluation.Evaluations;
+import io.skep.domain.engine.export.ExportCommand;
 import io.skep.domain.engine.incident.IncidentCommand;
 import io.skep.domain.engine.incident.Incidents;
 import io.skep.domain.engine.instance.InstanceCommand;
@@ -23,6 +37,10 @@ import io.skep.domain.engine.instance.SuspensionGate;
 import io.skep.domain.engine.job.JobCommand;
 import io.skep.domain.engine.job.JobDecisionCommand;
 import io.skep.domain.engine.job.Jobs;
+import io.skep.domain.engine.listener.GlobalListenerCommand;
+import io.skep.domain.engine.listener.GlobalListeners;
+import io.skep.domain.engine.message.CorrelationCommand;
+import io.skep.domain.engine.message.Correlations;
 import io.skep.domain.engine.message.MessageCommand;
 import io.skep.domain.engine.message.Messages;
 import io.skep.domain.engine.outbox.Mail;
@@ -30,6 +48,8 @@ import io.skep.domain.engine.outbox.OutboxCommand;
 import io.skep.domain.engine.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.outbox.OutboxCommand.RefuseMessage;
 import io.skep.domain.engine.outbox.OutboxCommand.TakeMessage;
+import io.skep.domain.engine.purge.PurgeCommand;
+import io.skep.domain.engine.purge.Purges;
 import io.skep.domain.engine.signal.SignalCommand;
 import io.skep.domain.engine.signal.Signals;
 import io.skep.domain.engine.store.Archive;
@@ -43,6 +63,7 @@ import io.skep.domain.engine.usertask.UserTasks;
 import io.skep.domain.engine.variable.VariableCommand;
 import io.skep.domain.engine.variable.Variables;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.search.ReadingCommand;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,8 +73,9 @@ import java.util.List;
 ///
 /// Not safe for use by several threads.
 public final class Engine {
-  /// The newest behaviour that this program knows.
-  public static final int LOGIC_VERSION = 1;
+  /// The newest behaviour that this program knows. Commands in a log of before run as they ran
+  /// then: where that differs, deciders ask [Turn#hasLogic].
+  public static final int LOGIC_VERSION = 2;
 
   /// How many follow-ups one turn may do. What exceeds them goes on in a later log entry. In the
   /// worst case each third of them reads an instance from the disk, which takes 0.06 ms there, and
@@ -97,20 +119,25 @@ public final class Engine {
     return position;
   }
 
-  /// The time of the last turn, epoch milliseconds.
+  /// The time of the last turn by the leaders' clocks, epoch milliseconds. Never goes back.
   public long nowMs() {
     return nowMs;
   }
 
-  /// When there is something to do without being asked, epoch milliseconds; [Long#MAX_VALUE] if
-  /// never. To be met by [TriggerDue].
+  /// When there is something to do without being asked, epoch milliseconds by the leader's clock;
+  /// [Long#MAX_VALUE] if never. To be met by [TriggerDue].
   public long nextDueAtMs() {
-    return state.due().nextAtMs();
+    return state.time().setting().machineMsAt(state.due().nextAtMs());
   }
 
   /// Whether [ContinueFollowUps] should be proposed.
   public boolean hasBacklog() {
     return !state.backlog().isEmpty();
+  }
+
+  /// Whether [ContinueBatches] should be proposed.
+  public boolean hasBatches() {
+    return state.batches().next() != null;
   }
 
   /// For tests, so that small processes are cut into many turns. Every engine of a partition needs
@@ -134,22 +161,53 @@ public final class Engine {
     this.nowMs = nowMs;
   }
 
+  /// Runs a command by the newest behaviour.
+  public Outcome process(Command command, long timeMs, long seed, long request) {
+    return process(command, LOGIC_VERSION, timeMs, seed, request);
+  }
+
   /// Runs a command.
   ///
+  /// @param logicVersion of its log entry, [#LOGIC_VERSION] at most
   /// @param timeMs the leader's time, epoch milliseconds
   /// @param seed where randomness starts
   /// @param request by which the sender can be answered later
   /// @return valid until the next call
-  public Outcome process(Command command, long timeMs, long seed, long request) {
+  public Outcome process(Command command, int logicVersion, long timeMs, long seed, long request) {
+    turn.follow(logicVersion);
+    state.acted(logicVersion);
     nowMs = Math.max(nowMs, timeMs);
     outcome.clear();
-    switch (command) {
+    turn.sender().restrictTo(List.of());
+    turn.sender().name("");
+    turn.refer(0);
+    Command asked = command;
+    if (command instanceof AttributedCommand(Command attributed, String username)) {
+      turn.sender().name(username);
+      turn.refer(0);
+      asked = attributed;
+    }
+    switch (asked) {
       case TriggerDue _ -> triggerDue(seed);
       case ContinueFollowUps proposed -> continueFollowUps(proposed, seed);
       case ReceiveMessages delivery -> receiveMessages(delivery, seed);
-      default -> run(command, seed, request, -1);
+      case ContinueBatches _ -> continueBatches(seed);
+      case RestrictedCommand(Command restricted, List<String> tenantIds) -> {
+        turn.sender().restrictTo(tenantIds);
+        runOfClient(restricted, seed, request);
+      }
+      default -> runOfClient(asked, seed, request);
     }
     return outcome;
+  }
+
+  private void runOfClient(Command command, long seed, long request) {
+    Command own = command;
+    if (command instanceof ReferencedCommand(Command referenced, long reference)) {
+      turn.refer(reference);
+      own = referenced;
+    }
+    run(own, seed, request, -1);
   }
 
   /// @param cause position of the command that brought this one about, -1 if none did
@@ -180,7 +238,7 @@ public final class Engine {
   private void begin(long seed, long request, long cause) {
     state.beginTurn();
     outcome.mark();
-    turn.begin(nowMs, seed, request, position, cause);
+    turn.begin(state.time().setting(), nowMs, seed, request, position, cause);
   }
 
   private void drain() {
@@ -200,7 +258,7 @@ public final class Engine {
   /// Each due thing is a turn of its own: a bug in one keeps none of the others from happening.
   private void triggerDue(long seed) {
     long enough = position + MAX_DUE_RECORDS;
-    for (var due : state.due().dueAt(nowMs, MAX_DUE)) {
+    for (var due : state.due().dueAt(state.time().setting().at(nowMs), MAX_DUE)) {
       if (position >= enough) break;
       Command command = Timers.commandFor(due);
       if (!run(command, seed ^ due.key(), -1, -1))
@@ -222,7 +280,28 @@ public final class Engine {
               take.fromPartition(), upToNumber, take.message(), String.valueOf(outcome.fault));
       run(refuse, seed, -1, cause);
     }
-    outcome.answer = new Answer.MessagesReceived(upToNumber);
+    outcome.answer = Mail.received(upToNumber, state);
+  }
+
+  /// Each item is a turn of its own: one that fails keeps none of the others from being done.
+  private void continueBatches(long seed) {
+    long enough = position + MAX_DUE_RECORDS;
+    for (int i = 0; i < MAX_DUE && position < enough; i++) {
+      RunningBatch batch = state.batches().next();
+      if (batch == null) break;
+      String failure = "";
+      turn.sender().restrictTo(batch.tenantIds());
+      turn.sender().name(batch.username());
+      turn.refer(0);
+      for (Command command : Batches.commandsFor(batch, state)) {
+        run(command, seed ^ batch.next().key(), -1, -1);
+        if (!(outcome.answer instanceof Rejection rejection)) continue;
+        failure = rejection.message();
+        break;
+      }
+      run(new EndBatchItem(batch.key(), failure), seed, -1, -1);
+    }
+    outcome.answer = new Answer.Done(-1);
   }
 
   private void continueFollowUps(ContinueFollowUps proposed, long seed) {
@@ -271,10 +350,30 @@ public final class Engine {
       case TimerCommand c -> Timers.process(c, turn);
       case IncidentCommand c -> Incidents.process(c, turn);
       case MessageCommand c -> Messages.process(c, turn);
+      case CorrelationCommand c -> Correlations.process(c, turn);
       case SignalCommand c -> Signals.process(c, turn);
       case DeploymentCommand c -> Deployments.process(c, turn);
       case DecisionCommand c -> Decisions.process(c, turn);
+      case EvaluationCommand c -> Evaluations.process(c, turn);
       case OutboxCommand c -> Mail.process(c, turn);
+      case ReferencedCommand c ->
+          throw new IllegalArgumentException(
+              "Expected a command itself, but it comes with a reference: " + c);
+      case RestrictedCommand c ->
+          throw new IllegalArgumentException(
+              "Expected a command itself, but it comes with tenants: " + c);
+      case AttributedCommand c ->
+          throw new IllegalArgumentException(
+              "Expected a command itself, but it comes with a name: " + c);
+      case ClockCommand c -> Clocks.process(c, turn);
+      case ClusterVariableCommand c -> ClusterVariables.process(c, turn);
+      case PurgeCommand c -> Purges.process(c, turn);
+      case BackupCommand c -> Backups.process(c, turn);
+      case BatchCommand c -> Batches.process(c, turn);
+      case GlobalListenerCommand c -> GlobalListeners.process(c, turn);
+      case ReadingCommand c -> ReadingCommand.process(c, turn);
+      // Only its record matters.
+      case ExportCommand _ -> {}
     }
     if (!turn.conditions().isEmpty()) Conditions.check(turn);
   }

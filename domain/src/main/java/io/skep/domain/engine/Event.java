@@ -1,5 +1,9 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.backup.BackupEvent;
+import io.skep.domain.engine.batch.BatchEvent;
+import io.skep.domain.engine.clock.ClockEvent;
+import io.skep.domain.engine.clustervariable.ClusterVariableEvent;
 import io.skep.domain.engine.compensation.CompensationEvent;
 import io.skep.domain.engine.condition.ConditionEvent;
 import io.skep.domain.engine.decision.DecisionEvent;
@@ -8,9 +12,11 @@ import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
 import io.skep.domain.engine.job.JobEvent;
+import io.skep.domain.engine.listener.GlobalListenersChanged;
 import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
 import io.skep.domain.engine.outbox.OutboxEvent;
+import io.skep.domain.engine.purge.PurgeEvent;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartTimerEvent;
@@ -22,6 +28,7 @@ import io.skep.domain.engine.variable.VariableEvent;
 /// A fact. State changes by events alone, and an event carries all that is needed to apply it.
 public sealed interface Event
     permits DeploymentEvent,
+        BatchEvent,
         DecisionEvent,
         InstanceEvent,
         ElementEvent,
@@ -38,7 +45,12 @@ public sealed interface Event
         TimerEvent,
         StartTimerEvent,
         DueEvent,
-        OutboxEvent {
+        OutboxEvent,
+        ClockEvent,
+        ClusterVariableEvent,
+        GlobalListenersChanged,
+        BackupEvent,
+        PurgeEvent {
 
   /// Of the entity it is about, -1 if there is none.
   long key();

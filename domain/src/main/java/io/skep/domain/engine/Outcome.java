@@ -74,7 +74,7 @@ public final class Outcome {
     return records;
   }
 
-  /// Types of which there are jobs to be had that were not there before.
+  /// Types of which there are jobs to be had that were not there before; see [Tenants#qualify].
   public List<String> availableJobTypes() {
     return availableJobTypes;
   }

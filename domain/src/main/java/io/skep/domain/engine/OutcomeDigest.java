@@ -23,7 +23,7 @@ public final class OutcomeDigest {
   /// Digests of different versions are not compared. To be raised, up to 14 and then from 1 again,
   /// by whoever changes what [#add] looks at, or has commands of an unchanged logic version lead to
   /// other events: kept logs would not be run again otherwise.
-  public static final int VERSION = 3;
+  public static final int VERSION = 4;
 
   private final CRC32C checksum = new CRC32C();
   private long digest;

@@ -7,6 +7,13 @@ import io.skep.domain.engine.store.Numbered;
 /// @param message reads "Expected to X, but Y" and quotes the values
 public record Rejection(Reason reason, String message) implements Answer {
 
+  /// What clients are told. The wording is the one of Zeebe: clients show it, and some look for the
+  /// code in it.
+  public String textFor(Command command) {
+    return "Command '%s' rejected with code '%s': %s"
+        .formatted(command.kind().intent(), reason, message);
+  }
+
   /// The reasons by their names in the record stream.
   public enum Reason implements Numbered {
     INVALID_ARGUMENT(1),

@@ -9,7 +9,8 @@ import io.skep.domain.json.JsonObject;
 import java.util.SplittableRandom;
 
 /// What expressions see in a scope: its variables and those of the scopes around it, the inner ones
-/// hiding the outer. Where none of them is called `camunda`, that tells about the process instance.
+/// hiding the outer. Where none of them is called `camunda`, that tells about the process instance
+/// and the cluster.
 final class ScopeContext implements EvaluationContext {
   private final State state;
   private JsonObject more = JsonObject.empty();
@@ -18,6 +19,7 @@ final class ScopeContext implements EvaluationContext {
   private long seed;
   private SplittableRandom random;
   private long steps;
+  private int logicVersion = Engine.LOGIC_VERSION;
 
   ScopeContext(State state) {
     this.state = state;
@@ -28,6 +30,16 @@ final class ScopeContext implements EvaluationContext {
     this.seed = seed;
     random = null;
     steps = 0;
+  }
+
+  /// By which logic version expressions are evaluated from now on.
+  void follow(int logicVersion) {
+    this.logicVersion = logicVersion;
+  }
+
+  @Override
+  public boolean hasLogic(int version) {
+    return logicVersion >= version;
   }
 
   /// What all expressions of the turn have taken.
@@ -63,11 +75,22 @@ final class ScopeContext implements EvaluationContext {
       ElementInstance instance = state.elements().get(key);
       key = instance == null ? 0 : instance.scopeKey();
     }
-    return name.equals("camunda") && processInstanceKey != 0 ? about(processInstanceKey) : null;
+    return name.equals("camunda") ? about(processInstanceKey) : null;
   }
 
-  private static byte[] about(long processInstanceKey) {
-    return ("{\"processInstance\":{\"key\":" + processInstanceKey + "}}").getBytes(ISO_8859_1);
+  /// @param processInstanceKey 0 if there is none
+  private byte[] about(long processInstanceKey) {
+    ElementInstance instance =
+        processInstanceKey == 0 ? null : state.elements().get(processInstanceKey);
+    String tenantId = instance == null ? "" : instance.definition().tenantId();
+    byte[] clusterVariables = state.clusterVariables().textFor(tenantId);
+    if (processInstanceKey == 0 && clusterVariables == null) return null;
+    var about = new JsonObject.Builder();
+    if (processInstanceKey != 0)
+      about.append(
+          "processInstance", ("{\"key\":" + processInstanceKey + "}").getBytes(ISO_8859_1));
+    if (clusterVariables != null) about.append("vars", clusterVariables);
+    return about.build().text();
   }
 
   @Override

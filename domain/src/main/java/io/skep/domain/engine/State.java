@@ -1,6 +1,14 @@
 package io.skep.domain.engine;
 
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.backup.BackupEvent;
+import io.skep.domain.engine.backup.BackupMark;
+import io.skep.domain.engine.batch.BatchEvent;
+import io.skep.domain.engine.batch.BatchTable;
+import io.skep.domain.engine.clock.ClockEvent;
+import io.skep.domain.engine.clock.PartitionTime;
+import io.skep.domain.engine.clustervariable.ClusterVariableEvent;
+import io.skep.domain.engine.clustervariable.ClusterVariableTable;
 import io.skep.domain.engine.compensation.CompensationEvent;
 import io.skep.domain.engine.compensation.CompensationTable;
 import io.skep.domain.engine.condition.ConditionEvent;
@@ -19,6 +27,8 @@ import io.skep.domain.engine.instance.AwaitedResultTable;
 import io.skep.domain.engine.instance.InstanceEvent;
 import io.skep.domain.engine.job.JobEvent;
 import io.skep.domain.engine.job.JobTable;
+import io.skep.domain.engine.listener.GlobalListenerTable;
+import io.skep.domain.engine.listener.GlobalListenersChanged;
 import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.MessageSubscriptionTable;
 import io.skep.domain.engine.message.MessageTable;
@@ -27,6 +37,7 @@ import io.skep.domain.engine.message.ProcessSubscriptionTable;
 import io.skep.domain.engine.message.StartLockTable;
 import io.skep.domain.engine.outbox.MailboxTable;
 import io.skep.domain.engine.outbox.OutboxEvent;
+import io.skep.domain.engine.purge.PurgeEvent;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.signal.SignalSubscriptionTable;
 import io.skep.domain.engine.store.Aggregates;
@@ -52,30 +63,38 @@ public final class State {
   private final Journal journal;
   private final Aggregates aggregates;
   private final StateContents contents;
-  private final DueIndex due;
-  private final ProcessTable processes;
-  private final ResourceTable resources;
-  private final DistributionTable distributions;
-  private final ElementInstanceTable elements;
-  private final AwaitedResultTable awaitedResults;
-  private final VariableTable variables;
-  private final JobTable jobs;
-  private final TimerTable timers;
-  private final IncidentTable incidents;
-  private final UserTaskTable userTasks;
-  private final CompensationTable compensations;
-  private final ConditionTable conditions;
-  private final MailboxTable mailboxes;
-  private final StartSubscriptionTable startSubscriptions;
-  private final StartTimerTable startTimers;
-  private final MessageTable messages;
-  private final MessageSubscriptionTable messageSubscriptions;
-  private final ProcessSubscriptionTable processSubscriptions;
-  private final StartLockTable startLocks;
-  private final SignalSubscriptionTable signalSubscriptions;
-  private final FollowUpBacklog backlog;
+  private final Fingerprints fingerprints;
+  private final PartitionTime time;
+  private final GlobalListenerTable globalListeners;
+  private final BackupMark backupMark;
+  private DueIndex due;
+  private ProcessTable processes;
+  private ResourceTable resources;
+  private DistributionTable distributions;
+  private ElementInstanceTable elements;
+  private AwaitedResultTable awaitedResults;
+  private VariableTable variables;
+  private JobTable jobs;
+  private TimerTable timers;
+  private IncidentTable incidents;
+  private UserTaskTable userTasks;
+  private CompensationTable compensations;
+  private ConditionTable conditions;
+  private MailboxTable mailboxes;
+  private StartSubscriptionTable startSubscriptions;
+  private StartTimerTable startTimers;
+  private MessageTable messages;
+  private MessageSubscriptionTable messageSubscriptions;
+  private ProcessSubscriptionTable processSubscriptions;
+  private StartLockTable startLocks;
+  private SignalSubscriptionTable signalSubscriptions;
+  private FollowUpBacklog backlog;
+  private BatchTable batches;
+  private ClusterVariableTable clusterVariables;
+  private ProcessReader reader;
   private long lastKey;
   private long lastKeyBefore;
+  private int logicVersion;
 
   public State(int partitionId) {
     this(partitionId, new Fingerprints());
@@ -83,13 +102,24 @@ public final class State {
 
   State(int partitionId, Fingerprints fingerprints) {
     this.partitionId = partitionId;
+    this.fingerprints = fingerprints;
     journal = new Journal();
     aggregates = new Aggregates(journal);
+    time = new PartitionTime(journal);
+    globalListeners = new GlobalListenerTable(journal);
+    backupMark = new BackupMark(journal);
+    createTables();
+    lastKey = Routing.key(partitionId, 0);
+    contents = new StateContents(this);
+    aggregates.use(contents);
+  }
+
+  private void createTables() {
     due = new DueIndex(journal);
     processes = new ProcessTable(journal, aggregates);
     resources = new ResourceTable(journal, aggregates);
     distributions = new DistributionTable(journal, due);
-    elements = new ElementInstanceTable(journal, aggregates);
+    elements = new ElementInstanceTable(journal, aggregates, fingerprints);
     awaitedResults = new AwaitedResultTable(journal, aggregates);
     variables = new VariableTable(journal, aggregates);
     jobs = new JobTable(journal, elements, due);
@@ -107,13 +137,13 @@ public final class State {
     startLocks = new StartLockTable(journal, aggregates, fingerprints);
     signalSubscriptions = new SignalSubscriptionTable(journal, elements, fingerprints);
     backlog = new FollowUpBacklog(journal);
-    lastKey = Routing.key(partitionId, 0);
-    contents = new StateContents(this);
-    aggregates.use(contents);
+    batches = new BatchTable(journal);
+    clusterVariables = new ClusterVariableTable(journal);
   }
 
   /// @param reader for deployed files that come back to memory
   void use(ProcessReader reader) {
+    this.reader = reader;
     processes.use(reader);
     resources.use(reader);
   }
@@ -140,6 +170,15 @@ public final class State {
 
   void restoreLastKey(long key) {
     lastKey = key;
+  }
+
+  /// The newest behaviour of the engine that has had a part in this; 0 if none has.
+  public int logicVersion() {
+    return logicVersion;
+  }
+
+  void acted(int logicVersion) {
+    if (logicVersion > this.logicVersion) this.logicVersion = logicVersion;
   }
 
   /// Applies a fact. Looks neither at the process model nor at a clock.
@@ -187,7 +226,35 @@ public final class State {
       case ProcessSubscriptionEvent e -> processSubscriptions.apply(e);
       case SignalEvent e -> signalSubscriptions.apply(e);
       case OutboxEvent e -> mailboxes.apply(e);
+      case ClockEvent e -> time.apply(e);
+      case BackupEvent e -> backupMark.apply(e);
+      case BatchEvent e -> batches.apply(e);
+      case ClusterVariableEvent e -> clusterVariables.apply(e);
+      case GlobalListenersChanged e -> globalListeners.apply(e);
+      case PurgeEvent e -> purge(e);
     }
+  }
+
+  /// Cannot be taken back. What was stored counts as ended for the next checkpoint.
+  private void purge(PurgeEvent event) {
+    MailboxTable before = mailboxes;
+    aggregates.endAll();
+    createTables();
+    use(reader);
+    mailboxes.goOnFrom(before, event);
+    globalListeners.purge();
+    journal.begin();
+  }
+
+  /// Whether there is nothing but what a purge leaves.
+  public boolean isEmpty() {
+    return aggregates.isEmpty()
+        && backlog.isEmpty()
+        && batches.all().isEmpty()
+        && clusterVariables.all().isEmpty()
+        && globalListeners.isPurged()
+        && !mailboxes.hasUnacknowledged()
+        && due.nextAtMs() == Long.MAX_VALUE;
   }
 
   public int partitionId() {
@@ -201,6 +268,15 @@ public final class State {
 
   StateContents contents() {
     return contents;
+  }
+
+  public BackupMark backupMark() {
+    return backupMark;
+  }
+
+  /// The time of processes.
+  public PartitionTime time() {
+    return time;
   }
 
   public DueIndex due() {
@@ -286,6 +362,19 @@ public final class State {
 
   public SignalSubscriptionTable signalSubscriptions() {
     return signalSubscriptions;
+  }
+
+  public BatchTable batches() {
+    return batches;
+  }
+
+  public ClusterVariableTable clusterVariables() {
+    return clusterVariables;
+  }
+
+  /// Who listens to all tasks for people.
+  public GlobalListenerTable globalListeners() {
+    return globalListeners;
   }
 
   public FollowUpBacklog backlog() {

@@ -1,5 +1,13 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.batch.BatchTable;
+import io.skep.domain.engine.batch.RunningBatch;
+import io.skep.domain.engine.clock.ClockSetting;
+import io.skep.domain.engine.clock.PartitionTime;
+import io.skep.domain.engine.clustervariable.ClusterVariable;
+import io.skep.domain.engine.clustervariable.ClusterVariableTable;
+import io.skep.domain.engine.listener.GlobalListener;
+import io.skep.domain.engine.listener.GlobalListenerTable;
 import io.skep.domain.engine.outbox.MailboxTable;
 import io.skep.domain.engine.store.CorruptStateException;
 import io.skep.domain.engine.store.StateReader;
@@ -13,8 +21,25 @@ import java.util.List;
 /// were left, of which there may be many, never change and are written later, perhaps by another
 /// thread.
 final class StateHead {
-  /// Grows with each change of the format of heads and aggregates.
+  /// Grows with each change of the format of heads and aggregates. The next is 14, and has all that
+  /// 9 to 13 have.
   private static final int FORMAT = 8;
+
+  /// With the setting of a clock that was moved. Others are written in the format before, which
+  /// older versions read.
+  private static final int WITH_MOVED_CLOCK = 9;
+
+  /// With batches that have not ended. Others are written in a format before, likewise.
+  private static final int WITH_BATCHES = 10;
+
+  /// With cluster variables. Others are written in a format before, likewise.
+  private static final int WITH_CLUSTER_VARIABLES = 11;
+
+  /// With global listeners. Likewise.
+  private static final int WITH_GLOBAL_LISTENERS = 12;
+
+  /// With the id of the last backup. Likewise.
+  private static final int WITH_BACKUP = 13;
 
   /// The oldest format that is still read.
   private static final int OLDEST_FORMAT = 5;
@@ -31,9 +56,22 @@ final class StateHead {
   private final StateWriter out = new StateWriter();
   private final MailboxTable.Frozen mailboxes;
   private final List<Command> backlog;
+  private final ClockSetting clock;
+  private final List<RunningBatch> batches;
+  private final List<ClusterVariable> clusterVariables;
+  private final List<GlobalListener> listeners;
+  private final long backupId;
+  private final int format;
 
   private StateHead(State state, long position, long nowMs) {
-    out.writeInt(FORMAT).writeInt(Engine.LOGIC_VERSION).writeInt(state.partitionId());
+    clock = state.time().setting();
+    batches = state.batches().all();
+    clusterVariables = state.clusterVariables().all();
+    listeners = state.globalListeners().all();
+    backupId = state.backupMark().backupId();
+    format = format();
+    int logicVersion = state.logicVersion() == 0 ? Engine.LOGIC_VERSION : state.logicVersion();
+    out.writeInt(format).writeInt(logicVersion).writeInt(state.partitionId());
     out.writeLong(position).writeLong(nowMs).writeLong(state.lastKey());
     state.due().write(out);
     state.processes().write(out);
@@ -45,6 +83,15 @@ final class StateHead {
     backlog = state.backlog().commands();
   }
 
+  /// The oldest one that has all there is.
+  private int format() {
+    if (backupId != 0) return WITH_BACKUP;
+    if (!listeners.isEmpty()) return WITH_GLOBAL_LISTENERS;
+    if (!clusterVariables.isEmpty()) return WITH_CLUSTER_VARIABLES;
+    if (!batches.isEmpty()) return WITH_BATCHES;
+    return clock.isMoved() ? WITH_MOVED_CLOCK : FORMAT;
+  }
+
   /// Between two turns.
   static StateHead of(State state, long position, long nowMs) {
     return new StateHead(state, position, nowMs);
@@ -54,6 +101,11 @@ final class StateHead {
   byte[] toBytes() {
     mailboxes.write(out);
     FollowUpBacklog.write(backlog, out);
+    if (format >= WITH_MOVED_CLOCK) PartitionTime.write(clock, out);
+    if (format >= WITH_BATCHES) BatchTable.write(batches, out);
+    if (format >= WITH_CLUSTER_VARIABLES) ClusterVariableTable.write(clusterVariables, out);
+    if (format >= WITH_GLOBAL_LISTENERS) GlobalListenerTable.write(listeners, out);
+    if (format >= WITH_BACKUP) out.writeLong(backupId);
     return out.toBytes();
   }
 
@@ -62,8 +114,10 @@ final class StateHead {
     State state = engine.state();
     var in = new StateReader(bytes);
     int format = in.readInt();
-    check("state format", format, OLDEST_FORMAT, FORMAT);
-    check("logic version", in.readInt(), OLDEST_LOGIC, Engine.LOGIC_VERSION);
+    check("state format", format, OLDEST_FORMAT, WITH_BACKUP);
+    int logicVersion = in.readInt();
+    check("logic version", logicVersion, OLDEST_LOGIC, Engine.LOGIC_VERSION);
+    state.acted(logicVersion);
     int writtenBy = in.readInt();
     if (writtenBy != state.partitionId()) {
       throw new CorruptStateException(
@@ -80,6 +134,11 @@ final class StateHead {
     if (format >= WITH_RESOURCES) state.resources().read(in);
     state.mailboxes().read(in);
     state.backlog().read(in);
+    if (format >= WITH_MOVED_CLOCK) state.time().read(in);
+    if (format >= WITH_BATCHES) state.batches().read(in);
+    if (format >= WITH_CLUSTER_VARIABLES) state.clusterVariables().read(in);
+    if (format >= WITH_GLOBAL_LISTENERS) state.globalListeners().read(in);
+    if (format >= WITH_BACKUP) state.backupMark().restore(in.readLong());
     if (!in.atEnd())
       throw new CorruptStateException("Expected the end of a state's head, but there is more");
   }

@@ -1,8 +1,10 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.clock.ClockSetting;
 import io.skep.domain.engine.condition.ConditionEvent.ConditionCreated;
 import io.skep.domain.engine.condition.ConditionWatch;
 import io.skep.domain.engine.deployment.DecisionDefinition;
+import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.job.Job;
 import io.skep.domain.engine.job.JobEvent;
@@ -31,18 +33,23 @@ public final class Turn {
   private final Outcome outcome;
   private final ScopeContext context;
   private final ConditionWatch conditions;
+  private final Sender sender = new Sender();
   private final Queue<Command> followUps = new ArrayDeque<>();
 
   /// Positions of the commands that caused them. Only if there are records.
   private final Queue<Long> causes = new ArrayDeque<>();
 
   private final boolean recording;
+  private final RecordContexts contexts;
+  private long machineMs;
   private long nowMs;
   private long request;
   private long position;
   private long source;
   private long cause;
   private boolean answered;
+  private RecordOrigin origin = RecordOrigin.NONE;
+  private int logicVersion = Engine.LOGIC_VERSION;
 
   Turn(State state, ProcessReader reader, int partitionCount, Outcome outcome, boolean recording) {
     this.state = state;
@@ -50,13 +57,17 @@ public final class Turn {
     this.partitionCount = partitionCount;
     this.outcome = outcome;
     this.recording = recording;
+    this.contexts = new RecordContexts(state);
     this.context = new ScopeContext(state);
     this.conditions = new ConditionWatch(state);
   }
 
+  /// @param machineMs the leader's time, epoch milliseconds
   /// @param cause position of the command that brought this turn about, -1 if none did
-  void begin(long nowMs, long seed, long request, long position, long cause) {
-    this.nowMs = nowMs;
+  void begin(
+      ClockSetting clock, long machineMs, long seed, long request, long position, long cause) {
+    this.machineMs = machineMs;
+    this.nowMs = clock.at(machineMs);
     this.request = request;
     this.position = position;
     this.cause = cause;
@@ -65,12 +76,38 @@ public final class Turn {
     conditions.clear();
     followUps.clear();
     causes.clear();
+    contexts.beginTurn();
+  }
+
+  /// By which logic version the next commands are run.
+  void follow(int logicVersion) {
+    this.logicVersion = logicVersion;
+    context.follow(logicVersion);
+  }
+
+  /// Whether the log entry was written under a logic version or a later one. What is left of an
+  /// entry for a later one goes on by the version of that.
+  public boolean hasLogic(int version) {
+    return logicVersion >= version;
+  }
+
+  /// Takes down for the records whose command is run next.
+  ///
+  /// @param operationReference what the client calls it; 0 if nothing
+  void refer(long operationReference) {
+    origin = RecordOrigin.of(operationReference, sender.username());
+  }
+
+  /// Who has sent the command that is run.
+  public Sender sender() {
+    return sender;
   }
 
   /// Begins the next command within the turn.
   void step(Command command) {
     source = ++position;
-    if (recording) outcome.records.add(new Record(position, cause, -1, nowMs, command, null));
+    if (recording)
+      outcome.records.add(new Record(position, cause, -1, nowMs, command, null, origin));
   }
 
   long position() {
@@ -110,7 +147,13 @@ public final class Turn {
     return partitionCount;
   }
 
-  /// Epoch milliseconds, stamped by the leader, never going back.
+  /// The time by the leader's clock, epoch milliseconds. Only clocks ask; the time of processes is
+  /// [#nowMs].
+  public long machineMs() {
+    return machineMs;
+  }
+
+  /// Epoch milliseconds, as stamped by the leader. Goes back only if a test moves the clock.
   public long nowMs() {
     return nowMs;
   }
@@ -140,11 +183,11 @@ public final class Turn {
 
   /// States a fact, and applies it.
   public void append(Event event) {
+    RecordContext context = recording ? contexts.of(event) : null;
     state.apply(event);
     position++;
     outcome.events.add(event);
-    if (recording)
-      outcome.records.add(new Record(position, source, event.key(), nowMs, event, null));
+    if (recording) record(event, context);
     switch (event) {
       case JobEvent job -> noteAvailable(job.key());
       case IncidentEvent incident -> noteAvailable(incident.jobKey());
@@ -155,13 +198,19 @@ public final class Turn {
     }
   }
 
+  private void record(Event event, RecordContext context) {
+    if (event instanceof ElementEvent element) contexts.complete(element, outcome.records);
+    outcome.records.add(
+        new Record(position, source, event.key(), nowMs, event, null, origin, context));
+  }
+
   private void noteAvailable(long jobKey) {
     if (jobKey == 0) return;
     Job job = state.jobs().get(jobKey);
     if (job != null
         && state.jobs().isActivatable(job)
-        && !outcome.availableJobTypes.contains(job.type())) {
-      outcome.availableJobTypes.add(job.type());
+        && !outcome.availableJobTypes.contains(job.queue())) {
+      outcome.availableJobTypes.add(job.queue());
     }
   }
 
@@ -210,14 +259,16 @@ public final class Turn {
               -1,
               nowMs,
               command.content(),
-              rejection));
+              rejection,
+              origin));
     }
   }
 
   /// Has it in the record stream that a command which came from within was refused.
   public void noteRejected(Command command, Rejection rejection) {
     position++;
-    if (recording) outcome.records.add(new Record(position, source, -1, nowMs, command, rejection));
+    if (recording)
+      outcome.records.add(new Record(position, source, -1, nowMs, command, rejection, origin));
   }
 
   /// Whether its expressions have taken so long that others should have their turn.

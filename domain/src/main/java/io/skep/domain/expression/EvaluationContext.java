@@ -16,4 +16,10 @@ public interface EvaluationContext {
   /// Something was evaluated, in so many steps as the language counts them: some 100 ns each. A
   /// turn that has taken long leaves the rest to later ones.
   default void worked(long steps) {}
+
+  /// Whether what is evaluated was written under a logic version of the engine or a later one:
+  /// results in a log of before stay as they were.
+  default boolean hasLogic(int version) {
+    return true;
+  }
 }

@@ -12,11 +12,27 @@ public interface ProcessReader {
   /// @param resourceName the file's name, whose ending tells the language
   Reading read(String resourceName, byte[] content);
 
+  /// Reads a value as it may stand in a model.
+  ///
+  /// @param text an expression if it begins with `=`, else a text
+  /// @throws IllegalArgumentException if it cannot be evaluated; the message says why
+  default Expression readExpression(String text) {
+    return StaticText.string(text);
+  }
+
   /// What came of it.
   sealed interface Reading {}
 
   /// @param processes the executable processes of the file in document order, one at least
-  record Readable(List<ProcessModel> processes) implements Reading {}
+  /// @param objection why the file is not deployed any more, text as in [Unreadable]; empty for
+  ///   nearly all. What was deployed from it before goes on
+  /// @param isLater whether logic version 1 refuses the file
+  record Readable(List<ProcessModel> processes, String objection, boolean isLater)
+      implements Reading {
+    public Readable(List<ProcessModel> processes) {
+      this(processes, "", false);
+    }
+  }
 
   record Decisions(DecisionModel model) implements Reading {}
 

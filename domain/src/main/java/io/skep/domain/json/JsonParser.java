@@ -43,7 +43,7 @@ final class JsonParser {
         int start = at;
         value();
         throw new JsonSyntaxException(
-            "Property 'variables' is invalid: expected an object at the root of the document, but it was '%s'"
+            "Property 'variables' is invalid: Expected document to be a root level object, but was '%s'"
                 .formatted(type(start)));
       }
     }

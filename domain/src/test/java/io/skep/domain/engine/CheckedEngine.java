@@ -30,6 +30,7 @@ final class CheckedEngine {
   private Engine engine;
   private long seed = 1;
   private int maxFollowUps = Engine.MAX_FOLLOW_UPS;
+  private int logicVersion = Engine.LOGIC_VERSION;
   private final CheckpointMemory checkpoints = new CheckpointMemory();
   private long digestAtCheckpoint;
   private int turns;
@@ -53,7 +54,7 @@ final class CheckedEngine {
   Step process(Command command, long nowMs, long request) {
     Outcome outcome;
     try {
-      outcome = engine.process(command, nowMs, seed++, request);
+      outcome = engine.process(command, logicVersion, nowMs, seed++, request);
     } finally {
       faults.disarm();
     }
@@ -69,9 +70,10 @@ final class CheckedEngine {
     abandoned.addAll(outcome.abandoned());
     trace.addAll(step.trace());
     replay.beginTurn();
+    replay.acted(logicVersion);
     for (Event event : step.events()) {
       replay.apply(event);
-      history.check(event, engine.nowMs());
+      history.check(event, engine.state().time().setting().at(engine.nowMs()));
       messages.check(event);
     }
     history.check(step.records());
@@ -106,6 +108,11 @@ final class CheckedEngine {
   void limitFollowUps(int maxFollowUps) {
     this.maxFollowUps = maxFollowUps;
     engine.limitFollowUps(maxFollowUps);
+  }
+
+  /// Commands come from a log of this logic version from now on.
+  void follow(int logicVersion) {
+    this.logicVersion = logicVersion;
   }
 
   /// All of it in memory.

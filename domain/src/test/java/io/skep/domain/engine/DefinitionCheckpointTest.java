@@ -93,7 +93,12 @@ class DefinitionCheckpointTest {
     process(new CancelProcessInstance(instance));
 
     // then
-    assertEquals(0, engine.state().elements().countInstances(processes().version("a", 1).key()));
+    assertEquals(
+        0,
+        engine
+            .state()
+            .elements()
+            .countInstances(processes().version("a", 1, EngineFixture.TENANT).key()));
   }
 
   @Test
@@ -109,11 +114,11 @@ class DefinitionCheckpointTest {
     leaveMemory();
 
     // then
-    assertEquals(first, processes().latest("a").key());
-    assertEquals(3, processes().nextVersion("a"));
+    assertEquals(first, processes().latest("a", EngineFixture.TENANT).key());
+    assertEquals(3, processes().nextVersion("a", EngineFixture.TENANT));
     Engine restored = memory.restore(new Engine(1, 1, resources, false), resources);
     assertEquals(EngineDigest.of(engine), EngineDigest.of(restored));
-    assertEquals(3, restored.state().processes().nextVersion("a"));
+    assertEquals(3, restored.state().processes().nextVersion("a", EngineFixture.TENANT));
   }
 
   @Test
@@ -153,7 +158,8 @@ class DefinitionCheckpointTest {
     // when
     var restore = restore();
     restore.aggregate(definition, 0, older);
-    ProcessDefinition restored = restore.end().state().processes().latest("a");
+    ProcessDefinition restored =
+        restore.end().state().processes().latest("a", EngineFixture.TENANT);
 
     // then
     assertEquals(definition, restored.key());

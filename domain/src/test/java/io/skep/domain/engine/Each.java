@@ -23,6 +23,11 @@ public record Each(
     return new Each(false, FakeExpression.variable(items), "item", "", null, null);
   }
 
+  /// For so many items, whatever the variables are.
+  public static Each times(int count) {
+    return new Each(false, FakeExpression.list("items", count), "item", "", null, null);
+  }
+
   public Each inSequence() {
     return new Each(true, items, item, results, result, completion);
   }

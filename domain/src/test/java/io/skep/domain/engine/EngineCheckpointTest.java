@@ -94,7 +94,7 @@ class EngineCheckpointTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"4,an older", "9,a newer"})
+  @CsvSource({"4,an older", "14,a newer"})
   void shouldRefuseFormatsOfOtherVersions(int format, String version) {
     // given
     List<byte[]> parts = parts();
@@ -105,8 +105,27 @@ class EngineCheckpointTest {
 
     // then
     assertEquals(
-        "Expected state format 5 to 8, but it is %d: it was written by %s version"
+        "Expected state format 5 to 13, but it is %d: it was written by %s version"
             .formatted(format, version),
+        e.getMessage());
+  }
+
+  @Test
+  void shouldReadStatesOfFormerLogicAndRefuseThoseOfNewer() {
+    // given
+    List<byte[]> parts = parts();
+
+    // when, then
+    for (int version = 1; version <= Engine.LOGIC_VERSION; version++) {
+      parts.getFirst()[1] = new StateWriter().writeInt(version).toBytes()[0];
+      State read = read(parts, 1, reader).state();
+      assertEquals(1, read.processes().size());
+      assertEquals(version, read.logicVersion());
+    }
+    parts.getFirst()[1] = new StateWriter().writeInt(3).toBytes()[0];
+    var e = assertThrows(CorruptStateException.class, () -> read(parts, 1, reader));
+    assertEquals(
+        "Expected logic version 1 to 2, but it is 3: it was written by a newer version",
         e.getMessage());
   }
 

@@ -33,6 +33,7 @@ import io.skep.domain.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// A partition as tests drive it. Beside what the test asks for, each turn is checked as
 /// [CheckedEngine] does.
@@ -47,6 +48,7 @@ public final class EngineFixture {
   private final CheckedEngine engine;
   private long nowMs = START_MS;
   private long request;
+  private Consumer<Step> listener = _ -> {};
 
   public EngineFixture() {
     this(1, 1);
@@ -77,6 +79,11 @@ public final class EngineFixture {
     return JsonObject.parse(text.getBytes(UTF_8));
   }
 
+  /// Has somebody see each turn.
+  public void onStep(Consumer<Step> listener) {
+    this.listener = listener;
+  }
+
   // What happened.
 
   /// @param answer `null` if it is left to a later turn
@@ -100,7 +107,9 @@ public final class EngineFixture {
   }
 
   private Step process(Command command, long request) {
-    return engine.process(command, nowMs, request);
+    Step step = engine.process(command, nowMs, request);
+    listener.accept(step);
+    return step;
   }
 
   /// Runs a command into a bug, if it looks at a model often enough: then nothing may have changed.
@@ -113,6 +122,11 @@ public final class EngineFixture {
   /// Cuts even small processes into many turns.
   public void limitFollowUps(int maxFollowUps) {
     engine.limitFollowUps(maxFollowUps);
+  }
+
+  /// Commands come from a log of this logic version from now on.
+  void follow(int logicVersion) {
+    engine.follow(logicVersion);
   }
 
   /// Goes on with an engine that was restored from a checkpoint of this one.

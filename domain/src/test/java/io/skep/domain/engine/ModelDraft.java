@@ -6,6 +6,7 @@ import io.skep.domain.engine.element.Flow;
 import io.skep.domain.engine.element.Listener;
 import io.skep.domain.engine.element.Node;
 import io.skep.domain.engine.element.ProcessModel;
+import io.skep.domain.engine.element.task.LinkedFile;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.StaticText;
 import io.skep.domain.json.JsonObject;
@@ -50,7 +51,9 @@ final class ModelDraft {
     Expression outputs;
     Expression jobType;
     Expression retries = StaticText.of("3");
+    Expression priority;
     JsonObject headers = JsonObject.empty();
+    List<LinkedFile> linked = List.of();
 
     Draft(int index, String id, ElementType type, Draft scope, Maker maker) {
       this.index = index;

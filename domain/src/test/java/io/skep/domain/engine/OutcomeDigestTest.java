@@ -25,7 +25,7 @@ class OutcomeDigestTest {
   /// here is the new one.
   @Test
   void shouldGiveWhatItGaveWhenLogsWereWritten() {
-    assertEquals(3, OutcomeDigest.VERSION);
+    assertEquals(4, OutcomeDigest.VERSION);
     assertEquals(-5256944122024743079L, of(variable("{\"a\":[1,2]}", 0)));
   }
 

@@ -62,7 +62,7 @@ public final class Partitions {
     Resource file = get(1).file(built.bpmnProcessId() + ".bpmn", built);
     get(1).process(new DeployResources(List.of(file), EngineFixture.TENANT));
     settle();
-    return get(1).state().processes().latest(built.bpmnProcessId()).key();
+    return get(1).state().processes().latest(built.bpmnProcessId(), EngineFixture.TENANT).key();
   }
 
   public Answer publish(String name, String correlationKey, String variables) {

@@ -30,6 +30,11 @@ import io.skep.domain.engine.job.JobCommand.YieldJobs;
 import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.job.JobResult;
+import io.skep.domain.engine.listener.GlobalListener;
+import io.skep.domain.engine.listener.GlobalListenerCommand.CreateGlobalListener;
+import io.skep.domain.engine.listener.GlobalListenerCommand.DeleteGlobalListener;
+import io.skep.domain.engine.listener.ListenerSource;
+import io.skep.domain.engine.listener.TaskStep;
 import io.skep.domain.engine.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.message.ProcessSubscription;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
@@ -59,6 +64,7 @@ final class RandomClient {
   private final List<ActivatedJob> jobs = new ArrayList<>();
 
   private final List<Long> incidents = new ArrayList<>();
+  private boolean changes;
 
   /// @param partitionId which of them it is about; messages are for whichever has to do with them
   RandomClient(
@@ -69,9 +75,20 @@ final class RandomClient {
     this.processes = processes;
   }
 
+  /// From now on it modifies and migrates instances, too.
+  void changesInstances() {
+    changes = true;
+  }
+
   void step() {
     if (random.nextInt(6) == 0) {
       letTimePass();
+      return;
+    }
+    if (changes && random.nextInt(4) == 0) {
+      EngineFixture.Step step =
+          partition.process(new RandomChange(random, partition).of(instance()));
+      if (step.fault() != null) throw new AssertionError("fault", step.fault());
       return;
     }
     Command command = command();
@@ -119,8 +136,23 @@ final class RandomClient {
           random.nextBoolean()
               ? new SuspendProcessInstance(instance())
               : new ResumeProcessInstance(instance());
+      case 21 -> partition == partitions.get(1) ? globalListener() : new TriggerDue();
       default -> random.nextInt(3) == 0 ? new CancelProcessInstance(instance()) : new TriggerDue();
     };
+  }
+
+  /// Of one id, so that it comes and goes.
+  private Command globalListener() {
+    if (random.nextInt(3) > 0) return new DeleteGlobalListener("all");
+    return new CreateGlobalListener(
+        new GlobalListener(
+            "all",
+            List.of(random.nextBoolean() ? TaskStep.ALL : TaskStep.CANCELING),
+            RandomModel.JOB_TYPES.getFirst(),
+            2,
+            random.nextBoolean(),
+            50,
+            ListenerSource.API));
   }
 
   private Command choice(long job, boolean done) {

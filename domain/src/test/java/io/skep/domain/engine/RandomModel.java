@@ -40,6 +40,12 @@ final class RandomModel {
 
   private static final int MAX_DEPTH = 3;
 
+  private static final List<JobKind> EVENTS = List.of(JobKind.START_LISTENER, JobKind.END_LISTENER);
+  private static final List<JobKind> EVENTS_OF_SEVERAL =
+      List.of(JobKind.START_LISTENER, JobKind.END_LISTENER, JobKind.BEFORE_ALL_LISTENER);
+  private static final List<JobKind> PROCESS_EVENTS =
+      List.of(JobKind.START_LISTENER, JobKind.END_LISTENER, JobKind.CANCEL_LISTENER);
+
   /// The process that others may call.
   static final String CALLED = "two";
 
@@ -56,6 +62,9 @@ final class RandomModel {
 
   static ModelBuilder draw(String id, SplittableRandom random) {
     var drawn = new RandomModel(id, random);
+    if (random.nextInt(6) == 0)
+      drawn.model.processHeardBy(
+          drawn.oneOf(PROCESS_EVENTS), drawn.orFailing(drawn.oneOf(JOB_TYPES)));
     drawn.handlers(0);
     drawn.model.start(drawn.name("start"));
     drawn.blocks(0);
@@ -196,6 +205,7 @@ final class RandomModel {
     model.task(task).type(JOB_TYPES.get(random.nextInt(JOB_TYPES.size())));
     if (random.nextInt(8) == 0) model.type(orFailing("a"));
     if (random.nextInt(8) == 0) model.retries(orFailing(2));
+    if (random.nextInt(8) == 0) model.priority(orFailing(random.nextInt(-1, 2)));
     mappings();
     if (random.nextInt(6) == 0) {
       String handler = name("handler");
@@ -380,6 +390,7 @@ final class RandomModel {
     String merge = null;
     for (int i = 1 + random.nextInt(2); i >= 0; i--) {
       model.at(gateway).waitFor(name("wait"), random.nextInt(3) == 0 ? timer() : awaited());
+      listeners();
       block(depth + 1);
       if (merge == null) model.exclusive(merge = name("merge"));
       else model.to(merge);
@@ -412,15 +423,16 @@ final class RandomModel {
     return Events.condition("u", visible -> visible.number("u") == 1);
   }
 
-  private String oneOf(List<String> names) {
-    return names.get(random.nextInt(names.size()));
+  private <T> T oneOf(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
   }
 
   /// Somebody who listens to the current element, now and then.
   private void listeners() {
     if (random.nextInt(8) > 0) return;
-    JobKind kind = random.nextBoolean() ? JobKind.START_LISTENER : JobKind.END_LISTENER;
-    model.heardBy(kind, orFailing(JOB_TYPES.get(random.nextInt(JOB_TYPES.size()))));
+    boolean isEach = model.pen().current.inner != null;
+    JobKind kind = oneOf(isEach ? EVENTS_OF_SEVERAL : EVENTS);
+    model.heardBy(kind, orFailing(oneOf(JOB_TYPES)));
   }
 
   private void mappings() {

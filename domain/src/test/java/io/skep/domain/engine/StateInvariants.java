@@ -16,6 +16,7 @@ import io.skep.domain.engine.timer.DueIndex.Kind;
 import io.skep.domain.engine.timer.StartTimer;
 import io.skep.domain.engine.timer.Timer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +30,10 @@ import java.util.TreeSet;
 public final class StateInvariants {
   private final State state;
   private final Set<Due> due = new HashSet<>();
-  private final TreeMap<String, TreeSet<Long>> activatable = new TreeMap<>();
+  private static final Comparator<Job> HAND_OUT =
+      Comparator.comparingInt(Job::priority).reversed().thenComparingLong(Job::key);
+
+  private final TreeMap<String, TreeSet<Job>> activatable = new TreeMap<>();
   private int instances;
   private int variableScopes;
   private final Map<PartKind, Integer> parts = new EnumMap<>(PartKind.class);
@@ -129,7 +133,7 @@ public final class StateInvariants {
     if (job.dueAtMs() != 0) due.add(due(job.dueAtMs(), Kind.JOB, job.key()));
     if (job.state() == JobState.ACTIVATABLE
         && !isSuspended(state.elements().get(job.elementInstanceKey()))) {
-      activatable.computeIfAbsent(job.type(), _ -> new TreeSet<>()).add(job.key());
+      activatable.computeIfAbsent(job.queue(), _ -> new TreeSet<>(HAND_OUT)).add(job);
     }
   }
 
@@ -141,14 +145,17 @@ public final class StateInvariants {
     List<Due> found = state.due().dueAt(Long.MAX_VALUE, Integer.MAX_VALUE);
     assertEquals(due.size(), found.size(), "due index");
     assertEquals(due, new HashSet<>(found), "due index");
-    assertEquals(activatable.keySet(), new TreeSet<>(state.jobs().activatableTypes()));
-    activatable.forEach((type, keys) -> assertEquals(List.copyOf(keys), inOrder(type), type));
+    assertEquals(activatable.keySet(), new TreeSet<>(state.jobs().activatableQueues()));
+    activatable.forEach(
+        (queue, jobs) -> assertEquals(jobs.stream().map(Job::key).toList(), inOrder(queue), queue));
   }
 
-  private List<Long> inOrder(String type) {
+  private List<Long> inOrder(String queue) {
     var keys = new ArrayList<Long>();
-    Job job = state.jobs().nextActivatable(type, 0);
-    for (; job != null; job = state.jobs().nextActivatable(type, job.key())) keys.add(job.key());
+    List<String> queues = List.of(queue);
+    Job job = state.jobs().nextActivatable(queues);
+    for (; job != null; job = state.jobs().nextActivatable(queues, job.priority(), job.key()))
+      keys.add(job.key());
     return keys;
   }
 }

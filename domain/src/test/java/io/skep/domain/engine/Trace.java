@@ -2,6 +2,10 @@ package io.skep.domain.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.domain.engine.backup.BackupEvent;
+import io.skep.domain.engine.batch.BatchEvent;
+import io.skep.domain.engine.clock.ClockEvent;
+import io.skep.domain.engine.clustervariable.ClusterVariableEvent;
 import io.skep.domain.engine.compensation.CompensationEvent;
 import io.skep.domain.engine.condition.ConditionEvent;
 import io.skep.domain.engine.decision.DecisionEvent;
@@ -11,9 +15,11 @@ import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
 import io.skep.domain.engine.job.JobEvent;
+import io.skep.domain.engine.listener.GlobalListenersChanged;
 import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
 import io.skep.domain.engine.outbox.OutboxEvent;
+import io.skep.domain.engine.purge.PurgeEvent;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartTimerEvent;
@@ -72,7 +78,17 @@ final class Trace {
       case SignalEvent _ -> "SIGNAL_" + intent(event, "");
       case DecisionEvent.DecisionEvaluated evaluated ->
           "DECISION " + evaluated.result().decision().id() + " EVALUATED";
-      case InstanceEvent _, DeploymentEvent _, DueEvent _, OutboxEvent _ -> intent(event, "");
+      case InstanceEvent _,
+          DeploymentEvent _,
+          DueEvent _,
+          OutboxEvent _,
+          ClockEvent _,
+          ClusterVariableEvent _,
+          BackupEvent _,
+          BatchEvent _,
+          GlobalListenersChanged _,
+          PurgeEvent _ ->
+          intent(event, "");
     };
   }
 

@@ -234,7 +234,7 @@ class JsonObjectTest {
     var thrown = assertThrows(JsonSyntaxException.class, () -> parse(text));
 
     // then
-    assertTrue(thrown.getMessage().endsWith("but it was '" + type + "'"), thrown.getMessage());
+    assertTrue(thrown.getMessage().endsWith("but was '" + type + "'"), thrown.getMessage());
   }
 
   @ParameterizedTest

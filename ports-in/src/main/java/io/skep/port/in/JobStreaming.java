@@ -25,11 +25,17 @@ public interface JobStreaming {
       List<String> tenantIds,
       int maxBytes) {
 
+    /// The same for the jobs of one tenant.
+    public Terms ofTenant(String tenantId) {
+      return new Terms(type, worker, timeoutMs, fetchVariables, List.of(tenantId), maxBytes);
+    }
+
     /// Why nobody can be given jobs on these terms, `null` if somebody can.
     public String problem() {
-      if (type.isBlank()) return "Expected to stream jobs of a type, but it was blank";
+      if (type.isBlank())
+        return "Expected to stream activated jobs with type to be present, but it was blank";
       if (timeoutMs >= 1) return null;
-      return "Expected to stream jobs with a timeout of 1 ms or more, but it was '%d'"
+      return "Expected to stream activated jobs with timeout to be greater than zero, but it was '%d'"
           .formatted(timeoutMs);
     }
   }

@@ -1,7 +1,9 @@
 package io.skep.port.in;
 
 import io.skep.domain.cluster.PartitionDistribution;
+import io.skep.domain.engine.listener.GlobalListener;
 import java.time.Duration;
+import java.util.List;
 
 /// How a broker runs its partitions.
 ///
@@ -11,8 +13,10 @@ import java.time.Duration;
 /// @param residentLimit how many process instances, messages and subscriptions to messages a
 ///   partition may keep in memory at most that are not in use, 0 or more
 /// @param acceptChangedOutcomes whether to go on where a log entry does something else than it did
-///   when it was written; see [OutcomeGuard]
+///   when it was written
 /// @param drainTimeout how long a stop waits for what is in flight
+/// @param globalListeners who listens to the tasks for people of all processes; what counts is what
+///   the leader of partition 1 has here
 public record PartitionSettings(
     int nodeId,
     int clusterSize,
@@ -22,11 +26,36 @@ public record PartitionSettings(
     LimitSettings limit,
     int residentLimit,
     boolean acceptChangedOutcomes,
-    Duration drainTimeout) {
+    Duration drainTimeout,
+    List<GlobalListener> globalListeners) {
 
   /// So many instances take about 40 MB. If more are on their way at once, each is stored and read
   /// back.
   public static final int RESIDENT_LIMIT = 20_000;
+
+  /// Without global listeners.
+  public PartitionSettings(
+      int nodeId,
+      int clusterSize,
+      int partitionCount,
+      int replicationFactor,
+      PartitionDistribution distribution,
+      LimitSettings limit,
+      int residentLimit,
+      boolean acceptChangedOutcomes,
+      Duration drainTimeout) {
+    this(
+        nodeId,
+        clusterSize,
+        partitionCount,
+        replicationFactor,
+        distribution,
+        limit,
+        residentLimit,
+        acceptChangedOutcomes,
+        drainTimeout,
+        List.of());
+  }
 
   /// With partitions spread round robin, and a limit that stays where it is.
   public PartitionSettings(

@@ -37,7 +37,7 @@ public final class StartProgress {
   }
 
   /// One check for the start as a whole; its detail names the steps that are missing.
-  Check check(String name) {
+  public Check check(String name) {
     if (through) return new Check(name, true, "");
     var missing = steps.stream().filter(step -> !done.contains(step)).toList();
     return new Check(

@@ -1,6 +1,7 @@
 package io.skep.port.in;
 
 import io.skep.port.in.NodeStatus.Check;
+import io.skep.port.out.RegularLook;
 import io.skep.port.out.Scheduler;
 import io.skep.port.out.ServingThreads;
 import jakarta.inject.Inject;
@@ -13,13 +14,13 @@ import java.util.concurrent.RejectedExecutionException;
 /// Asks the threads that serve connections whether they get on. Clients of one that stands still
 /// wait for ever, while everything else looks well.
 @Singleton
-final class ThreadWatch {
-  static final long INTERVAL_MS = 1_000;
+public final class ThreadWatch {
+  public static final long INTERVAL_MS = 1_000;
 
   /// After so many looks without an answer a thread counts as standing still. Far more than a busy
   /// machine, a collection or a large deployment takes. Not a time: while all of the process is
   /// suspended nobody looks either.
-  static final int MOST_LOOKS = 30;
+  public static final int MOST_LOOKS = 30;
 
   private final List<Watched> threads;
   private final RegularLook looks;
@@ -27,13 +28,13 @@ final class ThreadWatch {
 
   /// @param threads none in a process that serves no connections
   @Inject
-  ThreadWatch(Optional<ServingThreads> threads, Scheduler scheduler) {
+  public ThreadWatch(Optional<ServingThreads> threads, Scheduler scheduler) {
     this.threads = threads.stream().flatMap(each -> each.all().stream()).map(Watched::new).toList();
     this.looks = new RegularLook(scheduler, INTERVAL_MS, this::look);
   }
 
   /// Looks at once, and from then on each so often.
-  void start() {
+  public void start() {
     if (!threads.isEmpty()) looks.start();
   }
 
@@ -43,7 +44,7 @@ final class ThreadWatch {
     standing = count;
   }
 
-  Check check() {
+  public Check check() {
     int count = standing;
     return new Check(
         "eventLoops",

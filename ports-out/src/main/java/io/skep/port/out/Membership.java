@@ -2,6 +2,7 @@ package io.skep.port.out;
 
 import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.Topology;
+import io.skep.domain.engine.Engine;
 import java.util.function.Consumer;
 
 /// Who is in the cluster and who leads what.
@@ -14,6 +15,15 @@ public interface Membership {
 
   /// Tells the others what this broker is to a partition now.
   void publish(PartitionState state);
+
+  /// The newest behaviour of the engine that all brokers know: while they are being upgraded, that
+  /// of the oldest one. What a broker said last counts also while it is away.
+  ///
+  /// @param ofSilent what to take for brokers that have said nothing since this one started; a
+  ///   gateway leaves them out
+  default int commonLogicVersion(int ofSilent) {
+    return Engine.LOGIC_VERSION;
+  }
 
   /// The partition's leader told or was told of: fresher than what gossip has said so far.
   ///

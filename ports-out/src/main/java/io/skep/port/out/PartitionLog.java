@@ -1,5 +1,9 @@
 package io.skep.port.out;
 
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
 /// The replicated log of one partition, as seen by the broker's replica of it.
 public interface PartitionLog extends AutoCloseable {
 
@@ -22,12 +26,31 @@ public interface PartitionLog extends AutoCloseable {
   /// The node id of the leader, or -1 if this member knows none.
   int leader();
 
+  /// Whether this member leads for certain. One that is cut off hears late that another has been
+  /// elected, and would tell what was true before. Neither blocks nor waits.
+  ///
+  /// @return completes with `true` once a quorum has followed this member after the call, with
+  ///   `false` if it does not lead any more; never fails
+  default CompletionStage<Boolean> confirmLead() {
+    return CompletableFuture.completedFuture(true);
+  }
+
   /// How far replication is, for monitoring.
   Progress progress();
 
   /// If this member leads though another one should rather, and that one has caught up, hands it
   /// the lead soon. Does not wait for it. A log with one member has nothing to do.
   default void rebalance() {}
+
+  /// Copies what makes up the partition as it was after an entry: the newest snapshot from before,
+  /// and the log from there on. Takes as long as it takes.
+  ///
+  /// @param index of an entry that is committed and applied here, not long ago
+  /// @param records what is kept of the partition's records, which gets a directory `records`
+  /// @throws IOException if it cannot be; the message says why
+  default PartitionCopy copy(long index, PartitionCopy.Addition records) throws IOException {
+    throw new IOException("the partition is kept in memory only, where nothing can be copied");
+  }
 
   /// Hands the lead to another member if there is one that can take it, and stops taking part. What
   /// was proposed and has not been committed fails.

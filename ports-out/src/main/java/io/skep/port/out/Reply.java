@@ -21,6 +21,9 @@ public sealed interface Reply {
     RESOURCE_EXHAUSTED(true),
     /// The broker could not be reached. Not run.
     UNREACHABLE(true),
+    /// The command names a key of a partition that does not exist, as far as is known here. Not
+    /// run.
+    NO_SUCH_PARTITION(true),
     /// The connection or the lead was lost while the command was on its way. Nobody knows whether
     /// it was run.
     INTERRUPTED(false),

@@ -72,6 +72,12 @@ final class BuiltIns {
     return BY_NAME.getOrDefault(name, EngineFunctions.none());
   }
 
+  /// As they were in logic version 1.
+  static List<ValFunction> formerlyNamed(String name) {
+    ValFunction former = EngineFunctions.former(name);
+    return former == null ? named(name) : prepend(counted(name, former), named(name));
+  }
+
   private static List<ValFunction> prepend(ValFunction function, List<ValFunction> others) {
     return new scala.collection.immutable.$colon$colon<>(function, others);
   }

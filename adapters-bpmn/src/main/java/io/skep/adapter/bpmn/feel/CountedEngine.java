@@ -37,15 +37,15 @@ final class CountedEngine extends FeelEngine {
   public EvaluationResult evaluate(ParsedExpression expression, Context context) {
     var warnings = new Warnings();
     try {
-      var root =
+      var turn =
           new EvalContext(
-              valueMapper(),
-              VariableProvider.EmptyVariableProvider$.MODULE$,
-              FunctionProvider.EmptyFunctionProvider$.MODULE$,
-              warnings);
+                  valueMapper(),
+                  VariableProvider.EmptyVariableProvider$.MODULE$,
+                  FunctionProvider.EmptyFunctionProvider$.MODULE$,
+                  warnings)
+              .merge(context);
       Val value =
-          new CountedInterpreter(valueMapper(), Budget.current())
-              .eval(expression.expression(), root.merge(context));
+          new CountedInterpreter(turn, Budget.current()).eval(expression.expression(), turn);
       if (warnings.assertion != null) {
         return failure(
             "Assertion failure on evaluate the expression '%s': %s"

@@ -36,6 +36,7 @@ import org.camunda.feel.syntaxtree.ValFunction;
 import org.camunda.feel.syntaxtree.ValList;
 import org.camunda.feel.syntaxtree.ValNumber;
 import org.camunda.feel.syntaxtree.ValString;
+import org.camunda.feel.syntaxtree.ValTime;
 import org.camunda.feel.valuemapper.ValueMapper;
 import scala.Option;
 import scala.Tuple2;
@@ -47,6 +48,7 @@ import scala.collection.immutable.List;
 /// What takes longer than its parts is paid for before the library does it, or is done without it.
 /// Operands that are evaluated by then are handed to the library as [Known].
 final class CountedInterpreter extends FeelInterpreter {
+  private final EvalContext turn;
   private final ValueMapper values;
   private final Budget budget;
 
@@ -54,9 +56,11 @@ final class CountedInterpreter extends FeelInterpreter {
   /// may do.
   private long inputSteps;
 
-  CountedInterpreter(ValueMapper values, Budget budget) {
-    super(values);
-    this.values = values;
+  /// @param turn what an expression begins with: nothing in it has shadowed a function
+  CountedInterpreter(EvalContext turn, Budget budget) {
+    super(turn.valueMapper());
+    this.turn = turn;
+    this.values = turn.valueMapper();
     this.budget = budget;
   }
 
@@ -78,6 +82,8 @@ final class CountedInterpreter extends FeelInterpreter {
         || value instanceof ValContext
         || value instanceof ValFunction)) {
       budget.release(held);
+      if (value instanceof ValTime time && time.value().zone().isDefined())
+        return TurnFunctions.zoned(time.value(), turn);
     }
     return value;
   }

@@ -35,14 +35,23 @@ final class EngineFunctions {
     BY_NAME.put("fromAi", fromAi());
     BY_NAME.put("upper case", only(onText(text -> text.toUpperCase(Locale.ROOT))));
     BY_NAME.put("lower case", only(onText(text -> text.toLowerCase(Locale.ROOT))));
-    BY_NAME.put("exp", only(onNumber(StrictMath::exp)));
-    BY_NAME.put("log", only(onNumber(StrictMath::log)));
+    BY_NAME.put("exp", only(onNumber(Exponentials::exp)));
+    BY_NAME.put("log", only(onNumber(Exponentials::log)));
   }
 
   private EngineFunctions() {}
 
   static void forEach(BiConsumer<String, List<ValFunction>> visitor) {
     BY_NAME.forEach(visitor);
+  }
+
+  /// What a function gave in logic version 1, `null` if that is what it gives.
+  static ValFunction former(String name) {
+    return switch (name) {
+      case "exp" -> onNumber(StrictMath::exp);
+      case "log" -> onNumber(StrictMath::log);
+      default -> null;
+    };
   }
 
   static ValFunction function(Function<List<Val>, Val> body, String... parameters) {

@@ -8,11 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.camunda.feel.context.FunctionProvider;
+import org.camunda.feel.impl.interpreter.EvalContext;
 import org.camunda.feel.syntaxtree.ValDate;
 import org.camunda.feel.syntaxtree.ValDateTime;
 import org.camunda.feel.syntaxtree.ValFunction;
 import org.camunda.feel.syntaxtree.ValNumber;
 import org.camunda.feel.syntaxtree.ValString;
+import org.camunda.feel.syntaxtree.ValTime;
+import org.camunda.feel.syntaxtree.ZonedTime;
 import scala.collection.Iterable;
 import scala.math.BigDecimal;
 
@@ -44,13 +47,22 @@ final class TurnFunctions implements FunctionProvider {
           EngineFunctions.only(EngineFunctions.function(_ -> new ValNumber(randomNumber())));
       case "uuid" ->
           EngineFunctions.only(EngineFunctions.function(_ -> new ValString(uuid().toString())));
-      default -> BuiltIns.named(name);
+      default -> context.hasLogic(2) ? BuiltIns.named(name) : BuiltIns.formerlyNamed(name);
     };
   }
 
   @Override
   public Iterable<String> functionNames() {
     return EngineFunctions.none();
+  }
+
+  /// A time of day in a zone. For its offset the library asks the machine's clock what holds today.
+  static ValTime zoned(ZonedTime time, EvalContext context) {
+    if (!(context.function("now", 0) instanceof ValFunction now
+        && now.invoke().apply(EngineFunctions.none()) instanceof ValDateTime today))
+      throw new IllegalStateException("Expected a context with the function now()");
+    ZoneOffset offset = time.zone().get().getRules().getStandardOffset(today.value().toInstant());
+    return new ValTime(new ZonedTime(time.time(), offset, time.zone()));
   }
 
   private ZonedDateTime now() {

@@ -10,6 +10,8 @@ import io.skep.domain.engine.element.Node;
 import io.skep.domain.engine.element.container.MultiInstance;
 import io.skep.domain.engine.element.task.CallActivity;
 import io.skep.domain.engine.element.task.PassThrough;
+import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.StaticText;
 import java.util.regex.Pattern;
 
 /// Reads what makes activities run several times, or run another process.
@@ -56,7 +58,17 @@ final class ActivityReader {
         expressions.textOr(called.getProcessId(), called),
         Bindings.of(called.getBindingType(), called.getVersionTag()),
         called.isPropagateAllParentVariablesEnabled(),
-        called.isPropagateAllChildVariablesEnabled());
+        called.isPropagateAllChildVariablesEnabled(),
+        businessId(called));
+  }
+
+  private Expression businessId(ZeebeCalledElement called) {
+    // An empty one says something, and the library does not tell it from none.
+    if (!called.getDomElement().hasAttribute("businessId")) return null;
+    String text = called.getAttributeValue("businessId");
+    return text == null || text.isEmpty()
+        ? StaticText.string("")
+        : expressions.textOr(text, called);
   }
 
   private static String textOf(String text) {

@@ -17,9 +17,7 @@ public final class BpmnFile {
 
   public static Reading read(byte[] content) {
     try {
-      return read(BpmnXml.parse(content));
-    } catch (UnreadableModelException e) {
-      return new Unreadable(e.getMessage());
+      return readInEitherOrder(content);
     } catch (ClassCastException | ModelException e) {
       // The library resolves references with casts.
       return new Unreadable(
@@ -29,7 +27,21 @@ public final class BpmnFile {
     }
   }
 
-  private static Reading read(BpmnModelInstance model) {
+  private static Reading readInEitherOrder(byte[] content) {
+    BpmnModelInstance model;
+    boolean isLater = false;
+    try {
+      model = BpmnXml.parse(content);
+    } catch (UnreadableModelException e) {
+      model = DocumentedOrder.parse(content);
+      if (model == null) return new Unreadable(e.getMessage());
+      isLater = true;
+    }
+    return read(model, isLater);
+  }
+
+  /// @param isLater whether logic version 1 of the engine refuses the file
+  private static Reading read(BpmnModelInstance model, boolean isLater) {
     var problems = new Problems();
     var outlines = new ArrayList<ProcessOutline>();
     for (var process : model.getDefinitions().getChildElementsByType(Process.class)) {
@@ -38,7 +50,9 @@ public final class BpmnFile {
     if (outlines.isEmpty()) {
       problems.add(model.getDefinitions(), "Must contain at least one executable process");
     }
-    // The checks that follow rely on references that lead to elements of the right kind.
+    for (var outline : outlines) KnownChoices.check(outline, problems);
+    // The checks that follow rely on references that lead to elements of the right kind, and on
+    // names that the library knows.
     if (!problems.isEmpty()) return new Unreadable(problems.text());
 
     DesignChecks.check(model, outlines, problems);
@@ -47,6 +61,10 @@ public final class BpmnFile {
       Extensions.check(outline, problems);
       processes.add(new ProcessCompiler(outline, problems).compile());
     }
-    return problems.isEmpty() ? new Readable(processes) : new Unreadable(problems.text());
+    if (!problems.isEmpty()) return new Unreadable(problems.text());
+    var objections = new Problems();
+    for (var outline : outlines) Extensions.checkThrown(outline, objections);
+    boolean hasLater = isLater || outlines.stream().anyMatch(Extensions::hasLater);
+    return new Readable(processes, objections.text(), hasLater);
   }
 }

@@ -2,6 +2,7 @@ package io.skep.adapter.bpmn.model;
 
 import io.camunda.zeebe.model.bpmn.instance.Activity;
 import io.camunda.zeebe.model.bpmn.instance.AdHocSubProcess;
+import io.camunda.zeebe.model.bpmn.instance.BaseElement;
 import io.camunda.zeebe.model.bpmn.instance.BoundaryEvent;
 import io.camunda.zeebe.model.bpmn.instance.CatchEvent;
 import io.camunda.zeebe.model.bpmn.instance.ErrorEventDefinition;
@@ -10,6 +11,7 @@ import io.camunda.zeebe.model.bpmn.instance.MessageEventDefinition;
 import io.camunda.zeebe.model.bpmn.instance.ReceiveTask;
 import io.camunda.zeebe.model.bpmn.instance.StartEvent;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeCalledDecision;
+import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeLinkedResources;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeScript;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeTaskDefinition;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeTaskHeaders;
@@ -29,13 +31,16 @@ import io.skep.domain.engine.element.gateway.InclusiveGateway;
 import io.skep.domain.engine.element.gateway.ParallelGateway;
 import io.skep.domain.engine.element.task.DecisionTask;
 import io.skep.domain.engine.element.task.JobTask;
+import io.skep.domain.engine.element.task.LinkedFile;
 import io.skep.domain.engine.element.task.PassThrough;
 import io.skep.domain.engine.element.task.ScriptTask;
+import io.skep.domain.expression.Expression;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import org.camunda.bpm.model.xml.instance.DomElement;
 
 /// Makes an element of a node: what its kind has beyond what all have.
 final class ElementCompiler {
@@ -147,9 +152,35 @@ final class ElementCompiler {
           node,
           expressions.textOr(definition.getType(), definition),
           expressions.retries(definition.getRetries(), definition),
-          headers(task));
+          headers(task),
+          linkedFiles(task),
+          jobPriority(task));
     }
     return new PassThrough(node);
+  }
+
+  private Expression jobPriority(FlowNode task) {
+    DomElement said = Extensions.jobPriority(task);
+    return said == null
+        ? null
+        : expressions.wholeNumberOr(said.getAttribute("priority"), said.getModelElementInstance());
+  }
+
+  private List<LinkedFile> linkedFiles(FlowNode task) {
+    var files = new ArrayList<LinkedFile>();
+    for (var group : Extensions.of(task, ZeebeLinkedResources.class)) {
+      for (var linked : group.getLinkedResources()) {
+        // The checks of the library find what is missing and say it in other words.
+        if (isEmpty(linked.getResourceId()) || isEmpty(linked.getResourceType())) continue;
+        files.add(
+            new LinkedFile(
+                expressions.textOr(linked.getResourceId(), linked),
+                Bindings.of(linked.getBindingType(), linked.getVersionTag()),
+                linked.getResourceType(),
+                isEmpty(linked.getLinkName()) ? "" : linked.getLinkName()));
+      }
+    }
+    return List.copyOf(files);
   }
 
   /// A script task is a script of its own, or work for a worker.
@@ -172,14 +203,26 @@ final class ElementCompiler {
           node,
           expressions.textOr(called.getDecisionId(), called),
           Bindings.of(called.getBindingType(), called.getVersionTag()),
+          versionTag(called),
           called.getResultVariable());
     }
     return jobTask(node, task);
   }
 
-  private static JsonObject headers(FlowNode task) {
+  private Expression versionTag(ZeebeCalledDecision called) {
+    String tag = called.getVersionTag();
+    return tag != null && tag.startsWith("=") ? expressions.textOr(tag, called) : null;
+  }
+
+  /// What the model tells the workers of an element.
+  static JsonObject headers(BaseElement task) {
+    return headers(Extensions.of(task, ZeebeTaskHeaders.class));
+  }
+
+  /// @param groups of which later ones win
+  static JsonObject headers(Iterable<ZeebeTaskHeaders> groups) {
     var headers = new LinkedHashMap<String, byte[]>();
-    for (var group : Extensions.of(task, ZeebeTaskHeaders.class)) {
+    for (var group : groups) {
       for (var header : group.getHeaders()) {
         // Zeebe leaves out what is empty.
         if (!isEmpty(header.getKey()) && !isEmpty(header.getValue())) {

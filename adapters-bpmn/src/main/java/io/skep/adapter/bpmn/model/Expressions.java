@@ -25,6 +25,22 @@ final class Expressions {
     return read(text, element, StaticText::of);
   }
 
+  /// FEEL, or a whole number of 32 bits.
+  Expression wholeNumberOr(String text, ModelElementInstance element) {
+    return read(
+        text,
+        element,
+        given -> {
+          if (given.matches("-?\\d{1,10}") && Long.parseLong(given) == (int) Long.parseLong(given))
+            return StaticText.of(given);
+          problems.add(
+              element,
+              "Expected a whole number from -2147483648 to 2147483647, or an expression that begins with '=', but found '%s'"
+                  .formatted(given));
+          return MISSING;
+        });
+  }
+
   /// How often a job is tried; it need not be said.
   Expression retries(String text, ModelElementInstance element) {
     boolean isOpen = text == null || text.isBlank();

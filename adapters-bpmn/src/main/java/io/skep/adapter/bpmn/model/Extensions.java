@@ -4,12 +4,18 @@ import io.camunda.zeebe.model.bpmn.instance.AdHocSubProcess;
 import io.camunda.zeebe.model.bpmn.instance.BaseElement;
 import io.camunda.zeebe.model.bpmn.instance.BusinessRuleTask;
 import io.camunda.zeebe.model.bpmn.instance.CallActivity;
+import io.camunda.zeebe.model.bpmn.instance.Process;
 import io.camunda.zeebe.model.bpmn.instance.ScriptTask;
+import io.camunda.zeebe.model.bpmn.instance.SendTask;
+import io.camunda.zeebe.model.bpmn.instance.ServiceTask;
+import io.camunda.zeebe.model.bpmn.instance.ThrowEvent;
 import io.camunda.zeebe.model.bpmn.instance.UserTask;
+import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeExecutionListeners;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeTaskHeaders;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.camunda.bpm.model.xml.instance.DomElement;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
@@ -38,7 +44,35 @@ final class Extensions {
           "priorityDefinition",
           "taskListeners");
 
+  private static final String PUBLISH_MESSAGE = "publishMessage";
+  private static final String NOT_PUBLISHED =
+      "Extension element 'zeebe:publishMessage' is not supported: messages are published by workers. Give the element a 'zeebe:taskDefinition' instead, whose worker publishes the message";
+
+  /// What it says is for those who watch.
+  private static final String AGENT = "agentDefinition";
+
+  private static final String JOB_PRIORITY = "jobPriorityDefinition";
+  private static final Set<String> LATER = Set.of(AGENT, JOB_PRIORITY);
+
   private Extensions() {}
+
+  /// Says which events are to publish a message that nobody would publish.
+  static void checkThrown(ProcessOutline outline, Problems problems) {
+    for (var placed : outline.nodes()) {
+      if (!(placed.node() instanceof ThrowEvent event)) continue;
+      for (var definition : event.getEventDefinitions())
+        for (var extension : of(definition))
+          if (extension.getLocalName().equals(PUBLISH_MESSAGE)) problems.add(event, NOT_PUBLISHED);
+    }
+  }
+
+  /// Whether a process has what logic version 1 of the engine refuses.
+  static boolean hasLater(ProcessOutline outline) {
+    return Stream.concat(
+            Stream.of(outline.process()), outline.nodes().stream().map(ProcessOutline.Placed::node))
+        .flatMap(element -> of(element).stream())
+        .anyMatch(extension -> LATER.contains(extension.getLocalName()));
+  }
 
   static void check(ProcessOutline outline, Problems problems) {
     check(outline.process(), problems);
@@ -49,14 +83,19 @@ final class Extensions {
 
   private static void check(BaseElement element, Problems problems) {
     for (var extension : of(element)) {
-      if (!NAMESPACE.equals(extension.getNamespaceURI())) continue;
-      if (!isKnown(extension.getLocalName(), element)) {
+      if (extension.getLocalName().equals(PUBLISH_MESSAGE)) {
+        problems.add(element, NOT_PUBLISHED);
+      } else if (!isKnown(extension.getLocalName(), element)) {
         problems.add(
             element,
             "Extension element 'zeebe:%s' is currently not supported"
                 .formatted(extension.getLocalName()));
       } else if (extension.getModelElementInstance() instanceof ZeebeTaskHeaders headers) {
         checkHeaders(headers, problems);
+      } else if (extension.getModelElementInstance() instanceof ZeebeExecutionListeners group) {
+        for (var listener : group.getExecutionListeners())
+          for (var headers : listener.getChildElementsByType(ZeebeTaskHeaders.class))
+            checkHeaders(headers, problems);
       }
     }
   }
@@ -64,10 +103,32 @@ final class Extensions {
   private static boolean isKnown(String name, BaseElement element) {
     return KNOWN.contains(name)
         || name.equals("script") && element instanceof ScriptTask
+        || name.equals("linkedResources") && element instanceof ServiceTask
+        || name.equals(AGENT)
+            && (element instanceof ServiceTask || element instanceof AdHocSubProcess)
+        || name.equals(JOB_PRIORITY) && hasJobPriority(element)
         || name.equals("calledElement") && element instanceof CallActivity
         || name.equals("adHoc") && element instanceof AdHocSubProcess
         || OF_USER_TASKS.contains(name) && element instanceof UserTask
         || name.equals("calledDecision") && element instanceof BusinessRuleTask;
+  }
+
+  private static boolean hasJobPriority(BaseElement element) {
+    return element instanceof Process
+        || element instanceof ServiceTask
+        || element instanceof SendTask
+        || element instanceof ScriptTask
+        || element instanceof BusinessRuleTask
+        || element instanceof ThrowEvent;
+  }
+
+  /// What is said of the priority of an element's jobs, by itself or else by its process.
+  ///
+  /// @return `null` if nothing is said
+  static DomElement jobPriority(BaseElement element) {
+    for (var extension : of(element))
+      if (extension.getLocalName().equals(JOB_PRIORITY)) return extension;
+    return element.getParentElement() instanceof BaseElement outer ? jobPriority(outer) : null;
   }
 
   /// Those of one kind, in document order.
@@ -82,9 +143,13 @@ final class Extensions {
     return null;
   }
 
+  /// Those of Zeebe's namespace: others may have the same names, and mean nothing here.
   private static List<DomElement> of(BaseElement element) {
     ModelElementInstance extensions = element.getExtensionElements();
-    return extensions == null ? List.of() : extensions.getDomElement().getChildElements();
+    if (extensions == null) return List.of();
+    return extensions.getDomElement().getChildElements().stream()
+        .filter(extension -> NAMESPACE.equals(extension.getNamespaceURI()))
+        .toList();
   }
 
   private static void checkHeaders(ZeebeTaskHeaders headers, Problems problems) {

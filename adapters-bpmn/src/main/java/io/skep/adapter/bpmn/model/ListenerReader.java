@@ -2,19 +2,29 @@ package io.skep.adapter.bpmn.model;
 
 import io.camunda.zeebe.model.bpmn.instance.BaseElement;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeExecutionListener;
-import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeExecutionListenerEventType;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeExecutionListeners;
+import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeTaskHeaders;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeTaskListenerEventType;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeTaskListeners;
+import io.skep.adapter.bpmn.model.ProcessOutline.Role;
 import io.skep.domain.engine.element.Listener;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
-/// Reads who listens to the beginning and the end of elements.
+/// Reads who listens to elements.
 final class ListenerReader {
+  /// What execution listeners listen to, by the names in models.
+  private static final Map<String, JobKind> EVENTS =
+      Map.of(
+          "start", JobKind.START_LISTENER,
+          "end", JobKind.END_LISTENER,
+          "beforeAll", JobKind.BEFORE_ALL_LISTENER,
+          "cancel", JobKind.CANCEL_LISTENER);
+
   private final Expressions expressions;
 
   ListenerReader(Expressions expressions) {
@@ -22,22 +32,29 @@ final class ListenerReader {
   }
 
   /// In document order.
-  List<Listener> of(BaseElement element) {
+  ///
+  /// @param role of a multi-instance activity, those of the whole are told before all
+  List<Listener> of(BaseElement element, Role role) {
     var listeners = new ArrayList<Listener>();
     for (var group : Extensions.of(element, ZeebeExecutionListeners.class))
-      for (var listener : group.getExecutionListeners()) add(listener, listeners);
-    return List.copyOf(listeners);
+      for (var listener : group.getExecutionListeners()) add(element, listener, listeners);
+    return listeners.stream()
+        .filter(each -> (each.kind() == JobKind.BEFORE_ALL_LISTENER) == (role == Role.LOOP))
+        .toList();
   }
 
-  private void add(ZeebeExecutionListener listener, List<Listener> to) {
+  private void add(BaseElement element, ZeebeExecutionListener listener, List<Listener> to) {
     // The checks of the library find what is missing and say it in other words.
-    if (listener.getEventType() == null || listener.getType() == null) return;
-    boolean isStart = listener.getEventType() == ZeebeExecutionListenerEventType.start;
+    JobKind kind = EVENTS.get(String.valueOf(listener.getAttributeValue("eventType")));
+    if (kind == null || listener.getType() == null) return;
+    var headers = new ArrayList<>(Extensions.of(element, ZeebeTaskHeaders.class));
+    headers.addAll(listener.getChildElementsByType(ZeebeTaskHeaders.class));
     to.add(
         listener(
-            isStart ? JobKind.START_LISTENER : JobKind.END_LISTENER,
+            kind,
             listener.getType(),
             listener.getRetries(),
+            ElementCompiler.headers(headers),
             listener));
   }
 
@@ -53,6 +70,8 @@ final class ListenerReader {
                 kind(listener.getEventType()),
                 listener.getType(),
                 listener.getRetries(),
+                // Those of the task come with each job.
+                JsonObject.empty(),
                 listener));
       }
     }
@@ -70,11 +89,8 @@ final class ListenerReader {
   }
 
   private Listener listener(
-      JobKind kind, String type, String retries, ModelElementInstance element) {
+      JobKind kind, String type, String retries, JsonObject headers, ModelElementInstance element) {
     return new Listener(
-        kind,
-        expressions.textOr(type, element),
-        expressions.retries(retries, element),
-        JsonObject.empty());
+        kind, expressions.textOr(type, element), expressions.retries(retries, element), headers);
   }
 }

@@ -54,7 +54,7 @@ final class ProcessCompiler {
             null,
             null,
             List.of(),
-            listeners.of(outline.process()));
+            listeners.of(outline.process(), Role.ITSELF));
     compiled.add(new ProcessRoot(process, outline.startOf(0), outline.handlersIn(0)));
     for (var placed : outline.nodes()) compiled.add(compile(placed));
     var model = new ProcessModel(id, versionTag(), List.copyOf(compiled), allFlows);
@@ -89,7 +89,7 @@ final class ProcessCompiler {
             hasMappings(type) ? inputs : null,
             hasMappings(type) ? outputs : null,
             boundaryEvents(placed),
-            placed.isItself() ? listeners.of(node) : List.of());
+            listeners.of(node, placed.role()));
     return elements.compile(compiled, placed, outline);
   }
 

@@ -35,10 +35,6 @@ final class ProcessOutline {
         case ACTIVATION -> ElementType.AD_HOC_SUB_PROCESS_INNER_INSTANCE;
       };
     }
-
-    boolean isItself() {
-      return role == Role.ITSELF;
-    }
   }
 
   /// What an element of the engine is of its node.

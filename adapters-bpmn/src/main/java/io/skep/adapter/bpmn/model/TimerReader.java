@@ -4,6 +4,7 @@ import io.camunda.zeebe.model.bpmn.instance.CatchEvent;
 import io.camunda.zeebe.model.bpmn.instance.TimerEventDefinition;
 import io.skep.domain.engine.element.event.TimerDefinition;
 import io.skep.domain.engine.element.event.TimerDefinition.Kind;
+import io.skep.domain.engine.incident.Incidents;
 import io.skep.domain.engine.timer.TimerSchedule;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
@@ -49,7 +50,7 @@ final class TimerReader {
     var evaluation = timer.expression().evaluate(new NoVariables());
     var problem =
         evaluation instanceof Evaluation.Value value && value.json()[0] == '"'
-            ? problemOf(Json.unquote(value.json()), timer.kind())
+            ? problemOf(Json.unquote(value.json()), timer.expression().text(), timer.kind())
             : "Expected a %s that needs no variables".formatted(word(timer.kind()));
     if (problem != null) {
       problems.add(
@@ -75,14 +76,14 @@ final class TimerReader {
   }
 
   private static String problemOf(StaticText time, Kind kind) {
-    if (time.evaluate(null).type() == ValueType.NUMBER) {
-      return "Expected result of the expression '%s' to be a %s, but was 'NUMBER'."
-          .formatted(time.text(), word(kind));
-    }
-    return problemOf(time.text(), kind);
+    Evaluation.Value value = time.evaluate(null);
+    return value.type() == ValueType.NUMBER
+        ? Incidents.describe(time, value, kind.types())
+        : problemOf(time.text(), time.text(), kind);
   }
 
-  private static String problemOf(String time, Kind kind) {
+  /// @param expression what gives the time
+  private static String problemOf(String time, String expression, Kind kind) {
     try {
       switch (kind) {
         case DURATION -> TimerSchedule.after(0, time);
@@ -91,8 +92,7 @@ final class TimerReader {
       }
       return null;
     } catch (DateTimeException e) {
-      return "Invalid %s format '%s': %s"
-          .formatted(kind == Kind.DATE ? "date-time" : word(kind), time, e.getMessage());
+      return kind.wrongFormat(time, expression, e.getMessage());
     }
   }
 

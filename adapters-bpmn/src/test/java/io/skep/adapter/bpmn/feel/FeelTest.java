@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.ValueType;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.TimeZone;
@@ -139,6 +140,20 @@ class FeelTest {
     }
   }
 
+  /// Almaty was at +06:00 until March 2024, and has been at +05:00 since.
+  @ParameterizedTest
+  @ValueSource(strings = {"time(\"10:00:00@Asia/Almaty\")", "@\"10:00:00@Asia/Almaty\""})
+  void shouldTakeTheOffsetOfAZoneFromTheTurnsDate(String time) throws Exception {
+    // given
+    var expression =
+        Feel.parse("{now: function() 1, t: %s, o: string(t.time offset)}.o".formatted(time));
+    long before = Instant.parse("2023-06-01T00:00:00Z").toEpochMilli();
+
+    // then
+    assertEquals("\"PT6H\"", json(expression.evaluate(Scope.of("{}").at(before))));
+    assertEquals("\"PT5H\"", json(expression.evaluate(Scope.of("{}"))));
+  }
+
   @Test
   void shouldNotDependOnTheLanguageOfTheMachine() throws Exception {
     // given
@@ -154,21 +169,43 @@ class FeelTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "exp(1), 2.718281828459045",
+    "exp(-1), 0.36787944117144233",
+    "exp(0.1), 1.1051709180756477",
+    "exp(10), 22026.465794806718",
+    "exp(-700), 9.85967654375977e-305",
+    "exp(0.0000000001), 1.0000000001",
+    "log(3), 1.0986122886681098",
+    "log(10), 2.302585092994046",
+    "log(0.5), -0.6931471805599453",
+    "log(1.0000001), 9.999999505838704e-08"
+  })
+  void shouldRoundToTheNearestFloat(String expression, double expected) throws Exception {
+    assertEquals(expected, Double.parseDouble(json(expression, "{}")));
+  }
+
   @Test
   void shouldRoundAsEveryProcessorDoes() throws Exception {
     for (double x = 0.1; x < 700; x *= 1.1) {
       var variables = "{\"x\":" + x + "}";
-      assertEquals(StrictMath.log(x), Double.parseDouble(json("log(x)", variables)));
-      var exp = Feel.parse("exp(x)").evaluate(Scope.of(variables));
-      if (x < 30)
-        assertEquals(
-            StrictMath.exp(x),
-            Double.parseDouble(new String(((Evaluation.Value) exp).json(), UTF_8)));
+      assertEquals(Exponentials.log(x), Double.parseDouble(json("log(x)", variables)));
+      assertEquals(StrictMath.log(x), Exponentials.log(x), Math.ulp(StrictMath.log(x)));
+      assertEquals(StrictMath.exp(x), Exponentials.exp(x), Math.ulp(StrictMath.exp(x)));
+      assertEquals(StrictMath.log(x), former("log(x)", variables));
+      if (x < 30) assertEquals(StrictMath.exp(x), former("exp(x)", variables));
     }
     assertEquals(
         List.of(
             "[FUNCTION_INVOCATION_FAILURE] Failed to invoke function 'exp': Illegal arguments: '\"a\"'"),
         value("exp(\"a\")", "{}").warnings());
+  }
+
+  /// What a log of logic version 1 has.
+  private static double former(String expression, String variables) throws Exception {
+    var value = Feel.parse(expression).evaluate(Scope.of(variables).former());
+    return Double.parseDouble(new String(((Evaluation.Value) value).json(), UTF_8));
   }
 
   @ParameterizedTest
@@ -348,6 +385,10 @@ class FeelTest {
   }
 
   private static String json(String expression, String variables) throws FeelSyntaxException {
-    return new String(value(expression, variables).json(), UTF_8);
+    return json(value(expression, variables));
+  }
+
+  private static String json(Evaluation evaluation) {
+    return new String(assertInstanceOf(Evaluation.Value.class, evaluation).json(), UTF_8);
   }
 }

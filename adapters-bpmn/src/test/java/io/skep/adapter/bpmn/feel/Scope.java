@@ -14,6 +14,8 @@ public final class Scope implements EvaluationContext {
   private final SplittableRandom random;
 
   private final LongConsumer worked;
+  private long nowMs = NOW_MS;
+  private boolean isFormer;
 
   private Scope(JsonObject variables, long seed, LongConsumer worked) {
     this.variables = variables;
@@ -34,6 +36,22 @@ public final class Scope implements EvaluationContext {
     return new Scope(JsonObject.parse(json.getBytes(StandardCharsets.UTF_8)), seed, worked);
   }
 
+  Scope at(long nowMs) {
+    this.nowMs = nowMs;
+    return this;
+  }
+
+  /// As the engine evaluates what was written under logic version 1.
+  Scope former() {
+    isFormer = true;
+    return this;
+  }
+
+  @Override
+  public boolean hasLogic(int version) {
+    return version < 2 || !isFormer;
+  }
+
   @Override
   public void worked(long steps) {
     worked.accept(steps);
@@ -47,7 +65,7 @@ public final class Scope implements EvaluationContext {
 
   @Override
   public long nowMs() {
-    return NOW_MS;
+    return nowMs;
   }
 
   @Override

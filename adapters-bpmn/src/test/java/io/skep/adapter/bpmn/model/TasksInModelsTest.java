@@ -52,6 +52,35 @@ class TasksInModelsTest {
   }
 
   @Test
+  void shouldReadWhichFilesAWorkerNeeds() {
+    // when
+    var task =
+        element(
+            process(
+                built(
+                    start ->
+                        start
+                            .serviceTask(
+                                "task",
+                                t ->
+                                    t.zeebeJobType("work")
+                                        .zeebeLinkedResources(
+                                            l ->
+                                                l.resourceId("script")
+                                                    .resourceType("RPA")
+                                                    .linkName("main")))
+                            .done())),
+            "task",
+            JobTask.class);
+
+    // then
+    var linked = task.linked().getFirst();
+    assertEquals("\"script\"", json(linked.id()));
+    assertEquals("RPA", linked.type());
+    assertEquals("main", linked.linkName());
+  }
+
+  @Test
   void shouldTakeThreeRetriesUnlessTheModelSaysOtherwise() {
     // when
     var unsaid =

@@ -1,5 +1,6 @@
 package io.skep.adapter.raft.log;
 
+import io.skep.adapter.raft.membership.Frame;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

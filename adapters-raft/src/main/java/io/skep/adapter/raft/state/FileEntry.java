@@ -20,6 +20,10 @@ record FileEntry(
     long maxKey,
     int checksum) {
   static final int BYTES = 4 + 8 + 8 + 4 + 8 + 8 + 4;
+
+  /// The checksum and the magic number at a file's end.
+  static final int UNSUMMED_BYTES = 4 + 8;
+
   private static final Pattern NAME = Pattern.compile("state\\.(\\d{1,9})");
 
   Path in(Path directory) {

@@ -1,13 +1,11 @@
 package io.skep.adapter.raft.state;
 
+import io.skep.adapter.raft.disk.Directories;
 import io.skep.adapter.raft.disk.Disk;
 import io.skep.adapter.raft.disk.PlainDigits;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -69,18 +67,18 @@ public final class StateDirectory {
 
   /// Clears away what a crash has left behind, of ours as of what a leader was sending.
   public void clear() throws IOException {
-    deleteAll(temporary);
+    Directories.deleteAll(temporary);
     Files.createDirectories(temporary);
     Files.createDirectories(directory);
     PlainDigits.rename(disk, directory);
     for (Path replaced : replaced()) {
       // A crash may come after ours was moved away and before the other was in its place.
       if (manifests().isEmpty() && !manifests(replaced).isEmpty()) {
-        deleteAll(directory);
+        Directories.deleteAll(directory);
         disk.rename(replaced, directory);
         disk.syncDirectory(directory.getParent());
       } else {
-        deleteAll(replaced);
+        Directories.deleteAll(replaced);
       }
     }
   }
@@ -100,7 +98,7 @@ public final class StateDirectory {
     return manifests(directory);
   }
 
-  private static List<Path> manifests(Path directory) throws IOException {
+  static List<Path> manifests(Path directory) throws IOException {
     try (var files = Files.list(directory)) {
       return files
           .filter(SnapshotName::isOne)
@@ -163,40 +161,18 @@ public final class StateDirectory {
     var manifests = manifests(directory);
     // The manifest comes last. Whatever has none is left from an attempt that ended early.
     if (manifests.isEmpty()) {
-      deleteAll(directory);
+      Directories.deleteAll(directory);
       return;
     }
     try (var state = KeptState.open(manifests.getFirst(), group, "")) {
       state.verify(received::isKnownToBeWhole);
     } catch (IOException e) {
-      deleteAll(directory);
+      Directories.deleteAll(directory);
       throw new IOException("Expected a whole snapshot from the leader, but " + e.getMessage(), e);
     }
     try (var files = Files.list(directory)) {
       for (Path file : files.toList()) if (!received.isKnownToBeWhole(file)) received.sync(file);
     }
     disk.syncDirectory(directory);
-  }
-
-  private static void deleteAll(Path directory) throws IOException {
-    if (!Files.exists(directory)) return;
-    Files.walkFileTree(
-        directory,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            Files.delete(file);
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult postVisitDirectory(Path visited, IOException e)
-              throws IOException {
-            if (e != null) throw e;
-            Files.delete(visited);
-            return FileVisitResult.CONTINUE;
-          }
-        });
   }
 }

@@ -38,10 +38,10 @@ public final class AnswerCodec {
       case Rejection rejection -> RejectionCodec.encode(rejection, to, at);
       case Done(long key) ->
           new DoneEncoder().wrapAndApplyHeader(to, at, new MessageHeaderEncoder()).key(key).limit();
-      // The message is older than decisions, forms and other files.
+      // The message is older than decisions, forms and other files; likewise below.
       case ResourcesDeployed deployed when deployed.resources().isEmpty() ->
           encode(deployed, to, at);
-      case InstanceCreated created ->
+      case InstanceCreated created when !created.isDetailed() ->
           new InstanceCreatedEncoder()
               .wrapAndApplyHeader(to, at, new MessageHeaderEncoder())
               .processDefinitionKey(created.processDefinitionKey())
@@ -50,7 +50,8 @@ public final class AnswerCodec {
               .bpmnProcessId(created.bpmnProcessId())
               .tenantId(created.tenantId())
               .limit();
-      case InstanceCompleted(InstanceCreated instance, JsonObject variables) ->
+      case InstanceCompleted(InstanceCreated instance, JsonObject variables)
+          when !instance.isDetailed() ->
           new InstanceCompletedEncoder()
               .wrapAndApplyHeader(to, at, new MessageHeaderEncoder())
               .processDefinitionKey(instance.processDefinitionKey())
@@ -60,7 +61,8 @@ public final class AnswerCodec {
               .tenantId(instance.tenantId())
               .putVariables(variables.text(), 0, variables.text().length)
               .limit();
-      case JobsActivated activated -> JobsActivatedCodec.encode(activated, to, at);
+      case JobsActivated activated when !JobsActivatedCodec.hasTags(activated) ->
+          JobsActivatedCodec.encode(activated, to, at);
       case MessagesReceived(long upToNumber) ->
           new MessagesReceivedEncoder()
               .wrapAndApplyHeader(to, at, new MessageHeaderEncoder())

@@ -10,6 +10,7 @@ import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.store.Numbered;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
+import java.util.List;
 import org.agrona.MutableDirectBuffer;
 
 /// Jobs on their way to a worker: the largest and most frequent of the answers.
@@ -17,6 +18,12 @@ final class JobsActivatedCodec {
   private static final int JOB_PARTS = 7;
 
   private JobsActivatedCodec() {}
+
+  /// Whether there is something that the message has no room for.
+  static boolean hasTags(JobsActivated activated) {
+    for (ActivatedJob job : activated.jobs()) if (!job.tags().isEmpty()) return true;
+    return false;
+  }
 
   static int encode(JobsActivated activated, MutableDirectBuffer to, int at) {
     var message = new JobsActivatedEncoder();
@@ -83,7 +90,8 @@ final class JobsActivatedCodec {
         from.deadlineMs(),
         variables,
         tenantId,
-        kind(from.kind()));
+        kind(from.kind()),
+        List.of());
   }
 
   /// Brokers that do not say know but one.

@@ -3,6 +3,7 @@ package io.skep.adapter.sbe.codec;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.ReferencedCommand;
 import io.skep.domain.engine.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.json.JsonObject;
 import java.lang.reflect.InvocationTargetException;
@@ -68,7 +69,9 @@ public final class MadeUpMessages {
   private Command nestedCommand() {
     return command(
         values.oneOf(
-            commandKinds().stream().filter(kind -> kind != ReceiveMessages.class).toList()));
+            commandKinds().stream()
+                .filter(kind -> kind != ReceiveMessages.class && kind != ReferencedCommand.class)
+                .toList()));
   }
 
   /// The kinds of commands that never leave their turn.

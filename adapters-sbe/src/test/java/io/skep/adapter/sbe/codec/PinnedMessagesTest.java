@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Holds the bytes of one message of each kind, as logs and other members may have them. If a line
 /// of the file has to change, old logs can no longer be read; see the rules in the schema. New
@@ -93,6 +94,37 @@ class PinnedMessagesTest {
     var read = Message.read(bytes, 0, bytes.length, Origin.OWN, AnswerCodec::decode);
     assertPinned("ResourcesDeployed@1", bytes);
     assertEquals(describe(answer), describe(read));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "InstanceCreated@1",
+        "InstanceCompleted@1",
+        "JobsActivated@5",
+        "ConditionsEvaluated@5"
+      })
+  void shouldWriteAndReadAnswersWithoutTagsAsEver(String name) {
+    // given
+    byte[] pinned = HexFormat.of().parseHex(PINNED.get(name));
+
+    // when
+    var read = Message.read(pinned, 0, pinned.length, Origin.OWN, AnswerCodec::decode);
+
+    // then
+    assertPinned(name, Scratch.encode(read, AnswerCodec::encode));
+  }
+
+  @Test
+  void shouldWriteAndReadModificationsByKeysAsEver() {
+    // given
+    byte[] pinned = HexFormat.of().parseHex(PINNED.get("ModifyProcessInstance@5"));
+
+    // when
+    Command read = codec.decode(pinned);
+
+    // then
+    assertPinned("ModifyProcessInstance@5", codec.encode(read));
   }
 
   @Test

@@ -37,6 +37,11 @@ public final class Compensation extends Part {
     place = to;
   }
 
+  @Override
+  protected void move(int to) {
+    event = to;
+  }
+
   /// Index of the boundary event that says how it is undone.
   public int event() {
     return event;

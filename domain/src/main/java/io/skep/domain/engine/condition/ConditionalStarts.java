@@ -2,6 +2,7 @@ package io.skep.domain.engine.condition;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.condition.ConditionCommand.CheckCondition;
 import io.skep.domain.engine.condition.ConditionCommand.EvaluateConditional;
@@ -67,7 +68,7 @@ public final class ConditionalStarts {
           .toList();
     }
     ProcessDefinition definition = turn.state().processes().get(definitionKey);
-    if (definition == null) {
+    if (definition == null || !Tenants.same(definition.tenantId(), command.tenantId())) {
       turn.reject(
           Reason.NOT_FOUND,
           "Expected a process definition with key '%d', but there is none"

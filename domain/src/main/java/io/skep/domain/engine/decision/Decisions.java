@@ -2,6 +2,7 @@ package io.skep.domain.engine.decision;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.decision.DecisionCommand.EvaluateDecision;
 import io.skep.domain.engine.decision.DecisionEvent.DecisionEvaluated;
@@ -35,8 +36,10 @@ public final class Decisions {
     DecisionDefinition decision =
         id.isEmpty()
             ? turn.state().resources().decision(key)
-            : turn.state().resources().latestDecision(id);
-    if (decision == null) {
+            : turn.state().resources().latestDecision(id, command.tenantId());
+    boolean isThere =
+        decision != null && Tenants.same(decision.requirements().tenantId(), command.tenantId());
+    if (!isThere) {
       turn.reject(
           Reason.INVALID_ARGUMENT,
           id.isEmpty()
@@ -45,7 +48,7 @@ public final class Decisions {
               : "Expected to evaluate decision '%s', but no decision found for id '%s'"
                   .formatted(id, id));
     }
-    return decision;
+    return isThere ? decision : null;
   }
 
   /// Evaluates a decision against what an element sees.

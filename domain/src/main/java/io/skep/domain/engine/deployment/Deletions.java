@@ -17,11 +17,13 @@ final class Deletions {
   static void delete(long resourceKey, Turn turn) {
     ProcessDefinition definition = turn.state().processes().get(resourceKey);
     DeployedResource resource = turn.state().resources().get(resourceKey);
-    if (definition == null && resource == null) {
+    boolean isVisible =
+        (definition != null && turn.sender().sees(definition.tenantId()))
+            || (resource != null && turn.sender().sees(resource.tenantId()));
+    if (!isVisible) {
       turn.reject(
           Reason.NOT_FOUND,
-          "Expected to delete the resource with key '%d', but there is none"
-              .formatted(resourceKey));
+          "Expected to delete resource but no resource found with key `%d`".formatted(resourceKey));
       return;
     }
     int running = turn.state().elements().countInstances(resourceKey);
@@ -54,8 +56,8 @@ final class Deletions {
   }
 
   private static void delete(ProcessDefinition definition, int running, Turn turn) {
-    boolean isLatest = turn.state().processes().latest(definition.bpmnProcessId()) == definition;
+    boolean isLatest = Deployments.isLatest(definition, turn);
     turn.append(new ProcessDeleted(definition, running));
-    if (isLatest) StartSubscriptions.renew(definition.bpmnProcessId(), true, turn);
+    if (isLatest) StartSubscriptions.renew(definition, true, turn);
   }
 }

@@ -5,7 +5,7 @@ import io.skep.domain.engine.store.StateWriter;
 
 /// A version of a process.
 ///
-/// @param version counts from 1 for each process id
+/// @param version counts from 1 for each process id of a tenant
 /// @param key the process definition key
 /// @param duplicate whether the deployment found it unchanged, so that no new version was made
 public record DeployedProcess(

@@ -6,7 +6,7 @@ import java.util.List;
 /// A version of a deployed file that is no process. Stored and sent by the rule of
 /// [io.skep.domain.engine.store.RecordForm].
 ///
-/// @param version counts from 1 for each kind and id
+/// @param version counts from 1 for each kind and id of a tenant
 /// @param key the key of the decision requirements, the form or the file
 /// @param name of decision requirements, else empty
 /// @param namespace of decision requirements, else empty

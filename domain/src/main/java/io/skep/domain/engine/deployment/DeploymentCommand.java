@@ -15,7 +15,8 @@ public sealed interface DeploymentCommand extends Command {
   record DeployResources(List<Resource> resources, String tenantId) implements DeploymentCommand {
     private static final CommandKind KIND =
         CommandKind.to("DEPLOYMENT", "CREATE", _ -> new Fixed(Routing.DEPLOYMENT_PARTITION))
-            .endingWork();
+            .endingWork()
+            .byPeople();
 
     @Override
     public CommandKind kind() {
@@ -59,7 +60,9 @@ public sealed interface DeploymentCommand extends Command {
   ///   the file
   record DeleteResource(long resourceKey) implements DeploymentCommand {
     private static final CommandKind KIND =
-        CommandKind.toKey("RESOURCE_DELETION", "DELETE", DeleteResource::resourceKey).endingWork();
+        CommandKind.toKey("RESOURCE_DELETION", "DELETE", DeleteResource::resourceKey)
+            .endingWork()
+            .byPeople();
 
     @Override
     public CommandKind kind() {

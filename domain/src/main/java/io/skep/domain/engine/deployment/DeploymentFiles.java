@@ -1,6 +1,8 @@
 package io.skep.domain.engine.deployment;
 
 import io.skep.domain.engine.element.ProcessModel;
+import io.skep.domain.engine.element.task.JobTask;
+import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.expression.DecisionModel;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.ProcessReader.Decisions;
@@ -18,6 +20,8 @@ final class DeploymentFiles {
   private final List<NewProcess> processes = new ArrayList<>();
   private final List<NewResource> resources = new ArrayList<>();
   private final StringBuilder problems = new StringBuilder();
+  private final StringBuilder objections = new StringBuilder();
+  private boolean isLater;
 
   /// Files by the kind and id of what they hold.
   private final Map<String, Resource> taken = new LinkedHashMap<>();
@@ -40,7 +44,10 @@ final class DeploymentFiles {
     switch (reader.read(file.name(), file.content())) {
       case Unreadable(String text) ->
           problems.append("\n'").append(file.name()).append("': ").append(text);
-      case Readable(var models) -> {
+      case Readable(var models, String objection, boolean later) -> {
+        if (!objection.isEmpty())
+          objections.append("\n'").append(file.name()).append("': ").append(objection);
+        isLater |= later;
         for (ProcessModel model : models) {
           take("process", model.bpmnProcessId(), file);
           processes.add(new NewProcess(model, file));
@@ -64,13 +71,41 @@ final class DeploymentFiles {
     Resource other = taken.putIfAbsent(kind + " id '" + id + "'", file);
     if (other == null) return;
     problems.append(
-        "\nDuplicated %s id '%s' in resources '%s' and '%s'"
-            .formatted(kind, id, other.name(), file.name()));
+        "\nDuplicated %s id in resources '%s' and '%s': '%s'"
+            .formatted(kind, other.name(), file.name(), id));
+  }
+
+  /// As [#problems], of files that logic version 1 deploys.
+  String objections() {
+    return objections.toString();
+  }
+
+  /// Whether logic version 1 refuses any of them.
+  boolean isLater() {
+    return isLater;
   }
 
   /// Text for the person who deployed them, empty if they can be deployed.
   String problems() {
     return problems.toString();
+  }
+
+  /// Whether workers are to be told of other files, which logic version 1 does not know.
+  boolean hasLinkedFiles() {
+    return processes.stream()
+        .flatMap(process -> process.model().elements().stream())
+        .anyMatch(element -> element instanceof JobTask task && !task.linked().isEmpty());
+  }
+
+  /// Whether somebody listens to what logic version 1 tells nobody.
+  boolean hasLaterListeners() {
+    return processes.stream()
+        .flatMap(process -> process.model().elements().stream())
+        .flatMap(element -> element.node().listeners().stream())
+        .anyMatch(
+            listener ->
+                listener.kind() == JobKind.BEFORE_ALL_LISTENER
+                    || listener.kind() == JobKind.CANCEL_LISTENER);
   }
 
   /// In the order of the files.

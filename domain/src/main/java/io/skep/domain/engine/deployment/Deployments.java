@@ -31,15 +31,33 @@ public final class Deployments {
   private static void deploy(DeployResources command, Turn turn) {
     if (command.resources().isEmpty()) {
       turn.reject(
-          Reason.INVALID_ARGUMENT, "Expected to deploy at least one resource, but there is none");
+          Reason.INVALID_ARGUMENT, "Expected to deploy at least one resource, but none given");
       return;
     }
     var files = DeploymentFiles.read(command.resources(), turn.reader());
-    if (!files.problems().isEmpty()) {
+    String problems = files.problems() + (turn.hasLogic(2) ? files.objections() : "");
+    if (!problems.isEmpty()) {
       turn.reject(
           Reason.INVALID_ARGUMENT,
-          "Expected to deploy new resources, but encountered the following errors:"
-              + files.problems());
+          "Expected to deploy new resources, but encountered the following errors:" + problems);
+      return;
+    }
+    if (!turn.hasLogic(2) && files.isLater()) {
+      turn.reject(
+          Reason.INVALID_ARGUMENT,
+          "Expected to deploy new resources, but there are elements that are not supported");
+      return;
+    }
+    if (!turn.hasLogic(2) && files.hasLinkedFiles()) {
+      turn.reject(
+          Reason.INVALID_ARGUMENT,
+          "Expected to deploy new resources, but extension element 'zeebe:linkedResources' is not supported");
+      return;
+    }
+    if (!turn.hasLogic(2) && files.hasLaterListeners()) {
+      turn.reject(
+          Reason.INVALID_ARGUMENT,
+          "Expected to deploy new resources, but execution listeners can listen to 'start' and 'end' only");
       return;
     }
     long deploymentKey = turn.nextKey();
@@ -67,10 +85,14 @@ public final class Deployments {
   }
 
   static void add(ProcessDefinition definition, Turn turn) {
-    String id = definition.bpmnProcessId();
     turn.append(new ProcessDeployed(definition));
-    if (turn.state().processes().latest(id) == definition)
-      StartSubscriptions.renew(id, false, turn);
+    if (isLatest(definition, turn)) StartSubscriptions.renew(definition, false, turn);
+  }
+
+  static boolean isLatest(ProcessDefinition definition, Turn turn) {
+    ProcessDefinition latest =
+        turn.state().processes().latest(definition.bpmnProcessId(), definition.tenantId());
+    return latest == definition;
   }
 
   static void add(DeployedResource resource, Turn turn) {
@@ -96,7 +118,7 @@ public final class Deployments {
   static ProcessDefinition define(
       DeployedProcess process, long deploymentKey, ProcessReader reader) {
     Resource resource = process.resource();
-    if (reader.read(resource.name(), resource.content()) instanceof Readable(var models)) {
+    if (reader.read(resource.name(), resource.content()) instanceof Readable(var models, _, _)) {
       for (ProcessModel model : models) {
         if (model.bpmnProcessId().equals(process.bpmnProcessId()))
           return new ProcessDefinition(process, model, deploymentKey);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /// Brings to every partition what partition 1 has decided, and answers once they have it.
-final class Distributions {
+public final class Distributions {
   /// How long the answer waits for partitions that cannot be reached. Well below the gateway's time
   /// for a request.
   static final long MAX_WAIT_MS = 5_000;
@@ -50,9 +50,11 @@ final class Distributions {
     return parts;
   }
 
-  /// @param key of the deployment or deletion
+  /// Leaves messages for all other partitions, and the answer until they have them.
+  ///
+  /// @param key of the deployment, the deletion or whatever else it is
   /// @param messages for each other partition, one at least
-  static void begin(long key, Answer answer, List<? extends Command> messages, Turn turn) {
+  public static void begin(long key, Answer answer, List<? extends Command> messages, Turn turn) {
     if (turn.partitionCount() == 1) {
       turn.answer(answer);
       return;

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.deployment;
 
+import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.deployment.DeploymentEvent.*;
 import io.skep.domain.engine.deployment.Versions.Version;
 import io.skep.domain.engine.element.ElementEvent;
@@ -75,14 +76,14 @@ public final class ProcessTable implements Journal.Undoable {
   }
 
   /// The newest version, or `null` if there is none.
-  public ProcessDefinition latest(String bpmnProcessId) {
-    long key = versions.latest(bpmnProcessId);
+  public ProcessDefinition latest(String bpmnProcessId, String tenantId) {
+    long key = versions.latest(Tenants.qualify(bpmnProcessId, tenantId));
     return key == 0 ? null : ofInstance(key);
   }
 
   /// The definition, or `null` if there is none.
-  public ProcessDefinition version(String bpmnProcessId, int version) {
-    long key = versions.of(bpmnProcessId, version);
+  public ProcessDefinition version(String bpmnProcessId, int version, String tenantId) {
+    long key = versions.of(Tenants.qualify(bpmnProcessId, tenantId), version);
     return key == 0 ? null : ofInstance(key);
   }
 
@@ -90,13 +91,14 @@ public final class ProcessTable implements Journal.Undoable {
   ///
   /// @param caller the element's process
   public ProcessDefinition bound(String bpmnProcessId, Binding binding, ProcessDefinition caller) {
-    long key = versions.of(bpmnProcessId, binding, caller.deploymentKey());
+    String name = Tenants.qualify(bpmnProcessId, caller.tenantId());
+    long key = versions.of(name, binding, caller.deploymentKey());
     return key == 0 ? null : ofInstance(key);
   }
 
   /// The version of a process that is deployed next, also if others were deleted.
-  public int nextVersion(String bpmnProcessId) {
-    return versions.next(bpmnProcessId);
+  public int nextVersion(String bpmnProcessId, String tenantId) {
+    return versions.next(Tenants.qualify(bpmnProcessId, tenantId));
   }
 
   /// How many there are that were not deleted.
@@ -164,11 +166,15 @@ public final class ProcessTable implements Journal.Undoable {
 
   private static Version versionOf(ProcessDefinition definition) {
     return new Version(
-        definition.bpmnProcessId(),
+        nameOf(definition),
         definition.version(),
         definition.key(),
         definition.model().versionTag(),
         definition.deploymentKey());
+  }
+
+  private static String nameOf(ProcessDefinition definition) {
+    return Tenants.qualify(definition.bpmnProcessId(), definition.tenantId());
   }
 
   private void retire(long key, int running) {
@@ -185,7 +191,7 @@ public final class ProcessTable implements Journal.Undoable {
 
   /// Whether new instances are made of it: then it stays in memory.
   public boolean isLatest(long key) {
-    return versions.latest(rows.get(key).definition.bpmnProcessId()) == key;
+    return versions.latest(nameOf(rows.get(key).definition)) == key;
   }
 
   /// Makes one that was loaded known.

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.deployment;
 
+import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.deployment.DeploymentEvent.DecisionDeleted;
 import io.skep.domain.engine.deployment.DeploymentEvent.DecisionDeployed;
 import io.skep.domain.engine.deployment.DeploymentEvent.VersionDeleted;
@@ -86,8 +87,8 @@ public final class ResourceTable {
   }
 
   /// The newest version, or `null` if there is none.
-  public DeployedResource latest(ResourceKind kind, String id) {
-    return get(versions.get(kind).latest(id));
+  public DeployedResource latest(ResourceKind kind, String id, String tenantId) {
+    return get(versions.get(kind).latest(Tenants.qualify(id, tenantId)));
   }
 
   /// The version that an element refers to, or `null` if there is none.
@@ -95,7 +96,8 @@ public final class ResourceTable {
   /// @param caller the element's process
   public DeployedResource bound(
       ResourceKind kind, String id, Binding binding, ProcessDefinition caller) {
-    return get(versions.get(kind).of(id, binding, caller.deploymentKey()));
+    String name = Tenants.qualify(id, caller.tenantId());
+    return get(versions.get(kind).of(name, binding, caller.deploymentKey()));
   }
 
   /// The decision, or `null` if there is none.
@@ -117,8 +119,8 @@ public final class ResourceTable {
   }
 
   /// The newest version of a decision, or `null` if there is none.
-  public DecisionDefinition latestDecision(String decisionId) {
-    return decision(decisionVersions.latest(decisionId));
+  public DecisionDefinition latestDecision(String decisionId, String tenantId) {
+    return decision(decisionVersions.latest(Tenants.qualify(decisionId, tenantId)));
   }
 
   /// The version of a decision that an element refers to, or `null` if there is none.
@@ -126,16 +128,17 @@ public final class ResourceTable {
   /// @param caller the element's process
   public DecisionDefinition boundDecision(
       String decisionId, Binding binding, ProcessDefinition caller) {
-    return decision(decisionVersions.of(decisionId, binding, caller.deploymentKey()));
+    String name = Tenants.qualify(decisionId, caller.tenantId());
+    return decision(decisionVersions.of(name, binding, caller.deploymentKey()));
   }
 
   /// The number of the version that is deployed next, also if others were deleted.
-  int nextVersion(ResourceKind kind, String id) {
-    return versions.get(kind).next(id);
+  int nextVersion(ResourceKind kind, String id, String tenantId) {
+    return versions.get(kind).next(Tenants.qualify(id, tenantId));
   }
 
-  int nextDecisionVersion(String decisionId) {
-    return decisionVersions.next(decisionId);
+  int nextDecisionVersion(String decisionId, String tenantId) {
+    return decisionVersions.next(Tenants.qualify(decisionId, tenantId));
   }
 
   /// How many versions there are.
@@ -174,7 +177,7 @@ public final class ResourceTable {
 
   private static Version versionOf(DeployedResource resource) {
     return new Version(
-        resource.id(),
+        nameOf(resource),
         resource.version(),
         resource.key(),
         resource.versionTag(),
@@ -183,17 +186,21 @@ public final class ResourceTable {
 
   private static Version versionOf(DeployedDecision decision, DeployedResource requirements) {
     return new Version(
-        decision.id(),
+        Tenants.qualify(decision.id(), requirements.tenantId()),
         decision.version(),
         decision.key(),
         decision.versionTag(),
         requirements.deploymentKey());
   }
 
+  private static String nameOf(DeployedResource resource) {
+    return Tenants.qualify(resource.id(), resource.tenantId());
+  }
+
   /// Whether it is asked for without its key: then it stays in memory.
   public boolean isLatest(long key) {
     DeployedResource resource = rows.get(key).resource;
-    return versions.get(resource.kind()).latest(resource.id()) == key;
+    return versions.get(resource.kind()).latest(nameOf(resource)) == key;
   }
 
   /// Makes one that was loaded known.

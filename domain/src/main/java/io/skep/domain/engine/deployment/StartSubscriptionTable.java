@@ -1,5 +1,6 @@
 package io.skep.domain.engine.deployment;
 
+import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.deployment.DeploymentEvent.*;
 import io.skep.domain.engine.element.event.SubscribedStartEvent.Trigger;
 import io.skep.domain.engine.store.CorruptStateException;
@@ -52,8 +53,8 @@ public final class StartSubscriptionTable implements Journal.Undoable {
   }
 
   /// Those of a process, in the order of their keys.
-  public List<StartSubscription> of(String bpmnProcessId) {
-    return byProcess.at(bpmnProcessId).stream().map(byKey::get).toList();
+  public List<StartSubscription> of(String bpmnProcessId, String tenantId) {
+    return byProcess.at(Tenants.qualify(bpmnProcessId, tenantId)).stream().map(byKey::get).toList();
   }
 
   public void apply(DeploymentEvent event) {
@@ -78,19 +79,23 @@ public final class StartSubscriptionTable implements Journal.Undoable {
     byKey.put(subscription.key(), subscription);
     journal.note(this, subscription.key(), null);
     bySubject.add(subjectOf(subscription), subscription.key(), subscription.key());
-    byProcess.add(subscription.bpmnProcessId(), subscription.key(), subscription.key());
+    byProcess.add(processOf(subscription), subscription.key(), subscription.key());
   }
 
   private void remove(StartSubscription subscription) {
     byKey.remove(subscription.key());
     journal.note(this, subscription.key(), subscription);
     bySubject.remove(subjectOf(subscription), subscription.key());
-    byProcess.remove(subscription.bpmnProcessId(), subscription.key());
+    byProcess.remove(processOf(subscription), subscription.key());
   }
 
   private static Subject subjectOf(StartSubscription subscription) {
     return new Subject(
         subscription.trigger(), subscription.name(), subscription.definition().tenantId());
+  }
+
+  private static String processOf(StartSubscription subscription) {
+    return Tenants.qualify(subscription.bpmnProcessId(), subscription.definition().tenantId());
   }
 
   @Override

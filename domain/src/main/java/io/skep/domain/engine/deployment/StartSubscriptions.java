@@ -11,12 +11,15 @@ final class StartSubscriptions {
 
   /// Another version has become the newest, or there is none any more.
   ///
+  /// @param version any of the process
   /// @param again whether it was the newest before
-  static void renew(String bpmnProcessId, boolean again, Turn turn) {
-    for (StartSubscription subscription : turn.state().startSubscriptions().of(bpmnProcessId))
+  static void renew(ProcessDefinition version, boolean again, Turn turn) {
+    String id = version.bpmnProcessId();
+    String tenantId = version.tenantId();
+    for (StartSubscription subscription : turn.state().startSubscriptions().of(id, tenantId))
       turn.append(new StartSubscriptionClosed(subscription));
-    ProcessDefinition latest = turn.state().processes().latest(bpmnProcessId);
-    StartTimers.renew(bpmnProcessId, latest, again, turn);
+    ProcessDefinition latest = turn.state().processes().latest(id, tenantId);
+    StartTimers.renew(id, tenantId, latest, again, turn);
     if (latest == null) return;
     for (int start : latest.model().triggeredStarts()) {
       turn.append(

@@ -21,15 +21,15 @@ record Versioning(long deploymentKey, String tenantId, Turn turn) {
 
   private boolean isUnchanged(NewProcess process) {
     String id = process.model().bpmnProcessId();
-    ProcessDefinition latest = turn.state().processes().latest(id);
+    ProcessDefinition latest = turn.state().processes().latest(id, tenantId);
     return latest != null
-        && latest.version() == turn.state().processes().nextVersion(id) - 1
+        && latest.version() == turn.state().processes().nextVersion(id, tenantId) - 1
         && isSame(latest.deployed().resource(), process.file());
   }
 
   private boolean isUnchanged(NewResource resource) {
     DeployedResource latest = latest(resource);
-    int next = turn.state().resources().nextVersion(resource.kind(), resource.id());
+    int next = turn.state().resources().nextVersion(resource.kind(), resource.id(), tenantId);
     return latest != null
         && latest.version() == next - 1
         && isSame(latest.resource(), resource.file());
@@ -40,13 +40,13 @@ record Versioning(long deploymentKey, String tenantId, Turn turn) {
   }
 
   private DeployedResource latest(NewResource resource) {
-    return turn.state().resources().latest(resource.kind(), resource.id());
+    return turn.state().resources().latest(resource.kind(), resource.id(), tenantId);
   }
 
   DeployedProcess found(NewProcess process) {
     return turn.state()
         .processes()
-        .latest(process.model().bpmnProcessId())
+        .latest(process.model().bpmnProcessId(), tenantId)
         .deployed()
         .asDuplicate();
   }
@@ -57,7 +57,7 @@ record Versioning(long deploymentKey, String tenantId, Turn turn) {
 
   DeployedProcess deploy(NewProcess process) {
     String id = process.model().bpmnProcessId();
-    int version = turn.state().processes().nextVersion(id);
+    int version = turn.state().processes().nextVersion(id, tenantId);
     var deployed =
         new DeployedProcess(id, version, turn.nextKey(), process.file(), tenantId, false);
     Deployments.add(new ProcessDefinition(deployed, process.model(), deploymentKey), turn);
@@ -72,7 +72,7 @@ record Versioning(long deploymentKey, String tenantId, Turn turn) {
         new DeployedResource(
             resource.kind(),
             resource.id(),
-            turn.state().resources().nextVersion(resource.kind(), resource.id()),
+            turn.state().resources().nextVersion(resource.kind(), resource.id(), tenantId),
             turn.nextKey(),
             model == null ? "" : model.name(),
             model == null ? "" : model.namespace(),
@@ -87,7 +87,7 @@ record Versioning(long deploymentKey, String tenantId, Turn turn) {
   }
 
   private DeployedDecision number(DecisionModel.Decision decision) {
-    int version = turn.state().resources().nextDecisionVersion(decision.id());
+    int version = turn.state().resources().nextDecisionVersion(decision.id(), tenantId);
     return new DeployedDecision(
         decision.id(), decision.name(), version, turn.nextKey(), decision.versionTag());
   }

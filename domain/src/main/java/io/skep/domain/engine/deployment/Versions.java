@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// The versions there are of everything of one kind, by id. Their numbers are not used again.
+///
+/// Each tenant has its own: an id is one by [io.skep.domain.engine.Tenants#qualify] here.
 final class Versions implements Journal.Undoable {
   private final Map<String, TreeMap<Integer, Version>> byId = new HashMap<>();
 

@@ -112,7 +112,7 @@ public final class AdHoc {
 
   private static void activate(ActivateActivities command, Turn turn) {
     long key = command.elementInstanceKey();
-    ElementInstance self = turn.state().elements().get(key);
+    ElementInstance self = turn.sender().visible(turn.state().elements().get(key));
     if (self == null || !(self.element() instanceof AdHocSubProcess adHoc)) {
       turn.reject(
           Rejection.Reason.NOT_FOUND,

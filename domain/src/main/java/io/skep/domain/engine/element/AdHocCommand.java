@@ -22,7 +22,8 @@ public sealed interface AdHocCommand extends Command {
                 ActivateActivities::elementInstanceKey)
             .naming("elementInstanceKey", "adHocSubProcessInstanceKey")
             .naming("activities", "activateElements")
-            .naming("endsRest", "cancelRemainingInstances");
+            .naming("endsRest", "cancelRemainingInstances")
+            .byPeople();
 
     @Override
     public CommandKind kind() {

@@ -1,6 +1,8 @@
 package io.skep.domain.engine.element;
 
 import io.skep.domain.engine.store.Fields;
+import io.skep.domain.engine.store.RecordForm;
+import io.skep.domain.engine.store.StateReader;
 import io.skep.domain.json.JsonObject;
 import java.util.Arrays;
 
@@ -9,6 +11,8 @@ import java.util.Arrays;
 final class Attachments implements Cloneable {
   private static final long[] NO_KEYS = {};
   private static final PartKind[] NO_KINDS = {};
+
+  private static final RecordForm<InstanceDetails> DETAILS = RecordForm.of(InstanceDetails.class);
 
   /// Of those that have nothing of it. Never written to.
   static final Attachments NONE = new Attachments();
@@ -45,6 +49,13 @@ final class Attachments implements Cloneable {
   /// Of a process instance that is suspended, `null` if it is not.
   HeldSteps held;
 
+  /// What a process instance was given when it was created, `null` if that was nothing.
+  InstanceDetails details;
+
+  /// What came with the event that this is, which has occurred while something else waited for it;
+  /// `null` of nearly all. Only while somebody is told that it begins.
+  JsonObject occurredWith;
+
   /// Its parts but for the first, in the order in which they came.
   private long[] partKeys = NO_KEYS;
 
@@ -66,17 +77,24 @@ final class Attachments implements Cloneable {
     int waitsFor = fields.integer(12, listener);
     byte[] steps = held == null ? null : held.toBytes();
     byte[] stepsRead = fields.bytes(13, steps);
+    byte[] given = details == null ? null : DETAILS.toBytes(details);
+    byte[] givenRead = fields.bytes(14, given);
+    JsonObject brought = fields.object(15, occurredWith);
     boolean isSame = tokens == countedTokens && event == endedBy && variables == endedWith;
     isSame =
         isSame
             && waitsFor == listener
             && stepsRead == steps
+            && givenRead == given
+            && brought == occurredWith
             && progress.length == (loop == null ? 0 : 5)
             && item == iteration;
     if (isSame && called == calledKey && caller == callerKey && depth == callDepth) return this;
     var read = new Attachments();
     read.listener = waitsFor;
     if (stepsRead != null) read.held = HeldSteps.of(stepsRead);
+    if (givenRead != null) read.details = DETAILS.read(new StateReader(givenRead));
+    read.occurredWith = brought;
     read.calledKey = called;
     read.callerKey = caller;
     read.callDepth = depth;

@@ -98,6 +98,14 @@ public sealed interface ElementEvent extends Event {
   /// @param event index of the event
   record MovedEvent(long subscriptionKey, int event) {}
 
+  /// An event that has occurred is entered, and somebody is told before it goes on.
+  ///
+  /// @param variables what came with it
+  record OccurrenceKept(long key, JsonObject variables) implements ElementEvent {}
+
+  /// A process instance was created with more than variables.
+  record DetailsGiven(long key, InstanceDetails details) implements ElementEvent {}
+
   /// Somebody who listens to an element is about to be called.
   ///
   /// @param key of the element instance

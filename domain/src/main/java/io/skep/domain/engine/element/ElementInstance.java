@@ -240,6 +240,16 @@ public final class ElementInstance extends Row implements Stored {
     return scopeKey() == 0 ? callerKey() : scopeKey();
   }
 
+  /// What this process instance was given when it was created.
+  public InstanceDetails details() {
+    return attachments.details == null ? InstanceDetails.NONE : attachments.details;
+  }
+
+  /// What came with the event that this is, if it has occurred before it was entered, else `null`.
+  JsonObject occurredWith() {
+    return attachments.occurredWith;
+  }
+
   /// How many calls this process instance lies in.
   public int callDepth() {
     return attachments.callDepth;

@@ -5,6 +5,7 @@ import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.ElementEvent.*;
 import io.skep.domain.engine.store.Aggregate;
 import io.skep.domain.engine.store.Aggregates;
+import io.skep.domain.engine.store.Fingerprints;
 import io.skep.domain.engine.store.Journal;
 import io.skep.domain.engine.store.Numbered;
 import io.skep.domain.engine.store.Row;
@@ -24,13 +25,15 @@ public final class ElementInstanceTable {
   private final Map<PartKind, PartTable<?>> partTables = new EnumMap<>(PartKind.class);
   private final InstanceCounts counts;
   private final SuspendedInstances suspended;
+  private final DetailedInstances detailed;
 
-  public ElementInstanceTable(Journal journal, Aggregates aggregates) {
+  public ElementInstanceTable(Journal journal, Aggregates aggregates, Fingerprints fingerprints) {
     this.journal = journal;
     this.aggregates = aggregates;
     rows = new Table<>(journal, aggregates);
     counts = new InstanceCounts(journal);
     suspended = new SuspendedInstances(journal);
+    detailed = new DetailedInstances(journal, fingerprints, this);
   }
 
   /// The instance, or `null` if there is none.
@@ -50,6 +53,10 @@ public final class ElementInstanceTable {
 
   public SuspendedInstances suspended() {
     return suspended;
+  }
+
+  public DetailedInstances detailed() {
+    return detailed;
   }
 
   /// Keys of the definitions of which process instances run, in no order.
@@ -105,6 +112,13 @@ public final class ElementInstanceTable {
       case TokenMade(long key) -> rows.edit(key).tokens++;
       case ScopeCleared(long key) -> rows.edit(key).attach().goOn();
       case ElementMigrated migrated -> migrate(migrated);
+      case OccurrenceKept(long key, JsonObject variables) ->
+          rows.edit(key).attach().occurredWith = variables;
+      case DetailsGiven(long key, InstanceDetails details) -> {
+        ElementInstance root = rows.edit(key);
+        root.attach().details = details;
+        detailed.add(root);
+      }
       case ListenerReached(long key, int listener) -> rows.edit(key).attach().listener = listener;
       case InstanceSuspended(Place place) -> {
         rows.edit(place.key()).attach().held = HeldSteps.NONE;
@@ -200,6 +214,7 @@ public final class ElementInstanceTable {
     if (gone.scopeKey() == 0) {
       counts.add(gone.definition().key(), -1);
       suspended.remove(key);
+      detailed.remove(gone);
       aggregates.end(gone.owner());
       return;
     }
@@ -250,9 +265,11 @@ public final class ElementInstanceTable {
     scope.lastChild = child.key();
   }
 
-  /// Notes a process instance that was loaded if it is suspended. Its parts are indexed after it.
+  /// Notes a process instance that was loaded if it is suspended or has details. Its parts are
+  /// indexed after it.
   public void indexRoot(ElementInstance root) {
     if (root.isSuspended()) suspended.add(root.key());
+    detailed.add(root);
   }
 
   /// Enters what was loaded into the indexes.

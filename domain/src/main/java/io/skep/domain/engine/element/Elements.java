@@ -10,6 +10,7 @@ import io.skep.domain.engine.element.container.AdHocSubProcess;
 import io.skep.domain.engine.element.container.MultiInstance;
 import io.skep.domain.engine.element.event.BoundaryEvent;
 import io.skep.domain.engine.element.event.CompensationDefinition;
+import io.skep.domain.engine.element.event.Subscriptions;
 import io.skep.domain.engine.element.gateway.InclusiveGateway;
 import io.skep.domain.engine.element.task.NativeUserTask;
 import io.skep.domain.engine.incident.IncidentType;
@@ -46,7 +47,10 @@ public final class Elements {
         Occurrences.enter(scopeKey, event, variables, turn);
         InclusiveJoin.lookAgain(scopeKey, turn);
       }
-      case EnterElement enter -> Insertions.enter(enter, turn);
+      case EnterElement enter -> {
+        Insertions.enter(enter, turn);
+        if (turn.hasLogic(2)) InclusiveJoin.lookAgain(enter.scopeKey(), turn);
+      }
       case CompleteElement(long key, JsonObject variables) -> complete(key, variables, turn);
       case TerminateElement(long key) -> terminate(key, turn);
       case ResumeElement(long key) -> resume(key, turn);
@@ -114,14 +118,30 @@ public final class Elements {
   ///
   /// @param variables of the process instance
   public static void call(
-      ElementInstance caller, ProcessDefinition called, JsonObject variables, Turn turn) {
+      ElementInstance caller,
+      ProcessDefinition called,
+      JsonObject variables,
+      InstanceDetails details,
+      Turn turn) {
     long key = turn.nextKey();
     int depth = turn.state().elements().get(caller.processInstanceKey()).callDepth() + 1;
     turn.append(
         new ElementActivating(new Place(key, key, 0, called, called.model().root()), Cause.START));
     turn.append(new ProcessCalled(caller.key(), key, depth));
+    give(key, details, turn);
     Variables.setLocal(key, key, variables, turn);
     begin(turn.state().elements().get(key), turn);
+  }
+
+  /// Makes a process instance that begins with its none start event.
+  public static void enterProcess(Place place, InstanceDetails details, Turn turn) {
+    turn.append(new ElementActivating(place, Cause.START));
+    give(place.key(), details, turn);
+    begin(turn.state().elements().get(place.key()), turn);
+  }
+
+  static void give(long processInstanceKey, InstanceDetails details, Turn turn) {
+    if (details != InstanceDetails.NONE) turn.append(new DetailsGiven(processInstanceKey, details));
   }
 
   /// Makes an instance of an element and does the first step.
@@ -133,15 +153,19 @@ public final class Elements {
   /// Does the first step of an instance that is there.
   static void begin(ElementInstance self, Turn turn) {
     Node node = self.element().node();
-    if (node.inputs() != null) {
+    if (node.inputs() != null && self.occurredWith() == null) {
       JsonObject inputs = evaluateMapping(node.inputs(), self, turn);
       if (inputs == null) return;
       Variables.setLocal(self.key(), self.processInstanceKey(), inputs, turn);
     }
-    boolean waits =
-        !node.listeners().isEmpty()
-            && ExecutionListeners.call(self, JobKind.START_LISTENER, 0, turn);
-    if (!waits) self.element().enter(turn.state().elements().get(self.key()), turn);
+    boolean waits = !node.listeners().isEmpty() && ExecutionListeners.begin(self, turn);
+    if (!waits) arrive(turn.state().elements().get(self.key()), turn);
+  }
+
+  /// Whoever listens to the beginning of an element has been told.
+  static void arrive(ElementInstance self, Turn turn) {
+    if (self.occurredWith() == null) self.element().enter(self, turn);
+    else Occurrences.goOn(self, self.occurredWith(), turn);
   }
 
   /// The element is in place.
@@ -187,6 +211,7 @@ public final class Elements {
       return;
     }
     turn.append(new ElementCompleted(self.place()));
+    if (EarlyEnds.follow(self, turn)) return;
     if (self.endedBy() >= 0) {
       turn.then(new EnterEvent(self.scopeKey(), self.endedBy(), self.endedWith()));
       return;
@@ -229,12 +254,13 @@ public final class Elements {
   /// Goes through an element in one step, leaving it over one of its flows.
   public static void passOver(ElementInstance self, Flow flow, Turn turn) {
     passThrough(self, turn);
-    take(flow, self.place(), turn);
+    if (!EarlyEnds.follow(self, turn)) take(flow, self.place(), turn);
   }
 
   /// Goes through an element in one step, leaving it over some of its flows.
   public static void passOver(ElementInstance self, List<Flow> flows, Turn turn) {
     passThrough(self, turn);
+    if (EarlyEnds.follow(self, turn)) return;
     for (int i = 0; i < flows.size(); i++) take(flows.get(i), self.place(), turn);
   }
 
@@ -283,8 +309,19 @@ public final class Elements {
     return true;
   }
 
+  /// Nothing lives in an instance any more that has to end.
   private static void terminated(long key, Turn turn) {
     ElementInstance self = turn.state().elements().get(key);
+    boolean waits =
+        self.scopeKey() == 0
+            && !self.element().node().listeners().isEmpty()
+            && ExecutionListeners.call(self, JobKind.CANCEL_LISTENER, 0, turn);
+    if (!waits) endTerminated(self, turn);
+  }
+
+  /// Ends an instance for good, and goes on with what is around it.
+  static void endTerminated(ElementInstance self, Turn turn) {
+    long key = self.key();
     if (self.scopeKey() == 0) {
       Instances.abandonResult(key, turn);
       Messages.release(key, turn);
@@ -296,6 +333,8 @@ public final class Elements {
     ElementInstance scope = turn.state().elements().get(self.scopeKey());
     if (scope.state() == ElementState.TERMINATING) {
       if (!scope.hasChildren()) terminated(scope.key(), turn);
+    } else if (EarlyEnds.follow(self, turn)) {
+      return;
     } else if (self.endedBy() >= 0) {
       turn.then(new EnterEvent(scope.key(), self.endedBy(), self.endedWith()));
     } else {
@@ -330,23 +369,36 @@ public final class Elements {
   private static void resume(long key, Turn turn) {
     ElementInstance self = turn.state().elements().get(key);
     if (self == null) return;
-    if (self.state() == ElementState.TERMINATING) TaskListeners.resume(self, turn);
+    if (self.state() == ElementState.TERMINATING) {
+      if (self.scopeKey() == 0) ExecutionListeners.resumeCancel(self, turn);
+      else TaskListeners.resume(self, turn);
+    }
     if (isDoomed(self, turn)) return;
-    if (self.state() == ElementState.ACTIVATING) begin(self, turn);
+    if (self.state() == ElementState.ACTIVATING) resumeBeginning(self, turn);
     else if (self.state() == ElementState.COMPLETING) resumeEnd(self, turn);
     else if (self.element() instanceof MultiInstance) Loops.goOn(key, turn);
     else if (self.element() instanceof AdHocSubProcess adHoc) AdHocJobs.resume(self, adHoc, turn);
     else if (self.element() instanceof NativeUserTask && self.isActive())
       TaskListeners.resume(self, turn);
+    else if (self.isActive() && turn.hasLogic(2))
+      Subscriptions.open(self, Subscriptions.missing(self, turn.state().elements()), turn);
+  }
+
+  private static void resumeBeginning(ElementInstance self, Turn turn) {
+    if (ExecutionListeners.areAllTold(self)) arrive(self, turn);
+    else begin(self, turn);
   }
 
   /// What comes before the listeners has been done if one of them was reached.
   private static void resumeEnd(ElementInstance self, Turn turn) {
     var listeners = self.element().node().listeners();
+    int reached = self.listener();
+    // A migration may have left none of them.
     boolean isReached =
-        self.listener() >= 0 && listeners.get(self.listener()).kind() == JobKind.END_LISTENER;
-    if (isReached) ExecutionListeners.call(self, JobKind.END_LISTENER, 0, turn);
-    else finish(self, Turn.nothing(), turn);
+        reached == listeners.size()
+            || reached >= 0 && listeners.get(reached).kind() == JobKind.END_LISTENER;
+    if (!isReached) finish(self, Turn.nothing(), turn);
+    else if (!ExecutionListeners.call(self, JobKind.END_LISTENER, 0, turn)) leave(self, turn);
   }
 
   private static JsonObject evaluateMapping(

@@ -2,6 +2,7 @@ package io.skep.domain.engine.element;
 
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementEvent.ListenerReached;
+import io.skep.domain.engine.element.container.MultiInstance;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.job.Jobs;
 import io.skep.domain.engine.variable.Variables;
@@ -10,6 +11,20 @@ import io.skep.domain.json.JsonObject;
 /// Calls those who listen to elements, one after the other, while the element waits.
 final class ExecutionListeners {
   private ExecutionListeners() {}
+
+  /// Calls the first who is to know that an element begins.
+  ///
+  /// @return as from [#call]
+  static boolean begin(ElementInstance self, Turn turn) {
+    return call(self, beginning(self), 0, turn);
+  }
+
+  /// What those listen to who are told first.
+  private static JobKind beginning(ElementInstance self) {
+    return self.element() instanceof MultiInstance
+        ? JobKind.BEFORE_ALL_LISTENER
+        : JobKind.START_LISTENER;
+  }
 
   /// Calls the next one.
   ///
@@ -21,7 +36,8 @@ final class ExecutionListeners {
       Listener listener = listeners.get(i);
       if (listener.kind() != kind) continue;
       turn.append(new ListenerReached(self.key(), i));
-      Jobs.Offer offer = Jobs.offer(self, listener, turn);
+      JsonObject headers = turn.hasLogic(2) ? listener.headers() : Turn.nothing();
+      Jobs.Offer offer = Jobs.offer(self, listener, headers, turn);
       if (offer != null) Jobs.create(self, offer, turn);
       return true;
     }
@@ -33,14 +49,49 @@ final class ExecutionListeners {
     ElementInstance self = turn.state().elements().get(key);
     if (self == null || Elements.isDoomed(self, turn)) return;
     int next = self.listener() + 1;
-    if (self.state() == ElementState.ACTIVATING) {
-      Variables.setLocal(key, self.processInstanceKey(), variables, turn);
-      if (!call(self, JobKind.START_LISTENER, next, turn)) self.element().enter(self, turn);
-    } else if (self.state() == ElementState.COMPLETING) {
-      // The element's own variables go with it.
-      long scopeKey = self.scopeKey() == 0 ? key : self.scopeKey();
-      Variables.merge(scopeKey, variables, turn);
-      if (!call(self, JobKind.END_LISTENER, next, turn)) Elements.leave(self, turn);
+    switch (self.state()) {
+      case ACTIVATING -> {
+        Variables.setLocal(key, self.processInstanceKey(), variables, turn);
+        if (call(self, beginning(self), next, turn)) return;
+        // They are told once, also if the list cannot be read then.
+        if (self.element() instanceof MultiInstance loop)
+          turn.append(new ListenerReached(key, loop.node().listeners().size()));
+        Elements.arrive(turn.state().elements().get(key), turn);
+      }
+      case COMPLETING -> {
+        // The element's own variables go with it.
+        long scopeKey = self.scopeKey() == 0 ? key : self.scopeKey();
+        Variables.merge(scopeKey, variables, turn);
+        if (!call(self, JobKind.END_LISTENER, next, turn)) Elements.leave(self, turn);
+      }
+      case TERMINATING -> {
+        if (!isCancelPending(self)) return;
+        Variables.merge(key, variables, turn);
+        if (!call(self, JobKind.CANCEL_LISTENER, next, turn)) Elements.endTerminated(self, turn);
+      }
+      // What its listener has said comes too late.
+      case ACTIVATED -> {}
     }
+  }
+
+  /// Whether all who are told before a multi-instance activity reads its list have been.
+  static boolean areAllTold(ElementInstance self) {
+    return self.element() instanceof MultiInstance loop
+        && self.listener() >= 0
+        && self.listener() == loop.node().listeners().size();
+  }
+
+  /// Calls those again, from the first on, who listen to the cancellation of a process instance.
+  static void resumeCancel(ElementInstance self, Turn turn) {
+    if (isCancelPending(self)) call(self, JobKind.CANCEL_LISTENER, 0, turn);
+  }
+
+  /// Whether a process instance that is terminated has come to its listeners, and waits for none of
+  /// them: what was said before it was terminated counts no longer.
+  private static boolean isCancelPending(ElementInstance self) {
+    if (self.scopeKey() != 0 || self.hasChildren() || self.partCount() > 0) return false;
+    var listeners = self.element().node().listeners();
+    int reached = self.listener();
+    return reached >= 0 && listeners.get(reached).kind() == JobKind.CANCEL_LISTENER;
   }
 }

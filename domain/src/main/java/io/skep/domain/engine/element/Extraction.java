@@ -9,6 +9,7 @@ import io.skep.domain.expression.StaticText;
 import io.skep.domain.expression.ValueType;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 
 /// What an element instance needs of expressions to take its step, read in its own scope. Each
 /// method gives `null` if an expression does not give what is expected: there is an incident then.
@@ -27,6 +28,23 @@ public final class Extraction {
     Evaluation.Value value = value(self, expression, ValueType.NUMBER, turn);
     if (value == null) return null;
     return Json.intValue(value.json());
+  }
+
+  /// @return what fits into 32 bits, and has no fraction
+  public static Integer wholeNumber(ElementInstance self, Expression expression, Turn turn) {
+    Evaluation.Value value = value(self, expression, ValueType.NUMBER, turn);
+    if (value == null) return null;
+    String number = Json.wholeNumber(value.json());
+    if (number != null && number.length() <= 11) {
+      long whole = Long.parseLong(number);
+      if (whole == (int) whole) return (int) whole;
+    }
+    raise(
+        self,
+        "Expected '%s' to be a whole number from -2147483648 to 2147483647, but it was '%s'"
+            .formatted(expression.text(), new String(value.json(), StandardCharsets.UTF_8)),
+        turn);
+    return null;
   }
 
   public static Boolean condition(ElementInstance self, Expression expression, Turn turn) {
@@ -66,12 +84,18 @@ public final class Extraction {
       String number = type == ValueType.NUMBER ? Json.wholeNumber(json) : null;
       if (number != null) return number;
     }
-    raise(
-        self,
-        "Expected the correlation key '%s' to be a string or a whole number, but: %s"
-            .formatted(
-                expression.text(), Incidents.describe(expression, evaluation, ValueType.STRING)),
-        turn);
+    ValueType type = Incidents.type(evaluation);
+    String problem =
+        turn.hasLogic(2) && type != ValueType.NUMBER
+            ? Incidents.describe(
+                evaluation,
+                "Failed to extract the correlation key for '%s': The value must be either a string or a number, but was '%s'."
+                    .formatted(expression.text(), type))
+            : "Expected the correlation key '%s' to be a string or a whole number, but: %s"
+                .formatted(
+                    expression.text(),
+                    Incidents.describe(expression, evaluation, ValueType.STRING));
+    raise(self, problem, turn);
     return null;
   }
 

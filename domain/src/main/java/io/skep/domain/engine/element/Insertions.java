@@ -53,8 +53,9 @@ public final class Insertions {
   }
 
   /// Makes a process instance for what is to live in it. As above.
-  public static void makeProcess(Place place, Turn turn) {
+  public static void makeProcess(Place place, InstanceDetails details, Turn turn) {
     turn.append(new ElementActivating(place, Cause.START));
+    Elements.give(place.key(), details, turn);
     holdOpen(place, turn);
   }
 

@@ -4,9 +4,9 @@ import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.json.JsonObject;
 
-/// A worker that is told when an element begins or ends, and that the element waits for.
+/// A worker that is told of a step in the life of an element, and that the element waits for.
 ///
-/// @param kind which of the two
+/// @param kind which step
 /// @param jobType gives a string
 /// @param retries gives a number
 /// @param headers what the worker is told beside that, by name

@@ -15,6 +15,11 @@ public abstract class Part extends Row implements Stored {
   /// The definition or the element of its instance was exchanged.
   protected abstract void move(Place place);
 
+  /// The event that it is about has another index, as its process was exchanged.
+  protected void move(int event) {
+    throw new IllegalStateException("Expected a part that is about an event, but it is " + this);
+  }
+
   /// The element instance that it belongs to.
   public long elementInstanceKey() {
     return place().key();

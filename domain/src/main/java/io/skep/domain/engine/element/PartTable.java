@@ -1,6 +1,5 @@
 package io.skep.domain.engine.element;
 
-import io.skep.domain.engine.element.event.Subscription;
 import io.skep.domain.engine.store.Aggregate;
 import io.skep.domain.engine.store.StateReader;
 import io.skep.domain.engine.store.StateWriter;
@@ -66,9 +65,9 @@ public final class PartTable<P extends Part> {
     rows.edit(key).move(place);
   }
 
-  /// The event that it waits for has another index.
+  /// The event that it is about has another index.
   void move(long key, int event) {
-    ((Subscription<?>) (Part) rows.edit(key)).move(event);
+    rows.edit(key).move(event);
   }
 
   void write(long key, StateWriter out) {

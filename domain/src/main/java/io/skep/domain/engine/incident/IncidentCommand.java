@@ -9,7 +9,7 @@ public sealed interface IncidentCommand extends Command {
   /// Repeats the step that failed.
   record ResolveIncident(long incidentKey) implements IncidentCommand {
     private static final CommandKind KIND =
-        CommandKind.toKey("INCIDENT", "RESOLVE", ResolveIncident::incidentKey);
+        CommandKind.toKey("INCIDENT", "RESOLVE", ResolveIncident::incidentKey).byPeople();
 
     @Override
     public CommandKind kind() {

@@ -17,7 +17,8 @@ public enum IncidentType implements Numbered {
   EXECUTION_LISTENER_NO_RETRIES(11),
   FORM_NOT_FOUND(12),
   TASK_LISTENER_NO_RETRIES(13),
-  AD_HOC_SUB_PROCESS_NO_RETRIES(14);
+  AD_HOC_SUB_PROCESS_NO_RETRIES(14),
+  RESOURCE_NOT_FOUND(15);
 
   public static final IncidentType[] ALL = values();
 

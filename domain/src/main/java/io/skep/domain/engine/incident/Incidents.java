@@ -25,10 +25,12 @@ public final class Incidents {
   }
 
   private static void resolve(long key, Turn turn) {
-    Incident incident = turn.state().incidents().get(key);
+    Incident incident = turn.sender().visible(turn.state().incidents().get(key));
     if (incident == null) {
       turn.reject(
-          Reason.NOT_FOUND, "Expected an incident with key '%d', but there is none".formatted(key));
+          Reason.NOT_FOUND,
+          "Expected to resolve incident with key '%d', but no such incident was found"
+              .formatted(key));
       return;
     }
     IncidentCreated created = incident.created();
@@ -52,6 +54,15 @@ public final class Incidents {
     turn.append(new IncidentCreated(turn.nextKey(), type, message, self.key(), 0, self.place()));
   }
 
+  /// Stops a gateway none of whose flows can be taken.
+  public static void raiseNoFlow(ElementInstance self, Turn turn) {
+    String message =
+        turn.hasLogic(2)
+            ? "Expected at least one condition to evaluate to true, or to have a default flow"
+            : "Expected at least one condition to be true, or a default flow, but there is none";
+    raise(self, IncidentType.CONDITION_ERROR, message, turn);
+  }
+
   /// Stops a job where it is.
   public static void raise(Job job, IncidentType type, String message, Turn turn) {
     long elementInstanceKey = job.origin().elementInstanceKey();
@@ -70,19 +81,37 @@ public final class Incidents {
 
   /// Says why an expression did not give what was wanted.
   public static String describe(Expression expression, Evaluation evaluation, ValueType expected) {
-    var text = new StringBuilder();
-    switch (evaluation) {
-      case Evaluation.Failure failure -> text.append(failure.message());
-      case Evaluation.Value value ->
-          text.append(
-              "Expected result of the expression '%s' to be '%s', but was '%s'."
-                  .formatted(expression.text(), expected, value.type()));
-    }
+    return describe(
+        evaluation,
+        "Expected result of the expression '%s' to be '%s', but was '%s'."
+            .formatted(expression.text(), expected, type(evaluation)));
+  }
+
+  /// As above, where several types will do.
+  public static String describe(
+      Expression expression, Evaluation evaluation, List<ValueType> expected) {
+    if (expected.size() == 1) return describe(expression, evaluation, expected.getFirst());
+    return describe(
+        evaluation,
+        "Expected result of the expression '%s' to be one of '%s', but was '%s'."
+            .formatted(expression.text(), expected, type(evaluation)));
+  }
+
+  /// @param problem with the value; if there is none, the failure says what is wrong
+  public static String describe(Evaluation evaluation, String problem) {
+    var text =
+        new StringBuilder(
+            evaluation instanceof Evaluation.Failure failure ? failure.message() : problem);
     List<String> warnings = evaluation.warnings();
     if (!warnings.isEmpty()) {
       text.append(" The evaluation reported the following warnings:");
       warnings.forEach(warning -> text.append('\n').append(warning));
     }
     return text.toString();
+  }
+
+  /// Of the value, `null` if there is none.
+  public static ValueType type(Evaluation evaluation) {
+    return evaluation instanceof Evaluation.Value value ? value.type() : null;
   }
 }

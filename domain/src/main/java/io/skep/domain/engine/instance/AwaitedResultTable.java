@@ -27,6 +27,11 @@ public final class AwaitedResultTable {
     return rows.get(processInstanceKey);
   }
 
+  /// Instances in memory that are waited for, ascending.
+  public long[] sortedKeys() {
+    return rows.sortedKeys();
+  }
+
   public int size() {
     return rows.size();
   }

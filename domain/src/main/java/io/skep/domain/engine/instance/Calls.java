@@ -5,6 +5,7 @@ import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.Elements;
 import io.skep.domain.engine.element.Extraction;
+import io.skep.domain.engine.element.InstanceDetails;
 import io.skep.domain.engine.element.event.Subscriptions;
 import io.skep.domain.engine.element.task.CallActivity;
 import io.skep.domain.engine.incident.IncidentType;
@@ -32,13 +33,32 @@ public final class Calls {
       Incidents.raise(self, IncidentType.CALLED_ELEMENT_ERROR, problem, turn);
       return;
     }
-    if (!Subscriptions.open(self, turn)) return;
+    InstanceDetails details = details(self, activity, turn);
+    if (details == null || !Subscriptions.open(self, turn)) return;
     Elements.activated(self, turn);
     JsonObject variables =
         activity.givesAll()
             ? Variables.visible(self.key(), List.of(), turn)
             : Variables.local(self.key(), List.of(), turn);
-    Elements.call(self, called, variables, turn);
+    Elements.call(self, called, variables, details, turn);
+  }
+
+  /// What the other process instance is given, `null` if that cannot be found out: there is an
+  /// incident then.
+  private static InstanceDetails details(ElementInstance self, CallActivity activity, Turn turn) {
+    InstanceDetails inherited =
+        turn.state().elements().detailed().of(self.processInstanceKey()).inherited();
+    if (activity.businessId() == null || !turn.hasLogic(2)) return inherited;
+    String businessId = Extraction.text(self, activity.businessId(), turn);
+    if (businessId == null || businessId.length() <= InstanceDetails.MAX_BUSINESS_ID)
+      return businessId == null ? null : inherited.with(businessId);
+    Extraction.raise(
+        self,
+        "Expected a business id of at most %d characters, but '%s' gives one of %d"
+            .formatted(
+                InstanceDetails.MAX_BUSINESS_ID, activity.businessId().text(), businessId.length()),
+        turn);
+    return null;
   }
 
   /// @return `null` if there is none

@@ -17,6 +17,7 @@ import java.util.Set;
 /// @param problem why it cannot be there, `null` if it can
 record FlowScopes(ElementInstance around, List<Integer> missing, String problem) {
 
+  /// @param root the process instance as it is by now: what was begun before may have changed it
   /// @param element index of the element
   /// @param ending keys of instances that are about to end
   static FlowScopes of(

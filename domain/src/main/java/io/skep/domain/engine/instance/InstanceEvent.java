@@ -2,6 +2,7 @@ package io.skep.domain.engine.instance;
 
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.deployment.ProcessDefinition;
+import io.skep.domain.engine.element.InstanceDetails;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
@@ -10,7 +11,11 @@ public sealed interface InstanceEvent extends Event {
 
   /// @param processInstanceKey the instance it made
   record InstanceCreated(
-      long key, long processInstanceKey, ProcessDefinition definition, JsonObject variables)
+      long key,
+      long processInstanceKey,
+      ProcessDefinition definition,
+      JsonObject variables,
+      InstanceDetails details)
       implements InstanceEvent {}
 
   /// Somebody waits for the instance to complete.

@@ -7,6 +7,7 @@ import io.skep.domain.engine.element.ElementEvent.ElementMigrated;
 import io.skep.domain.engine.element.ElementEvent.MovedEvent;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.Flow;
+import io.skep.domain.engine.element.MigratedListeners;
 import io.skep.domain.engine.element.PartKind;
 import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.element.ProcessModel;
@@ -14,6 +15,8 @@ import io.skep.domain.engine.element.container.AdHocActivation;
 import io.skep.domain.engine.element.container.AdHocSubProcess;
 import io.skep.domain.engine.element.container.MultiInstance;
 import io.skep.domain.engine.element.event.AwaitedEvent;
+import io.skep.domain.engine.element.event.BoundaryEvent;
+import io.skep.domain.engine.element.event.CompensationDefinition;
 import io.skep.domain.engine.element.event.Subscription;
 import io.skep.domain.engine.element.event.Subscriptions;
 import io.skep.domain.engine.incident.IncidentEvent.IncidentCreated;
@@ -109,9 +112,11 @@ final class MigrationPlan {
     ProcessModel source = move.instance().definition().model();
     for (int i = 0; i < move.instance().partCount(); i++) {
       PartKind kind = move.instance().partKind(i);
-      if (kind == PartKind.COMPENSATION)
-        return "element with id '%s' holds completed activities that can be undone, which cannot be migrated yet."
-            .formatted(move.instance().element().id());
+      if (kind == PartKind.COMPENSATION) {
+        String problem = mapCompensation(move, move.instance().partKey(i));
+        if (problem != null) return problem;
+        continue;
+      }
       if (!(turn.state().elements().parts(kind).get(move.instance().partKey(i))
           instanceof Subscription<?> awaited)) continue;
       Element event = source.element(awaited.event());
@@ -128,6 +133,23 @@ final class MigrationPlan {
       move.kept().add(new MovedEvent(awaited.key(), moved.index()));
     }
     return subscribedTwice(move);
+  }
+
+  /// An activity was completed that can be undone. Nobody has to say what becomes of its event if
+  /// that has the same id.
+  private String mapCompensation(Move move, long key) {
+    if (!turn.hasLogic(2))
+      return "element with id '%s' holds completed activities that can be undone, which cannot be migrated yet."
+          .formatted(move.instance().element().id());
+    Element event =
+        move.instance().definition().model().element(turn.state().compensations().get(key).event());
+    String to = targets.getOrDefault(event.id(), event.id());
+    if (!(Modifications.find(target.model(), to) instanceof BoundaryEvent moved)
+        || !(moved.event() instanceof CompensationDefinition))
+      return "element with id '%s' holds a completed activity that compensation event '%s' can undo, and there is no compensation event '%s' in the target process."
+          .formatted(move.instance().element().id(), event.id(), to);
+    move.kept().add(new MovedEvent(key, moved.index()));
+    return null;
   }
 
   private List<AwaitedEvent> eventsOf(Element element) {
@@ -194,6 +216,7 @@ final class MigrationPlan {
     var place = new Place(key, before.processInstanceKey(), before.scopeKey(), target, move.to());
     turn.append(new ElementMigrated(place, before, move.kept(), move.countedTokens()));
     ElementInstance migrated = turn.state().elements().get(key);
+    if (turn.hasLogic(2)) MigratedListeners.move(migrated, before.element(), turn);
     for (long incident : migrated.parts(PartKind.INCIDENT)) {
       IncidentCreated of = turn.state().incidents().get(incident).created();
       turn.append(new IncidentMigrated(incident, of.type(), of.message(), key, of.jobKey(), place));

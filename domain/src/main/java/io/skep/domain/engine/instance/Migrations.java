@@ -2,6 +2,7 @@ package io.skep.domain.engine.instance;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.ElementInstance;
@@ -17,7 +18,8 @@ final class Migrations {
   private Migrations() {}
 
   static void migrate(MigrateProcessInstance command, Turn turn) {
-    ElementInstance root = turn.state().elements().get(command.processInstanceKey());
+    ElementInstance root =
+        turn.sender().visible(turn.state().elements().get(command.processInstanceKey()));
     if (root == null || root.scopeKey() != 0 || !root.isActive()) {
       turn.reject(
           Reason.NOT_FOUND,
@@ -26,7 +28,7 @@ final class Migrations {
       return;
     }
     ProcessDefinition target = turn.state().processes().get(command.targetDefinitionKey());
-    if (target == null) {
+    if (target == null || !Tenants.same(target.tenantId(), root.definition().tenantId())) {
       turn.reject(
           Reason.NOT_FOUND,
           "Expected to migrate process instance to process definition but no process definition found with key '%d'"

@@ -26,12 +26,27 @@ public sealed interface ModificationCommand extends InstanceCommand {
   /// Begins elements of an instance and ends others, all or nothing.
   ///
   /// @param terminations keys of element instances
+  /// @param terminatedElementIds elements of which all instances end
   record ModifyProcessInstance(
-      long processInstanceKey, List<Activation> activations, List<Long> terminations)
+      long processInstanceKey,
+      List<Activation> activations,
+      List<Long> terminations,
+      List<String> terminatedElementIds,
+      List<Move> moves)
       implements ModificationCommand {
+
+    /// By keys only.
+    public ModifyProcessInstance(
+        long processInstanceKey, List<Activation> activations, List<Long> terminations) {
+      this(processInstanceKey, activations, terminations, List.of(), List.of());
+    }
+
     private static final CommandKind KIND =
         CommandKind.toKey(
-            "PROCESS_INSTANCE_MODIFICATION", "MODIFY", ModifyProcessInstance::processInstanceKey);
+                "PROCESS_INSTANCE_MODIFICATION",
+                "MODIFY",
+                ModifyProcessInstance::processInstanceKey)
+            .byPeople();
 
     @Override
     public CommandKind kind() {
@@ -45,7 +60,8 @@ public sealed interface ModificationCommand extends InstanceCommand {
       implements ModificationCommand {
     private static final CommandKind KIND =
         CommandKind.toKey(
-            "PROCESS_INSTANCE_MIGRATION", "MIGRATE", MigrateProcessInstance::processInstanceKey);
+                "PROCESS_INSTANCE_MIGRATION", "MIGRATE", MigrateProcessInstance::processInstanceKey)
+            .byPeople();
 
     @Override
     public CommandKind kind() {
@@ -59,6 +75,19 @@ public sealed interface ModificationCommand extends InstanceCommand {
   /// @param ancestorKey the instance around the element in which to make what lies between; 0 and
   ///   less for the one there is
   record Activation(String elementId, long ancestorKey, List<ScopeVariables> variables) {}
+
+  /// Ends instances of one element, and begins another element for each.
+  ///
+  /// @param sourceId the element whose instances end; counts if there is no key
+  /// @param sourceKey the one instance that ends; 0 and less for all of the element
+  /// @param ancestorKey as in [Activation], if the ancestry is [Ancestry#GIVEN]
+  record Move(
+      String sourceId,
+      long sourceKey,
+      String targetId,
+      Ancestry ancestry,
+      long ancestorKey,
+      List<ScopeVariables> variables) {}
 
   /// @param scopeId the element or one around it whose instance gets them; empty for the process
   ///   instance

@@ -29,7 +29,8 @@ final class Modifications {
   private Modifications() {}
 
   static void modify(ModifyProcessInstance command, Turn turn) {
-    ElementInstance root = turn.state().elements().get(command.processInstanceKey());
+    ElementInstance root =
+        turn.sender().visible(turn.state().elements().get(command.processInstanceKey()));
     if (root == null || root.scopeKey() != 0 || !root.isActive()) {
       turn.reject(
           Reason.NOT_FOUND,
@@ -37,21 +38,39 @@ final class Modifications {
               .formatted(command.processInstanceKey()));
       return;
     }
+    Moves resolved = Moves.resolve(command, root, turn);
+    if (resolved.problem() == null) modify(resolved.command(), root, turn);
+    else reject(root, resolved.problem(), turn);
+  }
+
+  private static void reject(ElementInstance root, String problem, Turn turn) {
+    turn.reject(
+        Reason.INVALID_ARGUMENT,
+        "Expected to modify instance of process '%s' but %s"
+            .formatted(root.definition().bpmnProcessId(), problem));
+  }
+
+  private static void modify(ModifyProcessInstance command, ElementInstance root, Turn turn) {
     var ending = new LinkedHashSet<Long>(command.terminations());
     String problem = problemOf(command, root, ending, turn);
     if (problem != null) {
-      turn.reject(
-          Reason.INVALID_ARGUMENT,
-          "Expected to modify instance of process '%s' but %s"
-              .formatted(root.definition().bpmnProcessId(), problem));
+      reject(root, problem, turn);
       return;
     }
     // The elements themselves come after those that end: what is made here keeps their scopes.
     var entered = new ArrayList<EnterElement>();
     int steps = 0;
     for (long key : ending) steps = Math.max(steps, depth(turn.state().elements().get(key), turn));
+    // What is made for one may leave it open where another belongs, which was clear before.
+    var before = new ArrayList<FlowScopes>();
     for (Activation activation : command.activations())
-      entered.add(prepare(root, activation, ending, steps, turn));
+      before.add(scopesOf(activation, root, ending, turn));
+    for (int i = 0; i < before.size(); i++) {
+      Activation activation = command.activations().get(i);
+      FlowScopes now = scopesOf(activation, root, ending, turn);
+      FlowScopes scopes = now.problem() == null || !turn.hasLogic(2) ? now : before.get(i);
+      entered.add(prepare(root, activation, scopes, steps, turn));
+    }
     for (long key : ending) turn.then(new TerminateElement(key));
     entered.forEach(turn::then);
     turn.answer(new Answer.Done(root.key()));
@@ -109,14 +128,16 @@ final class Modifications {
   private static FlowScopes scopesOf(
       Activation activation, ElementInstance root, Set<Long> ending, Turn turn) {
     Element element = find(root.definition().model(), activation.elementId());
-    return FlowScopes.of(root, element.index(), activation.ancestorKey(), ending, turn);
+    // Logic version 1 looked at the process instance as it was before the command.
+    ElementInstance now = turn.hasLogic(2) ? turn.state().elements().get(root.key()) : root;
+    return FlowScopes.of(now, element.index(), activation.ancestorKey(), ending, turn);
   }
 
   private static String problemOf(
       Activation activation, ElementInstance root, Set<Long> ending, Turn turn) {
     ProcessModel model = root.definition().model();
     Element element = find(model, activation.elementId());
-    String unsupported = unsupported(element, model);
+    String unsupported = unsupported(element, model, turn);
     if (unsupported != null)
       return "activate instructions for elements that are unsupported: '%s'. %s"
           .formatted(element.id(), unsupported);
@@ -136,16 +157,21 @@ final class Modifications {
   }
 
   /// Why an element cannot be begun by itself, `null` if it can.
-  static String unsupported(Element element, ProcessModel model) {
-    return switch (element.type()) {
-      case START_EVENT, BOUNDARY_EVENT, SEQUENCE_FLOW, AD_HOC_SUB_PROCESS_INNER_INSTANCE ->
-          "The activation of elements with type '%s' is not supported. Supported element types are all others."
-              .formatted(element.type());
-      default ->
-          isBehindEventGateway(element, model)
-              ? "The activation of events belonging to an event-based gateway is not supported."
-              : null;
-    };
+  private static String unsupported(Element element, ProcessModel model, Turn turn) {
+    boolean hasUnsupportedType =
+        switch (element.type()) {
+          case START_EVENT, BOUNDARY_EVENT, SEQUENCE_FLOW, AD_HOC_SUB_PROCESS_INNER_INSTANCE ->
+              true;
+          // Logic version 1 began a process within itself.
+          case PROCESS -> turn.hasLogic(2);
+          default -> false;
+        };
+    if (hasUnsupportedType)
+      return "The activation of elements with type '%s' is not supported. Supported element types are all others."
+          .formatted(element.type());
+    return isBehindEventGateway(element, model)
+        ? "The activation of events belonging to an event-based gateway is not supported."
+        : null;
   }
 
   static boolean isBehindEventGateway(Element element, ProcessModel model) {
@@ -163,12 +189,12 @@ final class Modifications {
   ///
   /// @return what enters the element in them
   private static EnterElement prepare(
-      ElementInstance root, Activation activation, Set<Long> ending, int steps, Turn turn) {
+      ElementInstance root, Activation activation, FlowScopes scopes, int steps, Turn turn) {
     Element element = find(root.definition().model(), activation.elementId());
-    FlowScopes scopes = scopesOf(activation, root, ending, turn);
     for (ElementInstance at = scopes.around(); at != null; at = scopeOf(at, turn)) {
       for (ScopeVariables given : activation.variables())
-        if (given.scopeId().equals(at.element().id()) || given.scopeId().isEmpty() && at == root)
+        if (given.scopeId().equals(at.element().id())
+            || given.scopeId().isEmpty() && (turn.hasLogic(2) ? at.scopeKey() == 0 : at == root))
           Variables.setLocal(at.key(), root.key(), given.variables(), turn);
     }
     long scopeKey = scopes.around().key();
@@ -199,7 +225,7 @@ final class Modifications {
   }
 
   /// Why an instance cannot begin at an element, `null` if it can.
-  static String problemOfStart(ProcessDefinition definition, String elementId) {
+  static String problemOfStart(ProcessDefinition definition, String elementId, Turn turn) {
     ProcessModel model = definition.model();
     Element element = find(model, elementId);
     String start = "Expected to create instance of process with start instructions but ";
@@ -216,19 +242,22 @@ final class Modifications {
     if (isBehindEventGateway(element, model))
       return prefix
           + "belongs to an event-based gateway. The creation of elements belonging to an event-based gateway is not supported.";
-    return unsupported(element, model) == null
+    return unsupported(element, model, turn) == null
         ? null
         : start + unsupportedStart(elementId, element.type());
   }
 
   private static String unsupportedStart(String elementId, ElementType type) {
-    return "the element with id '%s' targets unsupported element type '%s'. Events at the start and on the edge of something, and sequence flows, cannot be begun by themselves."
+    return "the element with id '%s' targets unsupported element type '%s'. Processes, events at the start and on the edge of something, and sequence flows cannot be begun by themselves."
         .formatted(elementId, type);
   }
 
   /// Begins a new instance at elements.
   static void begin(ElementInstance root, List<String> elementIds, Turn turn) {
-    for (String elementId : elementIds)
-      turn.then(prepare(root, new Activation(elementId, 0, List.of()), Set.of(), 0, turn));
+    for (String elementId : elementIds) {
+      var activation = new Activation(elementId, 0, List.of());
+      FlowScopes scopes = scopesOf(activation, root, Set.of(), turn);
+      turn.then(prepare(root, activation, scopes, 0, turn));
+    }
   }
 }

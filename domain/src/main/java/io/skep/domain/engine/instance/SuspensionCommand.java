@@ -9,8 +9,8 @@ public sealed interface SuspensionCommand extends InstanceCommand {
   /// go on.
   record SuspendProcessInstance(long processInstanceKey) implements SuspensionCommand {
     private static final CommandKind KIND =
-        CommandKind.toKey(
-            "PROCESS_INSTANCE", "SUSPEND", SuspendProcessInstance::processInstanceKey);
+        CommandKind.toKey("PROCESS_INSTANCE", "SUSPEND", SuspendProcessInstance::processInstanceKey)
+            .byPeople();
 
     @Override
     public CommandKind kind() {
@@ -21,7 +21,8 @@ public sealed interface SuspensionCommand extends InstanceCommand {
   /// Has a suspended instance go on where it stopped.
   record ResumeProcessInstance(long processInstanceKey) implements SuspensionCommand {
     private static final CommandKind KIND =
-        CommandKind.toKey("PROCESS_INSTANCE", "RESUME", ResumeProcessInstance::processInstanceKey);
+        CommandKind.toKey("PROCESS_INSTANCE", "RESUME", ResumeProcessInstance::processInstanceKey)
+            .byPeople();
 
     @Override
     public CommandKind kind() {

@@ -17,6 +17,7 @@ import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.job.JobCommand.*;
 import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
+import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.usertask.UserTaskCommand;
 
@@ -49,6 +50,7 @@ public final class SuspensionGate {
       case ThrowError thrown -> refusesJob(thrown.jobKey(), turn);
       case UpdateJobRetries(long key, _) -> refusesJob(key, turn);
       case UpdateJobTimeout(long key, _) -> refusesJob(key, turn);
+      case UpdateJob both -> refusesJob(both.jobKey(), turn);
       case UserTaskCommand asked ->
           refuses(holderOf(PartKind.USER_TASK, asked.userTaskKey(), turn), turn);
       case ResolveIncident(long key) -> refuses(holderOf(PartKind.INCIDENT, key, turn), turn);
@@ -81,7 +83,8 @@ public final class SuspensionGate {
   /// The root of the suspended process instance that an element instance belongs to, `null` if it
   /// is of none.
   private static ElementInstance suspended(long elementInstanceKey, Turn turn) {
-    ElementInstance instance = turn.state().elements().get(elementInstanceKey);
+    ElementInstance instance =
+        turn.sender().visible(turn.state().elements().get(elementInstanceKey));
     if (instance == null) return null;
     ElementInstance root = turn.state().elements().get(instance.processInstanceKey());
     return root.isSuspended() ? root : null;

@@ -79,7 +79,7 @@ final class Suspensions {
   }
 
   private static ElementInstance find(long key, String verb, Turn turn) {
-    ElementInstance root = turn.state().elements().get(key);
+    ElementInstance root = turn.sender().visible(turn.state().elements().get(key));
     if (root != null && root.scopeKey() == 0) return root;
     turn.reject(
         Reason.NOT_FOUND,

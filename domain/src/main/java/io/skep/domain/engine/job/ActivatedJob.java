@@ -1,10 +1,12 @@
 package io.skep.domain.engine.job;
 
 import io.skep.domain.json.JsonObject;
+import java.util.List;
 
 /// A job as its worker gets it.
 ///
 /// @param deadlineMs until when the worker has it, epoch milliseconds
+/// @param tags of its process instance
 public record ActivatedJob(
     long key,
     String type,
@@ -20,7 +22,8 @@ public record ActivatedJob(
     long deadlineMs,
     JsonObject variables,
     String tenantId,
-    JobKind kind) {
+    JobKind kind,
+    List<String> tags) {
 
   /// What a job takes beside its texts, variables and headers, in any encoding of ours: 76 bytes on
   /// the way between brokers and gateways, up to 154 on the way to clients.
@@ -38,6 +41,7 @@ public record ActivatedJob(
             + utf8Bytes(elementId)
             + utf8Bytes(bpmnProcessId)
             + utf8Bytes(tenantId);
+    for (String tag : tags) bytes += 2 + utf8Bytes(tag);
     return (int) Math.min(bytes, Integer.MAX_VALUE);
   }
 

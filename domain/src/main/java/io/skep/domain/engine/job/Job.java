@@ -38,9 +38,10 @@ public final class Job extends Part {
     JobOrigin.Details details = origin.details();
     JsonObject headers = fields.object(7, details == null ? null : details.headers());
     JobKind kind = fields.choice(8, origin.kind(), JobKind.ALL);
+    int priority = fields.laterInteger(9, origin.priority());
     // Nothing else than before: it was written.
     if (type.equals(origin.type()) && (details == null) == (headers == null)) return;
-    details = headers == null ? null : new JobOrigin.Details(kind, headers);
+    details = headers == null ? null : new JobOrigin.Details(kind, headers, priority);
     origin = new JobOrigin(key(), type, place(), details);
   }
 
@@ -65,6 +66,16 @@ public final class Job extends Part {
 
   public String type() {
     return origin.type();
+  }
+
+  /// See [JobOrigin#queue].
+  public String queue() {
+    return origin.queue();
+  }
+
+  /// See [JobOrigin#priority].
+  public int priority() {
+    return origin.priority();
   }
 
   public JobState state() {

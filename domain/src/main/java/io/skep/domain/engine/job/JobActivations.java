@@ -12,6 +12,7 @@ import io.skep.domain.engine.job.JobCommand.HandOutJobs;
 import io.skep.domain.engine.job.JobCommand.StreamJobs;
 import io.skep.domain.engine.job.JobEvent.JobActivated;
 import io.skep.domain.engine.job.JobEvent.JobBlocked;
+import io.skep.domain.engine.usertask.TaskListeners;
 import io.skep.domain.engine.variable.Variables;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
@@ -29,19 +30,22 @@ final class JobActivations {
   static void activate(ActivateJobs command, Turn turn) {
     String problem = problemOf(command);
     if (problem != null) {
-      turn.reject(INVALID_ARGUMENT, "Expected to activate jobs with %s".formatted(problem));
+      turn.reject(INVALID_ARGUMENT, "Expected to activate job batch with %s".formatted(problem));
       return;
     }
     var handout = new Handout(command, turn);
+    List<String> queues = command.queues();
+    int priority = Integer.MAX_VALUE;
     long key = 0;
     int looks = 0;
     while (handout.jobs.size() < command.maxJobs()) {
       if (looks++ == MAX_LOOKS) {
-        handout.truncated = turn.state().jobs().hasActivatable(command.type());
+        handout.truncated = turn.state().jobs().nextActivatable(queues) != null;
         break;
       }
-      Job job = turn.state().jobs().nextActivatable(command.type(), key);
+      Job job = turn.state().jobs().nextActivatable(queues, priority, key);
       if (job == null || !handout.add(job)) break;
+      priority = job.priority();
       key = job.key();
     }
     handout.answer();
@@ -49,23 +53,25 @@ final class JobActivations {
 
   static void activate(StreamJobs command, Turn turn) {
     var handout = new Handout(command, turn);
+    List<String> queues = command.queues();
     for (long key : command.jobKeys()) {
       Job job = turn.state().jobs().get(key);
       // Somebody who asked for jobs may have been quicker, or its instance has gone.
       if (job == null || !turn.state().jobs().isActivatable(job)) continue;
-      if (!job.type().equals(command.type())) continue;
+      if (!queues.contains(job.queue())) continue;
       if (!handout.add(job)) break;
     }
     handout.answer();
   }
 
   private static String problemOf(ActivateJobs command) {
-    if (command.type().isBlank()) return "a type, but it was blank";
+    if (command.type().isBlank()) return "type to be present, but it was blank";
     if (command.timeoutMs() < 1) {
-      return "a timeout of 1 ms or more, but it was '%d'".formatted(command.timeoutMs());
+      return "timeout to be greater than zero, but it was '%d'".formatted(command.timeoutMs());
     }
     if (command.maxJobs() < 1) {
-      return "at least 1 job to activate, but it was '%d'".formatted(command.maxJobs());
+      return "max jobs to activate to be greater than zero, but it was '%d'"
+          .formatted(command.maxJobs());
     }
     return null;
   }
@@ -110,7 +116,9 @@ final class JobActivations {
       JobOrigin origin = job.origin();
       ProcessDefinition definition = origin.place().definition();
       JsonObject variables =
-          Variables.visible(origin.elementInstanceKey(), command.fetchVariables(), turn);
+          turn.hasLogic(2) && origin.kind().isTaskListener()
+              ? TaskListeners.visible(origin.elementInstanceKey(), command.fetchVariables(), turn)
+              : Variables.visible(origin.elementInstanceKey(), command.fetchVariables(), turn);
       return new ActivatedJob(
           job.key(),
           job.type(),
@@ -126,7 +134,8 @@ final class JobActivations {
           turn.after(command.timeoutMs()),
           variables,
           definition.tenantId(),
-          origin.kind());
+          origin.kind(),
+          turn.state().elements().detailed().of(origin.place().processInstanceKey()).tags());
     }
   }
 

@@ -2,6 +2,7 @@ package io.skep.domain.engine.job;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Tenants;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
@@ -22,6 +23,17 @@ public sealed interface JobCommand extends Command {
 
     /// How large the answer's jobs may get together, by [ActivatedJob#answerBytes].
     int maxBytes();
+
+    /// Whose jobs to hand out; none means the default tenant's.
+    List<String> tenantIds();
+
+    /// Where these jobs are, see [JobOrigin#queue].
+    default List<String> queues() {
+      List<String> tenants = tenantIds();
+      if (tenants.isEmpty()) return List.of(type());
+      if (tenants.size() == 1) return List.of(Tenants.qualify(type(), tenants.getFirst()));
+      return tenants.stream().map(tenantId -> Tenants.qualify(type(), tenantId)).toList();
+    }
 
     /// The same request for an answer of another size.
     HandOutJobs withMaxBytes(int maxBytes);
@@ -64,6 +76,7 @@ public sealed interface JobCommand extends Command {
   /// leader keeps it until there are jobs, puts in their keys, and only then has it run.
   ///
   /// @param streamId by which the gateway tells its streams apart
+  /// @param tenantIds one; whoever wants the jobs of several opens a stream for each
   /// @param jobKeys which jobs; those that cannot be handed out any more are left out
   record StreamJobs(
       long streamId,
@@ -96,6 +109,8 @@ public sealed interface JobCommand extends Command {
   }
 
   /// Nobody waits for a stream's jobs any more. The leader does as it says without the log.
+  ///
+  /// @param type the stream's queue, see [JobOrigin#queue]
   record EndJobStream(long streamId, String type) implements JobCommand {
     private static final CommandKind KIND = CommandKind.ofMembers();
 
@@ -178,7 +193,7 @@ public sealed interface JobCommand extends Command {
   /// @param retries 1 or more
   record UpdateJobRetries(long jobKey, int retries) implements JobCommand {
     private static final CommandKind KIND =
-        CommandKind.toKey("JOB", "UPDATE_RETRIES", UpdateJobRetries::jobKey);
+        CommandKind.toKey("JOB", "UPDATE_RETRIES", UpdateJobRetries::jobKey).byPeople();
 
     @Override
     public CommandKind kind() {
@@ -189,7 +204,7 @@ public sealed interface JobCommand extends Command {
   /// @param timeoutMs counts from now
   record UpdateJobTimeout(long jobKey, long timeoutMs) implements JobCommand {
     private static final CommandKind KIND =
-        CommandKind.toKey("JOB", "UPDATE_TIMEOUT", UpdateJobTimeout::jobKey);
+        CommandKind.toKey("JOB", "UPDATE_TIMEOUT", UpdateJobTimeout::jobKey).byPeople();
 
     @Override
     public CommandKind kind() {

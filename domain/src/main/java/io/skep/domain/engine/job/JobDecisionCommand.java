@@ -18,4 +18,18 @@ public sealed interface JobDecisionCommand extends Command {
       return KIND;
     }
   }
+
+  /// Changes both how often a job may be tried and how long its worker has it, or neither.
+  ///
+  /// @param retries 1 or more
+  /// @param timeoutMs counts from now
+  record UpdateJob(long jobKey, int retries, long timeoutMs) implements JobDecisionCommand {
+    private static final CommandKind KIND =
+        CommandKind.toKey("JOB", "UPDATE", UpdateJob::jobKey).byPeople();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
 }

@@ -17,7 +17,11 @@ public enum JobKind implements Numbered {
   COMPLETING_LISTENER(7),
   CANCELING_LISTENER(8),
   /// What is next in an ad-hoc sub-process.
-  AD_HOC_SUB_PROCESS(9);
+  AD_HOC_SUB_PROCESS(9),
+  /// Something that is told before a multi-instance activity reads its list.
+  BEFORE_ALL_LISTENER(10),
+  /// Something that listens to a process instance that is terminated.
+  CANCEL_LISTENER(11);
 
   public static final JobKind[] ALL = values();
 
@@ -34,13 +38,29 @@ public enum JobKind implements Numbered {
 
   /// Whether it listens to an element.
   public boolean isListener() {
-    return this == START_LISTENER || this == END_LISTENER;
+    return switch (this) {
+      case START_LISTENER, END_LISTENER, BEFORE_ALL_LISTENER, CANCEL_LISTENER -> true;
+      case BPMN_ELEMENT,
+          AD_HOC_SUB_PROCESS,
+          CREATING_LISTENER,
+          ASSIGNING_LISTENER,
+          UPDATING_LISTENER,
+          COMPLETING_LISTENER,
+          CANCELING_LISTENER ->
+          false;
+    };
   }
 
   /// Whether it listens to a task for people.
   public boolean isTaskListener() {
     return switch (this) {
-      case BPMN_ELEMENT, START_LISTENER, END_LISTENER, AD_HOC_SUB_PROCESS -> false;
+      case BPMN_ELEMENT,
+          AD_HOC_SUB_PROCESS,
+          START_LISTENER,
+          END_LISTENER,
+          BEFORE_ALL_LISTENER,
+          CANCEL_LISTENER ->
+          false;
       case CREATING_LISTENER,
           ASSIGNING_LISTENER,
           UPDATING_LISTENER,

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.job;
 
+import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.element.task.JobTask;
 import io.skep.domain.json.JsonObject;
@@ -12,7 +13,18 @@ import io.skep.domain.json.JsonObject;
 public record JobOrigin(long key, String type, Place place, Details details) {
 
   /// @param headers what the worker is told, by name
-  public record Details(JobKind kind, JsonObject headers) {}
+  /// @param priority those with a higher one are handed out before
+  public record Details(JobKind kind, JsonObject headers, int priority) {
+    public Details(JobKind kind, JsonObject headers) {
+      this(kind, headers, 0);
+    }
+  }
+
+  /// By which it is found when somebody asks for jobs: its type, with its tenant if that is not the
+  /// default one.
+  public String queue() {
+    return Tenants.qualify(type, place.definition().tenantId());
+  }
 
   public long elementInstanceKey() {
     return place.key();
@@ -20,6 +32,11 @@ public record JobOrigin(long key, String type, Place place, Details details) {
 
   public JobKind kind() {
     return details == null ? JobKind.BPMN_ELEMENT : details.kind();
+  }
+
+  /// Those with a higher one are handed out before; 0 for nearly all.
+  public int priority() {
+    return details == null ? 0 : details.priority();
   }
 
   /// What its worker is told, by name.

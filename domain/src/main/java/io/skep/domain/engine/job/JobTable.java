@@ -12,6 +12,7 @@ import io.skep.domain.engine.store.Journal;
 import io.skep.domain.engine.store.StateReader;
 import io.skep.domain.engine.timer.DueIndex;
 import io.skep.domain.engine.timer.DueIndex.Kind;
+import java.util.List;
 import java.util.Set;
 
 /// All jobs of the partition by key. Only [io.skep.domain.engine.State#apply] calls apply.
@@ -46,20 +47,28 @@ public final class JobTable {
     return suspended.has(job.place().processInstanceKey());
   }
 
-  public boolean hasActivatable(String type) {
-    return !activatable.isEmpty(type);
+  /// @param queue see [JobOrigin#queue]; likewise below
+  public boolean hasActivatable(String queue) {
+    return !activatable.isEmpty(queue);
   }
 
-  /// The job of this type with the lowest key above the given one that can be handed out, or `null`
-  /// if there is none.
-  public Job nextActivatable(String type, long afterKey) {
-    long key = activatable.after(type, afterKey);
-    return key == 0 ? null : rows.get(key);
+  /// The job of these queues that is to be handed out first, or `null` if there is none.
+  public Job nextActivatable(List<String> queues) {
+    return nextActivatable(queues, Integer.MAX_VALUE, 0);
   }
 
-  /// The types of which there are jobs that can be handed out.
-  public Set<String> activatableTypes() {
-    return activatable.types();
+  /// The one that is to be handed out after a given one, or `null` if there is none.
+  ///
+  /// @param priority of the given one
+  /// @param key of the given one
+  public Job nextActivatable(List<String> queues, int priority, long key) {
+    long next = activatable.after(queues, priority, key);
+    return next == 0 ? null : rows.get(next);
+  }
+
+  /// The queues in which there are jobs that can be handed out.
+  public Set<String> activatableQueues() {
+    return activatable.queues();
   }
 
   public void apply(JobEvent event) {

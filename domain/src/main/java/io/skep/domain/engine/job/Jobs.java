@@ -21,6 +21,7 @@ import io.skep.domain.engine.incident.IncidentType;
 import io.skep.domain.engine.incident.Incidents;
 import io.skep.domain.engine.job.JobCommand.*;
 import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
+import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.job.JobEvent.*;
 import io.skep.domain.engine.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.usertask.TaskListeners;
@@ -45,8 +46,8 @@ public final class Jobs {
       case FailJob fail -> fail(fail, turn);
       case ThrowError thrown -> throwError(thrown, turn);
       case YieldJobs(var activations) -> activations.forEach(each -> giveBack(each, turn));
-      case UpdateJobRetries(long key, int retries) -> updateRetries(key, retries, turn);
-      case UpdateJobTimeout(long key, long timeoutMs) -> updateTimeout(key, timeoutMs, turn);
+      case UpdateJobRetries(long key, int retries) -> JobUpdates.retries(key, retries, turn);
+      case UpdateJobTimeout(long key, long timeoutMs) -> JobUpdates.timeout(key, timeoutMs, turn);
       case ReleaseJob(long key) -> release(key, turn);
     }
   }
@@ -60,7 +61,25 @@ public final class Jobs {
   ///
   /// @return `null` if that cannot be found out: there is an incident then
   public static Offer offer(ElementInstance self, JobTask task, Turn turn) {
-    return offer(self, task.jobType(), task.retries(), null, turn);
+    return offer(self, task, null, turn);
+  }
+
+  /// As above.
+  ///
+  /// @param headers instead of those of the task, `null` for these
+  public static Offer offer(ElementInstance self, JobTask task, JsonObject headers, Turn turn) {
+    JobOrigin.Details details = null;
+    if (task.priority() != null) {
+      Integer priority = Extraction.wholeNumber(self, task.priority(), turn);
+      if (priority == null) return null;
+      if (priority != 0) details = details(headers == null ? task.headers() : headers, priority);
+    }
+    if (details == null && headers != null) details = details(headers, 0);
+    return offer(self, task.jobType(), task.retries(), details, turn);
+  }
+
+  private static JobOrigin.Details details(JsonObject headers, int priority) {
+    return new JobOrigin.Details(JobKind.BPMN_ELEMENT, headers, priority);
   }
 
   /// Finds out what somebody is offered who listens to an element. As above.
@@ -117,6 +136,7 @@ public final class Jobs {
     switch (command) {
       case CompleteJobWithResult(long key, JsonObject variables, JobResult result) ->
           complete(key, variables, result, turn);
+      case UpdateJob both -> JobUpdates.both(both, turn);
     }
   }
 
@@ -152,7 +172,8 @@ public final class Jobs {
     long key = job.elementInstanceKey();
     return switch (job.kind()) {
       case BPMN_ELEMENT -> new CompleteElement(key, variables);
-      case START_LISTENER, END_LISTENER -> new ContinueListeners(key, variables);
+      case START_LISTENER, END_LISTENER, BEFORE_ALL_LISTENER, CANCEL_LISTENER ->
+          new ContinueListeners(key, variables);
       case CREATING_LISTENER,
           ASSIGNING_LISTENER,
           UPDATING_LISTENER,
@@ -234,43 +255,13 @@ public final class Jobs {
   }
 
   private static void giveBack(Activation activation, Turn turn) {
-    Job job = turn.state().jobs().get(activation.jobKey());
+    Job job = turn.sender().visible(turn.state().jobs().get(activation.jobKey()));
     if (job == null || job.state() != JobState.ACTIVATED) return;
     // What did not reach its worker ends in one of two ways. Its time runs out, and then the next
     // activation ends later; or it is given back, and that happens once.
     if (activation.deadlineMs() != Activation.ANY && activation.deadlineMs() != job.dueAtMs())
       return;
     turn.append(new JobYielded(job.origin()));
-  }
-
-  private static void updateRetries(long key, int retries, Turn turn) {
-    Job job = turn.state().jobs().get(key);
-    if (job == null) {
-      rejectUnknown(key, "update", turn);
-    } else if (retries < 1) {
-      turn.reject(
-          INVALID_ARGUMENT,
-          "Expected to update job '%d' to 1 retry or more, but the number given is '%d'"
-              .formatted(key, retries));
-    } else {
-      turn.append(new JobRetriesUpdated(job.origin(), retries));
-      turn.answer(new Answer.Done(key));
-    }
-  }
-
-  private static void updateTimeout(long key, long timeoutMs, Turn turn) {
-    Job job = turn.state().jobs().get(key);
-    if (job == null) {
-      rejectUnknown(key, "update", turn);
-    } else if (job.state() != JobState.ACTIVATED) {
-      turn.reject(
-          INVALID_STATE,
-          "Expected to update the timeout of job '%d', but no worker has it: its state is '%s'"
-              .formatted(key, job.state()));
-    } else {
-      turn.append(new JobTimeoutUpdated(job.origin(), turn.after(timeoutMs)));
-      turn.answer(new Answer.Done(key));
-    }
   }
 
   private static void release(long key, Turn turn) {
@@ -285,7 +276,7 @@ public final class Jobs {
   /// A job may be worked on although no worker has it now: the one whose time ran out can still
   /// finish.
   private static Job findWorkable(long key, String verb, Turn turn) {
-    Job job = turn.state().jobs().get(key);
+    Job job = turn.sender().visible(turn.state().jobs().get(key));
     if (job == null) {
       rejectUnknown(key, verb, turn);
       return null;
@@ -302,10 +293,10 @@ public final class Jobs {
     };
   }
 
-  private static void rejectUnknown(long key, String verb, Turn turn) {
+  static void rejectUnknown(long key, String verb, Turn turn) {
     turn.reject(
         NOT_FOUND,
-        "Expected to %s job with key '%d', but there is no such job".formatted(verb, key));
+        "Expected to %s job with key '%d', but no such job was found".formatted(verb, key));
   }
 
   private static String cut(String message) {

@@ -3,6 +3,7 @@ package io.skep.domain.engine.message;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.message.CorrelationCommand.CorrelateAwaited;
 import io.skep.domain.engine.message.MessageCommand.ConfirmSubscription;
 import io.skep.domain.engine.message.MessageCommand.CorrelateMessage;
 import io.skep.domain.engine.message.MessageEvent.*;
@@ -15,13 +16,16 @@ import io.skep.domain.json.JsonObject;
 /// what became of it, each time and once; if it no longer waited, the message goes to the next that
 /// does, or is there again for those to come.
 final class MessageSubscriptions {
+  /// In place of a request: nobody wants to know who has taken the message.
+  static final long NOBODY = 0;
+
   private MessageSubscriptions() {}
 
   /// Gives a new message to those who wait, to one instance of each process: the one that has
   /// waited longest.
   static void offer(long messageKey, MessageContent content, Turn turn) {
     for (MessageSubscription free : turn.state().messageSubscriptions().free(content.address()))
-      correlate(free, messageKey, content.variables(), turn);
+      correlate(free, messageKey, content.variables(), NOBODY, turn);
   }
 
   static void open(Waiting waiting, Turn turn) {
@@ -36,14 +40,25 @@ final class MessageSubscriptions {
         turn.state().messages().oldest(waiting.address(), waiting.bpmnProcessId(), turn.nowMs());
     if (message == null) return;
     var subscription = turn.state().messageSubscriptions().get(waiting.subscriptionKey());
-    correlate(subscription, message.key(), message.content().variables(), turn);
+    correlate(subscription, message.key(), message.content().variables(), NOBODY, turn);
   }
 
-  private static void correlate(
-      MessageSubscription subscription, long messageKey, JsonObject variables, Turn turn) {
+  /// @param request of who wants to know whether it was taken, or [#NOBODY]
+  static void correlate(
+      MessageSubscription subscription,
+      long messageKey,
+      JsonObject variables,
+      long request,
+      Turn turn) {
     Waiting waiting = subscription.waiting();
     turn.append(new MessageCorrelating(subscription.key(), waiting, messageKey, variables));
-    send(waiting, new CorrelateMessage(waiting.subscriptionKey(), messageKey, variables), turn);
+    long key = waiting.subscriptionKey();
+    send(
+        waiting,
+        request == NOBODY
+            ? new CorrelateMessage(key, messageKey, variables)
+            : new CorrelateAwaited(key, messageKey, variables, request),
+        turn);
   }
 
   static void accept(long key, long messageKey, Turn turn) {
@@ -54,15 +69,18 @@ final class MessageSubscriptions {
     if (turn.state().messageSubscriptions().get(key) != null) takeNext(waiting, turn);
   }
 
-  static void reject(long key, long messageKey, Turn turn) {
+  /// @param request as in [#correlate]
+  /// @return whether another one that waits gets it
+  static boolean reject(long key, long messageKey, long request, Turn turn) {
     MessageSubscription subscription = onItsWay(key, messageKey, turn);
-    if (subscription == null) return;
+    if (subscription == null) return false;
     Waiting waiting = subscription.waiting();
     JsonObject variables = subscription.variables;
     turn.append(new MessageRejected(subscription.key(), waiting, messageKey));
     MessageSubscription other =
         turn.state().messageSubscriptions().free(waiting.address(), waiting.bpmnProcessId());
-    if (other != null) correlate(other, messageKey, variables, turn);
+    if (other != null) correlate(other, messageKey, variables, request, turn);
+    return other != null;
   }
 
   private static MessageSubscription onItsWay(long key, long messageKey, Turn turn) {

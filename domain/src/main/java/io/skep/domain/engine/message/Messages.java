@@ -9,6 +9,7 @@ import io.skep.domain.engine.element.event.SubscribedStartEvent.Trigger;
 import io.skep.domain.engine.message.MessageCommand.*;
 import io.skep.domain.engine.message.MessageEvent.*;
 import io.skep.domain.engine.message.StartLockTable.Subject;
+import java.util.List;
 
 /// Messages on the partition of their correlation key. A message is given once to each process: to
 /// an instance that waits for it, or to a start event.
@@ -26,11 +27,12 @@ public final class Messages {
       case AcceptMessage(long key, long messageKey) ->
           MessageSubscriptions.accept(key, messageKey, turn);
       case RejectMessage(long key, long messageKey) ->
-          MessageSubscriptions.reject(key, messageKey, turn);
+          MessageSubscriptions.reject(key, messageKey, MessageSubscriptions.NOBODY, turn);
       case ConfirmSubscription(long key, int partitionId) ->
           ProcessSubscriptions.confirm(key, partitionId, turn);
       case CorrelateMessage(long key, long messageKey, var variables) ->
-          ProcessSubscriptions.correlate(key, messageKey, variables, turn);
+          ProcessSubscriptions.correlate(
+              key, messageKey, variables, MessageSubscriptions.NOBODY, turn);
     }
   }
 
@@ -48,8 +50,8 @@ public final class Messages {
         && turn.state().messages().hasId(content.address(), content.messageId())) {
       turn.reject(
           Reason.ALREADY_EXISTS,
-          "Expected to publish a message '%s' with an id that is not in use, but '%s' is that of a message that is still kept"
-              .formatted(content.name(), content.messageId()));
+          "Expected to publish a new message with id '%s', but a message with that id was already published"
+              .formatted(content.messageId()));
       return;
     }
     long key = turn.nextKey();
@@ -65,12 +67,30 @@ public final class Messages {
     if (message != null) turn.append(new MessageExpired(key, message.content()));
   }
 
-  private static void start(long key, MessageContent content, Turn turn) {
-    for (StartSubscription subscription :
-        turn.state().startSubscriptions().of(Trigger.MESSAGE, content.name(), content.tenantId())) {
-      if (turn.state().messages().get(key).isFor(subscription.bpmnProcessId())
-          && !isHeld(content, subscription, turn)) start(key, content, subscription, turn);
+  /// Starts an instance of each process that begins with such a message.
+  ///
+  /// @return the key of the first of them, 0 if there is none
+  static long start(long key, MessageContent content, Turn turn) {
+    long first = 0;
+    for (StartSubscription subscription : startedBy(content, turn)) {
+      if (!turn.state().messages().get(key).isFor(subscription.bpmnProcessId())
+          || isHeld(content, subscription, turn)) continue;
+      long instanceKey = start(key, content, subscription, turn);
+      if (first == 0) first = instanceKey;
     }
+    return first;
+  }
+
+  /// Whether a message that is not there yet would start an instance.
+  static boolean starts(MessageContent content, Turn turn) {
+    return startedBy(content, turn).stream()
+        .anyMatch(subscription -> !isHeld(content, subscription, turn));
+  }
+
+  private static List<StartSubscription> startedBy(MessageContent content, Turn turn) {
+    return turn.state()
+        .startSubscriptions()
+        .of(Trigger.MESSAGE, content.name(), content.tenantId());
   }
 
   private static boolean isHeld(MessageContent content, StartSubscription subscription, Turn turn) {
@@ -80,7 +100,7 @@ public final class Messages {
     return turn.state().startLocks().isHeld(subject);
   }
 
-  private static void start(
+  private static long start(
       long key, MessageContent content, StartSubscription subscription, Turn turn) {
     long instanceKey = turn.nextKey();
     turn.append(new InstanceStarted(subscription.key(), subscription, key, content, instanceKey));
@@ -90,6 +110,7 @@ public final class Messages {
         subscription.startEvent(),
         content.variables(),
         turn);
+    return instanceKey;
   }
 
   /// A process instance is about to end. If a message has started it, the next one may.
@@ -105,7 +126,7 @@ public final class Messages {
     Message next = null;
     StartSubscription by = null;
     for (StartSubscription subscription :
-        turn.state().startSubscriptions().of(subject.bpmnProcessId())) {
+        turn.state().startSubscriptions().of(subject.bpmnProcessId(), subject.tenantId())) {
       if (subscription.trigger() != Trigger.MESSAGE) continue;
       Message first = oldest(subscription, subject, turn);
       if (first != null && (next == null || first.key() < next.key())) {

@@ -1,9 +1,12 @@
 package io.skep.domain.engine.message;
 
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.event.Subscriptions;
+import io.skep.domain.engine.message.CorrelationCommand.AnswerAwaited;
+import io.skep.domain.engine.message.CorrelationCommand.CorrelateAwaited;
 import io.skep.domain.engine.message.MessageCommand.*;
 import io.skep.domain.engine.message.ProcessSubscription.Start;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent.*;
@@ -61,30 +64,51 @@ public final class ProcessSubscriptions {
     turn.append(new SubscriptionOpened(key, holder.key(), subscription.start(), holder.place()));
   }
 
-  static void correlate(long key, long messageKey, JsonObject variables, Turn turn) {
+  /// @param request as in [MessageSubscriptions#correlate]
+  static void correlate(long key, long messageKey, JsonObject variables, long request, Turn turn) {
     ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
     ElementInstance holder =
         subscription == null
             ? null
             : turn.state().elements().get(subscription.elementInstanceKey());
     if (holder == null || !Subscriptions.mayOccur(holder, subscription.start().event(), turn)) {
-      reject(key, messageKey, turn);
+      answer(key, messageKey, request, false, turn);
       return;
     }
     Start start = subscription.start();
     turn.append(
         new MessageCorrelated(key, holder.key(), start, holder.place(), messageKey, variables));
     Subscriptions.occur(holder, start.event(), variables, turn);
-    Mail.deliver(Routing.ofKey(messageKey), new AcceptMessage(key, messageKey), turn);
+    answer(key, messageKey, request, true, turn);
   }
 
   /// A message met a fault in the engine. The instance gets no more of them, but others shall have
   /// this one.
   public static void refuse(CorrelateMessage refused, Turn turn) {
-    reject(refused.subscriptionKey(), refused.messageKey(), turn);
+    answer(
+        refused.subscriptionKey(),
+        refused.messageKey(),
+        MessageSubscriptions.NOBODY,
+        /* accepted */ false,
+        turn);
   }
 
-  private static void reject(long key, long messageKey, Turn turn) {
-    Mail.deliver(Routing.ofKey(messageKey), new RejectMessage(key, messageKey), turn);
+  /// The same for a message whose sender wants to know who has taken it.
+  public static void refuse(CorrelateAwaited refused, Turn turn) {
+    answer(
+        refused.subscriptionKey(),
+        refused.messageKey(),
+        refused.request(),
+        /* accepted */ false,
+        turn);
+  }
+
+  private static void answer(long key, long messageKey, long request, boolean accepted, Turn turn) {
+    Command answer;
+    if (request != MessageSubscriptions.NOBODY)
+      answer = new AnswerAwaited(key, messageKey, request, accepted);
+    else
+      answer = accepted ? new AcceptMessage(key, messageKey) : new RejectMessage(key, messageKey);
+    Mail.deliver(Routing.ofKey(messageKey), answer, turn);
   }
 }

@@ -7,6 +7,7 @@ import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.DeploymentCommand.NoteDelivery;
+import io.skep.domain.engine.message.CorrelationCommand.CorrelateAwaited;
 import io.skep.domain.engine.message.MessageCommand.CorrelateMessage;
 import io.skep.domain.engine.message.ProcessSubscriptions;
 import io.skep.domain.engine.outbox.OutboxCommand.*;
@@ -54,6 +55,16 @@ public final class Mail {
     return taken;
   }
 
+  /// What the sender of a delivery is told.
+  ///
+  /// @param upToNumber the highest number that was received without a gap
+  public static Answer received(long upToNumber, State state) {
+    long backupId = state.backupMark().backupId();
+    return backupId == 0
+        ? new Answer.MessagesReceived(upToNumber)
+        : new Answer.MessagesReceivedSince(upToNumber, backupId);
+  }
+
   /// Gives something to do to a partition, which may be this one.
   public static void deliver(int partitionId, Command command, Turn turn) {
     if (partitionId == turn.state().partitionId()) turn.then(command);
@@ -80,6 +91,8 @@ public final class Mail {
   private static void refuse(RefuseMessage refused, Turn turn) {
     turn.append(new MessageReceived(-1, refused.fromPartition(), refused.number()));
     turn.noteRejected(refused.message(), new Rejection(Reason.PROCESSING_ERROR, refused.fault()));
+    if (refused.message() instanceof CorrelateAwaited correlate)
+      ProcessSubscriptions.refuse(correlate, turn);
     if (refused.message() instanceof CorrelateMessage correlate)
       ProcessSubscriptions.refuse(correlate, turn);
   }

@@ -1,11 +1,16 @@
 package io.skep.domain.engine.outbox;
 
 import io.skep.domain.engine.outbox.OutboxEvent.*;
+import io.skep.domain.engine.purge.PurgeCommand.SentUpTo;
+import io.skep.domain.engine.purge.PurgeCommand.SkipMessage;
+import io.skep.domain.engine.purge.PurgeEvent;
+import io.skep.domain.engine.purge.PurgeEvent.PartitionPurged;
 import io.skep.domain.engine.store.Journal;
 import io.skep.domain.engine.store.KeptCommand;
 import io.skep.domain.engine.store.StateReader;
 import io.skep.domain.engine.store.StateWriter;
 import io.skep.domain.engine.store.Table;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -38,6 +43,34 @@ public final class MailboxTable {
       case MessageReceived(_, int fromPartition, long number) ->
           edit(fromPartition).lastReceived = number;
     }
+  }
+
+  /// Goes on where another table was purged. Messages that are not acknowledged are replaced by
+  /// such as do nothing: the receiver waits for their numbers.
+  public void goOnFrom(MailboxTable before, PurgeEvent purge) {
+    for (long partitionId : before.rows.sortedKeys()) {
+      Mailbox purged = before.rows.get(partitionId);
+      var mailbox = new Mailbox();
+      mailbox.lastSent = purged.lastSent;
+      mailbox.lastReceived = purged.lastReceived;
+      for (int m = 0; m < purged.unacknowledgedCount(); m++) mailbox.add(new SkipMessage());
+      rows.insert(partitionId, mailbox);
+    }
+    switch (purge) {
+      case PartitionPurged(_, List<SentUpTo> dropped) -> dropped.forEach(this::drop);
+    }
+  }
+
+  private void drop(SentUpTo sent) {
+    Mailbox mailbox = edit(sent.partitionId());
+    mailbox.lastReceived = Math.max(mailbox.lastReceived, sent.number());
+  }
+
+  /// Whether there are messages that have not arrived, or are not known to have.
+  public boolean hasUnacknowledged() {
+    for (long partitionId : rows.sortedKeys())
+      if (rows.get(partitionId).unacknowledgedCount() > 0) return true;
+    return false;
   }
 
   private Mailbox edit(int partitionId) {

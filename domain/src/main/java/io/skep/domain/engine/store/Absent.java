@@ -11,6 +11,10 @@ final class Absent {
   /// anything that has left memory: then nothing is looked up.
   private long highestKey;
 
+  boolean isEmpty() {
+    return places.size() == 0;
+  }
+
   long[] keys() {
     return places.keys();
   }

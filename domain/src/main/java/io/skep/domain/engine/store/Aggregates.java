@@ -4,6 +4,7 @@ import io.skep.domain.engine.store.Aggregate.Kind;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Queue;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /// Which aggregates there are, which of them have changed since the last checkpoint, and where those
@@ -26,8 +27,8 @@ public final class Aggregates implements Journal.Undoable {
   private static final long REPLACED = -2;
 
   private final Journal journal;
-  private final ObjectMap<Aggregate> present = new ObjectMap<>();
-  private final Absent absent = new Absent();
+  private ObjectMap<Aggregate> present = new ObjectMap<>();
+  private Absent absent = new Absent();
   private AggregateList changed = new AggregateList();
   private AggregateList awaited = new AggregateList();
   private final AggregateList given = new AggregateList();
@@ -170,6 +171,28 @@ public final class Aggregates implements Journal.Undoable {
       ended.put(aggregate.key(), isReplaced(aggregate) ? REPLACED : aggregate.place);
     aggregate.ended = true;
     journal.note(this, aggregate.key(), aggregate);
+  }
+
+  /// All end at once. Cannot be taken back.
+  public void endAll() {
+    // The checkpoint under way still gets them as they were.
+    for (Aggregate next; (next = awaited.first()) != null; ) changing(next);
+    for (long key : absent.keys()) ended.put(key, absent.placeOf(key));
+    for (long key : present.keys()) {
+      Aggregate aggregate = present.get(key);
+      if (aggregate.place != Archive.NOWHERE)
+        ended.put(key, isReplaced(aggregate) ? REPLACED : aggregate.place);
+      aggregate.list.remove(aggregate);
+      aggregate.ended = true;
+    }
+    present = new ObjectMap<>();
+    absent = new Absent();
+    definitions = 0;
+  }
+
+  /// Whether there is none.
+  public boolean isEmpty() {
+    return present.size() == 0 && absent.isEmpty();
   }
 
   @Override
@@ -349,6 +372,21 @@ public final class Aggregates implements Journal.Undoable {
   }
 
   // ---- for those who look at everything
+
+  /// Looks at one between two turns. If it is absent, it is in memory only meanwhile.
+  ///
+  /// @param look is not called if there is none with this key
+  public void visit(long key, Consumer<Aggregate> look) {
+    boolean wasAbsent = bringBack(key);
+    Aggregate aggregate = present.get(key);
+    if (aggregate == null) return;
+    look.accept(aggregate);
+    if (!wasAbsent || aggregate.kind().isDefinition()) return;
+    leave(aggregate);
+    // It was not missed.
+    left--;
+    returned--;
+  }
 
   /// Keys of all, ascending.
   public long[] sortedKeys() {

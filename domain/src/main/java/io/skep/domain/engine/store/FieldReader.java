@@ -38,6 +38,11 @@ final class FieldReader extends Fields {
   }
 
   @Override
+  public int laterInteger(int id, int value) {
+    return integer(id, value);
+  }
+
+  @Override
   public String text(int id, String value) {
     if (!isNext(id)) return value;
     String read = in.readText();

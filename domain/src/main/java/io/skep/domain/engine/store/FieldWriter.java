@@ -17,6 +17,11 @@ final class FieldWriter extends Fields {
   }
 
   @Override
+  public int laterInteger(int id, int value) {
+    return value == 0 ? 0 : integer(id, value);
+  }
+
+  @Override
   public String text(int id, String value) {
     if (value != null) out.writeByte(id).writeText(value);
     return value;

@@ -24,6 +24,10 @@ public abstract sealed class Fields permits FieldWriter, FieldReader {
     throw new CorruptStateException("Expected a 32-bit number, but it is %d".formatted(number));
   }
 
+  /// As above, but 0 is not stored. For what came later: the versions before, which refuse fields
+  /// that they do not know, read whatever does without.
+  public abstract int laterInteger(int id, int value);
+
   public final boolean flag(int id, boolean value) {
     return number(id, value ? 1 : 0) != 0;
   }

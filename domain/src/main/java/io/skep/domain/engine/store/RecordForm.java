@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 ///
 /// A byte tells how many components there are, then come their values in order. A component that
 /// was added at the end since then reads as 0, `false`, empty or `null`: so new ones go to the end,
-/// and nothing else may change about a record that is out there.
+/// and nothing else may change about a record that is out there. Such values at the end are not
+/// written, so that older members can read what makes no use of new components.
 ///
 /// @param <T> the record's class
 public final class RecordForm<T> {
@@ -78,8 +79,17 @@ public final class RecordForm<T> {
       out.writeByte(NULL);
       return;
     }
-    out.writeByte(components.length + 1);
-    for (Component component : components) component.write(value, out);
+    int count = components.length;
+    while (count > 0 && components[count - 1].isAbsent(value)) count--;
+    out.writeByte(count + 1);
+    for (int i = 0; i < count; i++) components[i].write(value, out);
+  }
+
+  /// The bytes that [#read] takes.
+  public byte[] toBytes(T value) {
+    var out = new StateWriter();
+    write(value, out);
+    return out.toBytes();
   }
 
   /// @return `null` if that was written
@@ -147,6 +157,20 @@ public final class RecordForm<T> {
         else if (form.carrier() == boolean.class)
           out.writeBoolean((boolean) getter.invokeExact(record));
         else writeObject(record, (Object) getter.invokeExact(record), out);
+      } catch (RuntimeException | Error e) {
+        throw e;
+      } catch (Throwable e) {
+        throw new IllegalStateException(e);
+      }
+    }
+
+    /// Whether it has the value that it gets when it is not written.
+    boolean isAbsent(Object record) {
+      try {
+        if (form.carrier() == long.class) return (long) getter.invokeExact(record) == 0;
+        if (form.carrier() == boolean.class) return !(boolean) getter.invokeExact(record);
+        Object value = (Object) getter.invokeExact(record);
+        return value == null ? form.isNullable() : value.equals(form.absent());
       } catch (RuntimeException | Error e) {
         throw e;
       } catch (Throwable e) {

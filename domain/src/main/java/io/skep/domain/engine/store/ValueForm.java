@@ -1,5 +1,6 @@
 package io.skep.domain.engine.store;
 
+import io.skep.domain.engine.Command;
 import io.skep.domain.json.JsonObject;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
@@ -38,6 +39,7 @@ sealed interface ValueForm {
     if (c == String.class) return Simple.TEXT;
     if (c == byte[].class) return Simple.BYTES;
     if (c == JsonObject.class) return Simple.JSON;
+    if (c == Command.class) return Simple.COMMAND;
     if (c.isEnum() && Numbered.class.isAssignableFrom(c)) return EnumOf.of(c);
     if (c.isRecord()) return new RecordOf(c);
     throw unknown(type);
@@ -147,6 +149,22 @@ sealed interface ValueForm {
       @Override
       public Object absent() {
         return new byte[0];
+      }
+    },
+    COMMAND {
+      @Override
+      public void write(Object value, StateWriter out) {
+        Command.FORM.write((Command) value, out);
+      }
+
+      @Override
+      public Object read(StateReader in) {
+        return Command.FORM.read(in);
+      }
+
+      @Override
+      public Object absent() {
+        return null;
       }
     },
     JSON {

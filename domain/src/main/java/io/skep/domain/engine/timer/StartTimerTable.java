@@ -1,5 +1,6 @@
 package io.skep.domain.engine.timer;
 
+import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.deployment.ProcessTable;
 import io.skep.domain.engine.store.CorruptStateException;
@@ -39,9 +40,10 @@ public final class StartTimerTable implements Journal.Undoable {
   }
 
   /// Those of a process, in the order of their keys.
-  public List<StartTimer> of(String bpmnProcessId) {
+  public List<StartTimer> of(String bpmnProcessId, String tenantId) {
     return byKey.values().stream()
         .filter(timer -> timer.definition().bpmnProcessId().equals(bpmnProcessId))
+        .filter(timer -> Tenants.same(timer.definition().tenantId(), tenantId))
         .toList();
   }
 

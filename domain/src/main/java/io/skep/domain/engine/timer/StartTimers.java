@@ -22,8 +22,8 @@ public final class StartTimers {
   /// @param latest `null` if there is none
   /// @param again whether it was the newest before: then dates that are past are not made up for
   public static void renew(
-      String bpmnProcessId, ProcessDefinition latest, boolean again, Turn turn) {
-    for (StartTimer timer : turn.state().startTimers().of(bpmnProcessId))
+      String bpmnProcessId, String tenantId, ProcessDefinition latest, boolean again, Turn turn) {
+    for (StartTimer timer : turn.state().startTimers().of(bpmnProcessId, tenantId))
       turn.append(new StartTimerCanceled(timer));
     if (latest == null || Routing.ofKey(latest.key()) != turn.state().partitionId()) return;
     for (Element element : latest.model().elements()) {

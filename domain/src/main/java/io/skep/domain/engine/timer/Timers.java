@@ -17,6 +17,7 @@ import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.ValueType;
 import io.skep.domain.json.Json;
 import java.time.DateTimeException;
+import java.util.List;
 import java.util.Locale;
 
 /// What happens when something is due.
@@ -55,21 +56,24 @@ public final class Timers {
       ElementInstance self, int event, TimerDefinition timer, Turn turn) {
     Evaluation evaluation = turn.evaluate(timer.expression(), self.key());
     if (!(evaluation instanceof Evaluation.Value value && isText(value.type()))) {
-      ValueType expected =
+      ValueType former =
           timer.kind() == TimerDefinition.Kind.DATE ? ValueType.DATE_TIME : ValueType.DURATION;
+      List<ValueType> expected = turn.hasLogic(2) ? timer.kind().types() : List.of(former);
       String problem = Incidents.describe(timer.expression(), evaluation, expected);
       Extraction.raise(self, problem, turn);
       return null;
     }
+    String text = Json.unquote(value.json());
     try {
-      return set(event, timer.kind(), Json.unquote(value.json()), turn.nowMs());
+      return set(event, timer.kind(), text, turn.nowMs());
     } catch (DateTimeException e) {
+      String expression = timer.expression().text();
       String problem =
-          "Expected the timer's expression '%s' to give a %s, but: %s"
-              .formatted(
-                  timer.expression().text(),
-                  timer.kind().name().toLowerCase(Locale.ROOT),
-                  e.getMessage());
+          turn.hasLogic(2)
+              ? timer.kind().wrongFormat(text, expression, e.getMessage())
+              : "Expected the timer's expression '%s' to give a %s, but: %s"
+                  .formatted(
+                      expression, timer.kind().name().toLowerCase(Locale.ROOT), e.getMessage());
       Extraction.raise(self, problem, turn);
       return null;
     }

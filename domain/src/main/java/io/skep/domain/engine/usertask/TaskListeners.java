@@ -15,10 +15,13 @@ import io.skep.domain.engine.element.task.NativeUserTask;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.job.JobResult;
 import io.skep.domain.engine.job.Jobs;
+import io.skep.domain.engine.listener.GlobalListener;
 import io.skep.domain.engine.usertask.UserTaskEvent.Step;
+import io.skep.domain.engine.variable.Variables;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonArray;
 import io.skep.domain.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Asks those who listen to a task before it takes a step. They may correct what it is to be like,
@@ -33,14 +36,33 @@ public final class TaskListeners {
   /// @return whether the step is taken
   static boolean begin(UserTask task, UserTaskTransition step, Turn turn) {
     turn.append(event(task, begun(step.event()), step));
-    if (call(task, step, 0, turn)) return false;
+    if (callFirst(task, step, turn)) return false;
     finish(task.key(), step, turn);
     return true;
   }
 
+  /// Asks those who listen now, whoever comes or goes until they are done.
+  private static boolean callFirst(UserTask task, UserTaskTransition step, Turn turn) {
+    var global = turn.state().globalListeners().hearing(step.event());
+    return call(task, global.equals(step.global()) ? step : step.heardBy(global), 0, turn);
+  }
+
+  /// Global ones, those of the model, and then global ones that want to come after them.
+  private static List<Listener> listeners(UserTask task, UserTaskTransition step) {
+    List<Listener> own = ((NativeUserTask) task.place().element()).listeners();
+    if (step.global().isEmpty()) return own;
+    var all = new ArrayList<Listener>();
+    for (GlobalListener each : step.global())
+      if (!each.afterOthers()) all.add(each.asked(step.event()));
+    all.addAll(own);
+    for (GlobalListener each : step.global())
+      if (each.afterOthers()) all.add(each.asked(step.event()));
+    return all;
+  }
+
   /// @return whether somebody is asked, or has to be found out first
   private static boolean call(UserTask task, UserTaskTransition step, int from, Turn turn) {
-    List<Listener> listeners = ((NativeUserTask) task.place().element()).listeners();
+    List<Listener> listeners = listeners(task, step);
     for (int i = from; i < listeners.size(); i++) {
       Listener listener = listeners.get(i);
       if (listener.kind() != step.event()) continue;
@@ -99,6 +121,22 @@ public final class TaskListeners {
     return UserTaskUpdate.correction(step.to(), result.corrections()).problem();
   }
 
+  /// What somebody sees who is asked about a task: the variables that it is to be completed with
+  /// hide those that there are.
+  public static JsonObject visible(long elementInstanceKey, List<String> names, Turn turn) {
+    JsonObject there = Variables.visible(elementInstanceKey, names, turn);
+    UserTask task = taskOf(elementInstanceKey, turn);
+    if (task == null || task.waiting() == null || task.waiting().variables().isEmpty())
+      return there;
+    JsonObject given = task.waiting().variables();
+    var all = new JsonObject.Builder();
+    for (int i = 0; i < given.size(); i++)
+      if (names.isEmpty() || names.contains(given.name(i))) all.append(given.name(i), given, i);
+    for (int i = 0; i < there.size(); i++)
+      if (given.indexOf(there.name(i)) < 0) all.append(there.name(i), there, i);
+    return all.build();
+  }
+
   private static UserTask taskOf(long elementInstanceKey, Turn turn) {
     ElementInstance self = turn.state().elements().get(elementInstanceKey);
     return turn.state().userTasks().get(self.part(PartKind.USER_TASK));
@@ -144,12 +182,19 @@ public final class TaskListeners {
     UserTask task = turn.state().userTasks().get(self.part(PartKind.USER_TASK));
     if (task == null || task.waiting() == null) return;
     UserTaskTransition step = task.waiting();
-    if (!call(task, step, 0, turn)) finish(task.key(), step, turn);
+    if (!callFirst(task, step, turn)) finish(task.key(), step, turn);
   }
 
   private static void finish(long key, UserTaskTransition step, Turn turn) {
     UserTask task = turn.state().userTasks().get(key);
     turn.append(event(task, done(step.event()), step));
+    if (step.setting() != null)
+      key =
+          Variables.set(
+              task.elementInstanceKey(),
+              step.variables(),
+              step.setting() == VariableScoping.LOCAL,
+              turn);
     if (step.awaited()) turn.reply(step.request(), new Answer.Done(key));
     switch (step.event()) {
       case CREATING_LISTENER -> {
@@ -174,7 +219,7 @@ public final class TaskListeners {
     abandon(task, turn);
     UserTaskTransition step = UserTasks.step(JobKind.CANCELING_LISTENER, task.details());
     turn.append(event(task, Step.CANCELING, step));
-    if (call(task, step, 0, turn)) return true;
+    if (callFirst(task, step, turn)) return true;
     turn.append(event(task, Step.CANCELED, step));
     return false;
   }

@@ -3,8 +3,13 @@ package io.skep.domain.engine.usertask;
 import io.skep.domain.engine.element.Part;
 import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.listener.GlobalListener;
+import io.skep.domain.engine.listener.GlobalListenerTable;
 import io.skep.domain.engine.store.Fields;
 import io.skep.domain.engine.store.Numbered;
+import io.skep.domain.engine.store.StateReader;
+import io.skep.domain.engine.store.StateWriter;
+import java.util.List;
 
 /// A task that people do.
 public final class UserTask extends Part {
@@ -37,7 +42,24 @@ public final class UserTask extends Part {
             fields.object(20, step.variables()),
             fields.integer(21, step.listener()),
             fields.flag(22, step.awaited()),
-            fields.number(23, step.request()));
+            fields.number(23, step.request()),
+            setting(fields.laterInteger(24, step.setting() == null ? 0 : step.setting().number())),
+            global(fields, step.global()));
+  }
+
+  private static List<GlobalListener> global(Fields fields, List<GlobalListener> listeners) {
+    byte[] bytes = null;
+    if (!listeners.isEmpty()) {
+      var out = new StateWriter();
+      GlobalListenerTable.write(listeners, out);
+      bytes = out.toBytes();
+    }
+    byte[] read = fields.bytes(25, bytes);
+    return read == bytes ? listeners : GlobalListenerTable.readAll(new StateReader(read));
+  }
+
+  private static VariableScoping setting(int number) {
+    return number == 0 ? null : Numbered.of(number, VariableScoping.ALL);
   }
 
   /// @param first the number of the first field

@@ -19,7 +19,7 @@ public sealed interface UserTaskCommand extends Command {
   record AssignUserTask(long userTaskKey, String assignee, boolean allowOverride, String action)
       implements UserTaskCommand {
     private static final CommandKind KIND =
-        CommandKind.toKey("USER_TASK", "ASSIGN", AssignUserTask::userTaskKey);
+        CommandKind.toKey("USER_TASK", "ASSIGN", AssignUserTask::userTaskKey).byPeople();
 
     @Override
     public CommandKind kind() {
@@ -34,7 +34,7 @@ public sealed interface UserTaskCommand extends Command {
   record UpdateUserTask(long userTaskKey, JsonObject changes, String action)
       implements UserTaskCommand {
     private static final CommandKind KIND =
-        CommandKind.toKey("USER_TASK", "UPDATE", UpdateUserTask::userTaskKey);
+        CommandKind.toKey("USER_TASK", "UPDATE", UpdateUserTask::userTaskKey).byPeople();
 
     @Override
     public CommandKind kind() {
@@ -46,7 +46,8 @@ public sealed interface UserTaskCommand extends Command {
       implements UserTaskCommand {
     private static final CommandKind KIND =
         CommandKind.<CompleteUserTask>toKey("USER_TASK", "COMPLETE", CompleteUserTask::userTaskKey)
-            .endingWork();
+            .endingWork()
+            .byPeople();
 
     @Override
     public CommandKind kind() {

@@ -1,7 +1,9 @@
 package io.skep.domain.engine.usertask;
 
 import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.listener.GlobalListener;
 import io.skep.domain.json.JsonObject;
+import java.util.List;
 
 /// A step in the life of a task while those who listen to it are asked, one after the other. Never
 /// changes.
@@ -14,6 +16,9 @@ import io.skep.domain.json.JsonObject;
 /// @param listener the place of the one who is asked in those of the task
 /// @param awaited whether somebody waits for an answer
 /// @param request of that one
+/// @param setting where the variables go that somebody sets; `null` if that is not what is asked
+///   for
+/// @param global those who listen to all tasks and were there when the step began
 public record UserTaskTransition(
     JobKind event,
     String action,
@@ -22,18 +27,27 @@ public record UserTaskTransition(
     JsonObject variables,
     int listener,
     boolean awaited,
-    long request) {
+    long request,
+    VariableScoping setting,
+    List<GlobalListener> global) {
 
   UserTaskTransition toBeGivenTo(String other) {
-    return new UserTaskTransition(event, action, to, other, variables, listener, awaited, request);
+    return new UserTaskTransition(
+        event, action, to, other, variables, listener, awaited, request, setting, global);
   }
 
   UserTaskTransition at(int place) {
-    return new UserTaskTransition(event, action, to, assignee, variables, place, awaited, request);
+    return new UserTaskTransition(
+        event, action, to, assignee, variables, place, awaited, request, setting, global);
   }
 
   UserTaskTransition with(UserTaskDetails corrected) {
     return new UserTaskTransition(
-        event, action, corrected, assignee, variables, listener, awaited, request);
+        event, action, corrected, assignee, variables, listener, awaited, request, setting, global);
+  }
+
+  UserTaskTransition heardBy(List<GlobalListener> listeners) {
+    return new UserTaskTransition(
+        event, action, to, assignee, variables, listener, awaited, request, setting, listeners);
   }
 }

@@ -7,19 +7,21 @@ import static io.skep.domain.engine.Rejection.Reason.NOT_FOUND;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementInstance;
+import io.skep.domain.engine.element.PartKind;
 import io.skep.domain.engine.element.task.NativeUserTask;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.job.JobResult;
 import io.skep.domain.engine.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.*;
 import io.skep.domain.json.JsonObject;
+import java.util.List;
 
 /// Decides what becomes of tasks that people do.
 public final class UserTasks {
   private UserTasks() {}
 
   public static void process(UserTaskCommand command, Turn turn) {
-    UserTask task = turn.state().userTasks().get(command.userTaskKey());
+    UserTask task = turn.sender().visible(turn.state().userTasks().get(command.userTaskKey()));
     if (task == null) {
       turn.reject(
           NOT_FOUND,
@@ -27,13 +29,7 @@ public final class UserTasks {
               .formatted(command.userTaskKey()));
       return;
     }
-    if (task.waiting() != null) {
-      turn.reject(
-          INVALID_STATE,
-          "Expected to change user task with key '%d', but it waits for a listener of type '%s'"
-              .formatted(task.key(), task.waiting().event()));
-      return;
-    }
+    if (refusesWhileWaiting(task, turn)) return;
     boolean isDone =
         switch (command) {
           case AssignUserTask assign -> assign(task, assign, turn);
@@ -41,6 +37,43 @@ public final class UserTasks {
           case CompleteUserTask complete -> complete(task, complete, turn);
         };
     if (isDone) turn.answer(new Answer.Done(task.key()));
+  }
+
+  private static boolean refusesWhileWaiting(UserTask task, Turn turn) {
+    if (task.waiting() == null) return false;
+    turn.reject(
+        INVALID_STATE,
+        "Expected to change user task with key '%d', but it waits for a listener of type '%s'"
+            .formatted(task.key(), task.waiting().event()));
+    return true;
+  }
+
+  /// Somebody sets variables on the element instance of a task.
+  ///
+  /// @return whether that is seen to here, because somebody listens to updates of the task
+  public static boolean setVariables(
+      ElementInstance self, JsonObject variables, boolean local, Turn turn) {
+    if (!(self.element() instanceof NativeUserTask heard)
+        || !self.isActive()
+        || !isHeard(heard, JobKind.UPDATING_LISTENER, turn)) return false;
+    UserTask task = turn.state().userTasks().get(self.part(PartKind.USER_TASK));
+    if (task == null) return false;
+    if (refusesWhileWaiting(task, turn)) return true;
+    var step =
+        new UserTaskTransition(
+            JobKind.UPDATING_LISTENER,
+            "update",
+            task.details(),
+            "",
+            variables,
+            0,
+            true,
+            turn.request(),
+            local ? VariableScoping.LOCAL : VariableScoping.MERGED,
+            List.of());
+    TaskListeners.begin(task, step, turn);
+    turn.answerLater();
+    return true;
   }
 
   public static void process(TaskListenerCommand command, Turn turn) {
@@ -58,7 +91,7 @@ public final class UserTasks {
 
   /// A step that nobody waits for.
   static UserTaskTransition step(JobKind event, UserTaskDetails to) {
-    return new UserTaskTransition(event, "", to, "", Turn.nothing(), 0, false, 0);
+    return new UserTaskTransition(event, "", to, "", Turn.nothing(), 0, false, 0, null, List.of());
   }
 
   private static boolean assign(UserTask task, AssignUserTask command, Turn turn) {
@@ -105,6 +138,10 @@ public final class UserTasks {
         task, JobKind.COMPLETING_LISTENER, action, task.details(), command.variables(), turn);
   }
 
+  private static boolean isHeard(NativeUserTask task, JobKind event, Turn turn) {
+    return task.isHeard(event) || !turn.state().globalListeners().hearing(event).isEmpty();
+  }
+
   /// @return whether the step is taken; else the answer comes when it is
   private static boolean take(
       UserTask task,
@@ -113,10 +150,10 @@ public final class UserTasks {
       UserTaskDetails to,
       JsonObject variables,
       Turn turn) {
-    boolean asks = ((NativeUserTask) task.place().element()).isHeard(event);
+    boolean asks = isHeard((NativeUserTask) task.place().element(), event, turn);
     var step =
         new UserTaskTransition(
-            event, action, to, "", variables, 0, asks, asks ? turn.request() : 0);
+            event, action, to, "", variables, 0, asks, asks ? turn.request() : 0, null, List.of());
     if (TaskListeners.begin(task, step, turn)) return true;
     turn.answerLater();
     return false;

@@ -4,6 +4,7 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementInstance;
+import io.skep.domain.engine.usertask.UserTasks;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import io.skep.domain.engine.variable.VariableEvent.*;
 import io.skep.domain.json.JsonObject;
@@ -17,21 +18,31 @@ public final class Variables {
   public static void process(VariableCommand command, Turn turn) {
     switch (command) {
       case SetVariables(long key, JsonObject variables, boolean local) -> {
-        ElementInstance scope = turn.state().elements().get(key);
+        ElementInstance scope = turn.sender().visible(turn.state().elements().get(key));
         if (scope == null) {
           turn.reject(
               Reason.NOT_FOUND,
-              "Expected to set variables of element instance '%d', but there is no such instance"
+              "Expected to update variables for element with key '%d', but no such element was found"
                   .formatted(key));
           return;
         }
-        if (local) setLocal(key, scope.processInstanceKey(), variables, turn);
-        else merge(key, variables, turn);
-        long setKey = turn.nextKey();
-        turn.append(new VariablesSet(setKey, key));
-        turn.answer(new Answer.Done(setKey));
+        boolean isHeard = turn.hasLogic(2) && UserTasks.setVariables(scope, variables, local, turn);
+        if (!isHeard) turn.answer(new Answer.Done(set(key, variables, local, turn)));
       }
     }
+  }
+
+  /// Sets variables that somebody gives.
+  ///
+  /// @param local whether all are set in this very scope
+  /// @return the key of the event that tells it
+  public static long set(long scopeKey, JsonObject variables, boolean local, Turn turn) {
+    ElementInstance scope = turn.state().elements().get(scopeKey);
+    if (local) setLocal(scopeKey, scope.processInstanceKey(), variables, turn);
+    else merge(scopeKey, variables, turn);
+    long key = turn.nextKey();
+    turn.append(new VariablesSet(key, scopeKey));
+    return key;
   }
 
   /// Sets variables in this very scope. A value that is there already is no event.

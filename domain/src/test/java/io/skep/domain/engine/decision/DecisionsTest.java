@@ -17,6 +17,7 @@ import io.skep.domain.engine.decision.DecisionCommand.EvaluateDecision;
 import io.skep.domain.engine.deployment.Binding;
 import io.skep.domain.engine.deployment.DeployedResource;
 import io.skep.domain.engine.incident.IncidentType;
+import io.skep.domain.expression.FakeExpression;
 import org.junit.jupiter.api.Test;
 
 class DecisionsTest {
@@ -147,6 +148,23 @@ class DecisionsTest {
 
     // then
     assertEquals("{\"x\":5,\"picked\":[5]}", partition.variables(instance));
+  }
+
+  @Test
+  void shouldFindOutWhichVersionATaskWants() {
+    // given
+    deploy("pick");
+    partition.deploy(
+        ModelBuilder.process("p")
+            .start("start")
+            .decision("rule", "pick", FakeExpression.variable("tag"), "picked"));
+
+    // when
+    partition.create("p", "{\"tag\":\"v7\"}");
+
+    // then
+    String message = partition.incident().message();
+    assertTrue(message.endsWith("with version tag 'v7'"), message);
   }
 
   @Test

@@ -34,8 +34,10 @@ class DeploymentTest {
     assertEquals(1, first.version());
     assertEquals(2, second.version());
     assertNotEquals(first.key(), second.key());
-    assertEquals(second.key(), partition.state().processes().latest("order").key());
-    assertEquals(first.key(), partition.state().processes().version("order", 1).key());
+    assertEquals(
+        second.key(), partition.state().processes().latest("order", EngineFixture.TENANT).key());
+    assertEquals(
+        first.key(), partition.state().processes().version("order", 1, EngineFixture.TENANT).key());
   }
 
   @Test
@@ -122,7 +124,7 @@ class DeploymentTest {
     // then
     assertRejected(Reason.INVALID_ARGUMENT, answer);
     assertTrue(((Rejection) answer).message().contains("'bad.bpmn': no model"));
-    assertNull(partition.state().processes().latest("good"));
+    assertNull(partition.state().processes().latest("good", EngineFixture.TENANT));
   }
 
   @Test
@@ -134,7 +136,7 @@ class DeploymentTest {
 
     // then
     assertRejected(Reason.INVALID_ARGUMENT, answer);
-    assertNull(partition.state().processes().latest("order"));
+    assertNull(partition.state().processes().latest("order", EngineFixture.TENANT));
   }
 
   @Test

@@ -144,8 +144,9 @@ class DistributionTest {
     assertEquals(new Answer.MessagesReceived(1), third.process(message).answer());
 
     // then
-    ProcessDefinition there = third.state().processes().latest("order");
-    assertEquals(first.state().processes().latest("order").key(), there.key());
+    ProcessDefinition there = third.state().processes().latest("order", EngineFixture.TENANT);
+    assertEquals(
+        first.state().processes().latest("order", EngineFixture.TENANT).key(), there.key());
     assertEquals(1, there.version());
     assertEquals(3, Routing.ofKey(third.create("order")), "keys are the partition's own");
   }

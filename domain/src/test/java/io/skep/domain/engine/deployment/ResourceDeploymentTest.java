@@ -62,7 +62,8 @@ class ResourceDeploymentTest {
         List.of(1, 2, 1, 1),
         List.of(first.version(), second.version(), other.version(), file.version()));
     assertNotEquals(first.key(), second.key());
-    assertEquals(second.key(), resources().latest(ResourceKind.FORM, "a").key());
+    assertEquals(
+        second.key(), resources().latest(ResourceKind.FORM, "a", EngineFixture.TENANT).key());
   }
 
   @Test
@@ -95,7 +96,7 @@ class ResourceDeploymentTest {
     assertEquals(2, changed.version());
     assertEquals(
         List.of(2, 1), changed.decisions().stream().map(DeployedDecision::version).toList());
-    assertEquals(2, resources().latestDecision("one").decision().version());
+    assertEquals(2, resources().latestDecision("one", EngineFixture.TENANT).decision().version());
   }
 
   @Test
@@ -131,12 +132,12 @@ class ResourceDeploymentTest {
     String message = ((Rejection) answer).message();
     assertTrue(message.contains("'bad.bpmn': no model"), message);
     assertTrue(
-        message.contains("Duplicated form id 'a' in resources 'good.form' and 'same.form'"),
+        message.contains("Duplicated form id in resources 'good.form' and 'same.form': 'a'"),
         message);
     assertTrue(
-        message.contains("Duplicated decision id 'd' in resources 'one.dmn' and 'two.dmn'"),
+        message.contains("Duplicated decision id in resources 'one.dmn' and 'two.dmn': 'd'"),
         message);
-    assertNull(resources().latest(ResourceKind.FORM, "a"));
+    assertNull(resources().latest(ResourceKind.FORM, "a", EngineFixture.TENANT));
     assertEquals(0, resources().size());
   }
 
@@ -152,8 +153,11 @@ class ResourceDeploymentTest {
 
     // then
     assertEquals(
-        first.key(), resources().latest(ResourceKind.DECISION_REQUIREMENTS, "rules").key());
-    assertEquals(1, resources().latestDecision("one").decision().version());
+        first.key(),
+        resources()
+            .latest(ResourceKind.DECISION_REQUIREMENTS, "rules", EngineFixture.TENANT)
+            .key());
+    assertEquals(1, resources().latestDecision("one", EngineFixture.TENANT).decision().version());
     assertRejected(Reason.NOT_FOUND, delete(second.key()));
 
     // when
@@ -176,9 +180,9 @@ class ResourceDeploymentTest {
 
     // then
     assertEquals(0, resources().size());
-    assertNull(resources().latestDecision("one"));
+    assertNull(resources().latestDecision("one", EngineFixture.TENANT));
     assertNull(resources().decision(rules.decisions().getFirst().key()));
-    assertNull(resources().latest(ResourceKind.FORM, "a"));
+    assertNull(resources().latest(ResourceKind.FORM, "a", EngineFixture.TENANT));
   }
 
   @Test
@@ -193,7 +197,7 @@ class ResourceDeploymentTest {
     DeployedResource latest = deploy(partition.file("a.form", form("a", "")));
     deploy(partition.file("d.dmn", decisions("rules", "d")));
     partition.restart();
-    ProcessDefinition caller = partition.state().processes().latest("p");
+    ProcessDefinition caller = partition.state().processes().latest("p", EngineFixture.TENANT);
 
     // when / then
     assertEquals(latest.key(), formOf(Binding.LATEST, caller));
@@ -222,7 +226,7 @@ class ResourceDeploymentTest {
     deployAll(partition.file("c.bpmn", process("c", "")));
     partition.restart();
     ProcessTable processes = partition.state().processes();
-    ProcessDefinition caller = processes.latest("p");
+    ProcessDefinition caller = processes.latest("p", EngineFixture.TENANT);
 
     // when / then
     assertEquals(3, processes.bound("c", Binding.LATEST, caller).version());

@@ -8,6 +8,7 @@ import io.skep.domain.engine.element.container.AdHocSubProcess;
 import io.skep.domain.engine.element.container.MultiInstance;
 import io.skep.domain.engine.element.event.CompensationThrowEvent;
 import io.skep.domain.engine.element.event.IntermediateCatchEvent;
+import io.skep.domain.engine.element.event.Subscriptions;
 import io.skep.domain.engine.element.gateway.EventBasedGateway;
 import io.skep.domain.engine.element.task.CallActivity;
 import io.skep.domain.engine.element.task.JobTask;
@@ -65,7 +66,8 @@ public final class ElementInvariants {
       counted += tokens;
     }
     assertTrue(scope.tokens >= counted, () -> "tokens in " + scope.element().id());
-    if (atRest)
+    // Tokens that are on their way in a scope that is ending end with it.
+    if (atRest && scope.state() != ElementState.TERMINATING)
       assertEquals(
           counted + ending(scope),
           scope.tokens,
@@ -81,12 +83,17 @@ public final class ElementInvariants {
     return ending;
   }
 
-  private static void checkRest(ElementInstance instance) {
+  private void checkRest(ElementInstance instance) {
     switch (instance.state()) {
       case TERMINATING -> {
-        // Those who listen to the end of a task for people may have to say something.
+        // Those who listen to the end of a task for people, or of a process instance, may have to
+        // say something.
+        boolean isAsked =
+            instance.scopeKey() == 0
+                && (instance.part(PartKind.JOB) != 0 || instance.part(PartKind.INCIDENT) != 0);
         boolean waits =
-            instance.hasChildren()
+            isAsked
+                || instance.hasChildren()
                 || instance.calledKey() != 0
                 || instance.part(PartKind.USER_TASK) != 0;
         if (!waits) throw wrong(instance, "should have been terminated");
@@ -102,7 +109,8 @@ public final class ElementInvariants {
             && instance.part(PartKind.JOB) == 0
             && !(instance.element() instanceof MultiInstance)
             && !(instance.element() instanceof AdHocSubProcess)
-            && !(instance.element() instanceof NativeUserTask))
+            && !(instance.element() instanceof NativeUserTask)
+            && Subscriptions.missing(instance, elements).isEmpty())
           throw wrong(instance, "has gone on in spite of an incident");
         boolean waits =
             switch (instance.element()) {

@@ -4,6 +4,7 @@ import static io.skep.domain.engine.EngineFixture.assertRejected;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
@@ -124,5 +125,33 @@ class ExecutionListenersTest {
   private void deploy(JobKind kind) {
     partition.deploy(
         ModelBuilder.process("order").start("start").task("work").heardBy(kind, "listen"));
+  }
+
+  @Test
+  void shouldTellOfAnEventThatAGatewayHasWaitedFor() {
+    // given
+    partition.deploy(
+        ModelBuilder.process("race")
+            .start("start")
+            .firstOf("first")
+            .waitFor("paid", Events.signal("paid"))
+            .heardBy(JobKind.START_LISTENER, "audit")
+            .task("after")
+            .at("first")
+            .waitFor("late", Events.signal("late"))
+            .end("end"));
+    long instance = partition.create("race");
+
+    // when
+    partition.broadcast("paid", "{\"amount\":7}");
+    int before = partition.activate("after", 1).size();
+    ActivatedJob audit = partition.activate("audit");
+    partition.complete(audit, "{\"seen\":true}");
+
+    // then
+    assertEquals(0, before);
+    assertEquals("{\"amount\":7}", audit.variables().toString());
+    assertEquals(1, partition.activate("after", 1).size());
+    assertEquals("{\"amount\":7}", partition.variables(instance));
   }
 }

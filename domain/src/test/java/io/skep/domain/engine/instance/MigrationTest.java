@@ -75,6 +75,42 @@ class MigrationTest {
   }
 
   @Test
+  void shouldUndoByTheOtherDefinitionWhatWasCompletedBefore() {
+    // given
+    partition.deploy(
+        ModelBuilder.process("old")
+            .start("start")
+            .task("book")
+            .undoneBy("booked", "cancel")
+            .at("book")
+            .task("wait"));
+    long target =
+        partition
+            .deploy(
+                ModelBuilder.process("new")
+                    .start("start")
+                    .pass("more")
+                    .task("book")
+                    .undoneBy("booked", "cancel-it")
+                    .at("book")
+                    .task("wait")
+                    .undo("undo"))
+            .key();
+    long without = partition.deploy(ModelBuilder.process("bare").start("start").task("wait")).key();
+    long instance = partition.create("old");
+    partition.work("book");
+
+    // when
+    assertRejected(Reason.INVALID_STATE, answer(instance, without, new Mapping("wait", "wait")));
+    migrate(instance, target, new Mapping("wait", "wait"));
+    partition.work("wait");
+
+    // then
+    partition.work("cancel-it");
+    partition.assertNothingLeft();
+  }
+
+  @Test
   void shouldRefusePlansThatDoNotFit() {
     // given
     partition.deploy(ModelBuilder.process("old").start("start").task("work"));

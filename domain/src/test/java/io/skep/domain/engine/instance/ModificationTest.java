@@ -13,6 +13,7 @@ import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.instance.ModificationCommand.Activation;
 import io.skep.domain.engine.instance.ModificationCommand.CreateAtElements;
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.instance.ModificationCommand.Move;
 import io.skep.domain.engine.instance.ModificationCommand.ScopeVariables;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -147,6 +148,7 @@ class ModificationTest {
     for (var activation :
         List.of(
             activation("nowhere"),
+            activation("order"),
             activation("start"),
             activation("stop"),
             new Activation("inner", other, List.of()),
@@ -172,6 +174,94 @@ class ModificationTest {
     assertInstanceOf(Answer.InstanceCreated.class, answer);
     partition.work("inner", "first", "inner");
     partition.assertNothingLeft();
+  }
+
+  @Test
+  void shouldNotBeginAProcessWithinItself() {
+    // when
+    var create = EngineFixture.createCommand("order", "{}");
+    var answer = partition.process(new CreateAtElements(create, List.of("order"))).answer();
+
+    // then
+    assertRejected(Reason.INVALID_ARGUMENT, answer);
+    partition.assertNothingLeft();
+  }
+
+  @Test
+  void shouldMoveEachInstanceOfAnElementToAnother() {
+    // given
+    long instance = partition.create("order");
+    modify(instance, List.of(activation("first")), List.of());
+    assertEquals(2, partition.elements("first").size());
+
+    // when
+    var move =
+        new Move(
+            "first",
+            0,
+            "inner",
+            Ancestry.SOURCE_PARENT,
+            0,
+            List.of(new ScopeVariables("inner", json("{\"moved\":true}"))));
+    assertEquals(new Answer.Done(instance), partition.process(moves(instance, move)).answer());
+
+    // then
+    assertEquals(0, partition.elements("first").size());
+    assertEquals(2, partition.elements("inner").size());
+    for (var inner : partition.elements("inner"))
+      assertEquals("{\"moved\":true}", partition.variables(inner.key()));
+  }
+
+  @Test
+  void shouldMoveWithinTheScopeThatBothElementsHave() {
+    // given
+    long instance = partition.create("order");
+    modify(instance, List.of(activation("sub"), activation("sub")), List.of());
+    var second = partition.elements("inner").getLast();
+
+    // when
+    var move = new Move("", second.key(), "inner", Ancestry.INFERRED, 0, List.of());
+    assertEquals(new Answer.Done(instance), partition.process(moves(instance, move)).answer());
+
+    // then
+    assertEquals(second.scopeKey(), partition.elements("inner").getLast().scopeKey());
+    assertEquals(2, partition.elements("inner").size());
+  }
+
+  @Test
+  void shouldEndAllInstancesOfAnElement() {
+    // given
+    long instance = partition.create("order");
+    modify(instance, List.of(activation("first"), activation("inner")), List.of());
+
+    // when
+    var command =
+        new ModifyProcessInstance(instance, List.of(), List.of(), List.of("first"), List.of());
+    assertInstanceOf(Answer.Done.class, partition.process(command).answer());
+
+    // then
+    assertEquals(0, partition.elements("first").size());
+    assertEquals(1, partition.elements("inner").size());
+  }
+
+  @Test
+  void shouldRefuseToMoveWhatIsNotThere() {
+    // given
+    long instance = partition.create("order");
+
+    // when, then
+    for (var move :
+        List.of(
+            new Move("inner", 0, "first", Ancestry.GIVEN, 0, List.of()),
+            new Move("nowhere", 0, "first", Ancestry.INFERRED, 0, List.of()),
+            new Move("first", 0, "nowhere", Ancestry.INFERRED, 0, List.of()),
+            new Move("", instance + 9_999, "first", Ancestry.GIVEN, 0, List.of())))
+      assertRejected(Reason.INVALID_ARGUMENT, partition.process(moves(instance, move)).answer());
+    assertEquals(1, partition.elements("first").size());
+  }
+
+  private static ModifyProcessInstance moves(long instance, Move move) {
+    return new ModifyProcessInstance(instance, List.of(), List.of(), List.of(), List.of(move));
   }
 
   private static Activation activation(String elementId) {

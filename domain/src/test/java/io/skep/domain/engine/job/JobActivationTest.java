@@ -13,9 +13,12 @@ import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.incident.IncidentType;
 import io.skep.domain.engine.job.JobCommand.ActivateJobs;
+import io.skep.domain.expression.FakeExpression;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JobActivationTest {
   private final EngineFixture partition = new EngineFixture();
@@ -54,6 +57,54 @@ class JobActivationTest {
         List.of("{\"number\":11}", "{\"number\":21}", "{\"number\":30}", "{\"number\":31}"),
         variables(partition.activate("work", 4)));
     assertEquals(9, partition.activate("work", 50).size());
+  }
+
+  @Test
+  void shouldHandOutThoseWithAHigherPriorityFirst() {
+    // given: also after a start
+    partition.deploy(
+        ModelBuilder.process("urgent")
+            .start("start")
+            .task("work")
+            .priority(FakeExpression.variable("number"))
+            .end("end"));
+    partition.create("order", "{\"number\":100}");
+    for (int number : new int[] {-1, 5, 0, Integer.MAX_VALUE, 5, Integer.MIN_VALUE})
+      partition.create("urgent", "{\"number\":" + number + "}");
+
+    partition.restart();
+
+    // then
+    assertEquals(
+        List.of(
+            "{\"number\":2147483647}",
+            "{\"number\":5}",
+            "{\"number\":5}",
+            "{\"number\":100}",
+            "{\"number\":0}"),
+        variables(partition.activate("work", 5)));
+    assertEquals(
+        List.of("{\"number\":-1}", "{\"number\":-2147483648}"),
+        variables(partition.activate("work", 50)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.5", "2147483648", "\"high\""})
+  void shouldMakeNoJobWithoutAPriority(String priority) {
+    // given
+    partition.deploy(
+        ModelBuilder.process("urgent")
+            .start("start")
+            .task("work")
+            .priority(FakeExpression.variable("number"))
+            .end("end"));
+
+    // when
+    partition.create("urgent", "{\"number\":" + priority + "}");
+
+    // then
+    assertEquals(List.of(), partition.activate("work", 1));
+    assertEquals(IncidentType.EXTRACT_VALUE_ERROR, partition.incident().type());
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.skep.domain.engine.job.JobCommand.ThrowError;
 import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
 import io.skep.domain.engine.job.JobCommand.YieldJobs;
+import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -257,6 +258,25 @@ class JobLifeTest {
     assertRejected(Reason.INVALID_ARGUMENT, updateRetries(-1));
     partition.pass(TIMEOUT);
     assertEquals(9, partition.activate("work").retries());
+  }
+
+  @Test
+  void shouldChangeRetriesAndTimeoutTogetherOrNeither() {
+    // when
+    var changed = partition.process(new UpdateJob(job.key(), 9, 60_000)).answer();
+
+    // then
+    assertInstanceOf(Answer.Done.class, changed);
+    partition.pass(Duration.ofMinutes(1));
+    assertEquals(9, partition.activate("work").retries());
+
+    // when: no worker has it
+    partition.fail(job, 4, 0);
+
+    // then
+    assertRejected(
+        Reason.INVALID_STATE, partition.process(new UpdateJob(job.key(), 2, 1)).answer());
+    assertEquals(4, partition.activate("work").retries());
   }
 
   @Test

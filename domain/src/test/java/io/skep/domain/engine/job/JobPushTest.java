@@ -79,9 +79,9 @@ class JobPushTest {
   private List<Long> jobKeys() {
     var keys = new ArrayList<Long>();
     JobTable jobs = partition.state().jobs();
-    for (Job job = jobs.nextActivatable("work", 0); job != null; ) {
+    for (Job job = jobs.nextActivatable(List.of("work")); job != null; ) {
       keys.add(job.key());
-      job = jobs.nextActivatable("work", job.key());
+      job = jobs.nextActivatable(List.of("work"), job.priority(), job.key());
     }
     return keys;
   }

@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,7 +123,13 @@ class StoredFieldsTest {
       constructor.setAccessible(true);
       Class<?>[] parameters = constructor.getParameterTypes();
       Object[] arguments = new Object[parameters.length];
-      for (int i = 0; i < arguments.length; i++) arguments[i] = example(parameters[i], number + i);
+      Type[] declared = constructor.getGenericParameterTypes();
+      for (int i = 0; i < arguments.length; i++)
+        arguments[i] =
+            declared[i] instanceof ParameterizedType list
+                    && list.getActualTypeArguments()[0] instanceof Class<?> item
+                ? List.of(example(item, number + i))
+                : example(parameters[i], number + i);
       return constructor.newInstance(arguments);
     } catch (ReflectiveOperationException e) {
       throw new AssertionError(e);

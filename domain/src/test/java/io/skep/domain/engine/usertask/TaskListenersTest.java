@@ -104,6 +104,46 @@ class TaskListenersTest {
   }
 
   @Test
+  void shouldShowTheVariablesThatATaskIsToBeCompletedWith() {
+    // given
+    partition.deploy(task(null).heardBy(JobKind.COMPLETING_LISTENER, "check"));
+    partition.create("order", "{\"a\":1,\"b\":2}");
+
+    // when
+    partition.process(new CompleteUserTask(task().key(), json("{\"b\":3,\"c\":4}"), ""));
+
+    // then
+    assertEquals("{\"b\":3,\"c\":4,\"a\":1}", partition.activate("check").variables().toString());
+    partition.pass(java.time.Duration.ofMinutes(6));
+    assertEquals(
+        "{\"c\":4}", partition.activate("check", 1, "c").getFirst().variables().toString());
+  }
+
+  @Test
+  void shouldAskBeforeVariablesOfATaskAreSet() {
+    // given
+    partition.deploy(task(null).heardBy(JobKind.UPDATING_LISTENER, "check"));
+    long instance = partition.create("order", "{\"a\":1}");
+    long element = task().elementInstanceKey();
+
+    // when
+    Answer local = partition.setLocalVariables(element, "{\"a\":2}");
+    String before = partition.variables(element);
+    decide("check", new JobResult(false, "", json("{}")));
+    Answer merged = partition.setVariables(element, "{\"b\":3}");
+    decide("check", new JobResult(true, "no", json("{}")));
+
+    // then
+    assertNull(local);
+    assertEquals("{}", before);
+    assertEquals("{\"a\":2}", partition.variables(element));
+    assertInstanceOf(Answer.Done.class, partition.replies().getFirst().answer());
+    assertNull(merged);
+    assertRejected(Reason.INVALID_STATE, partition.replies().getLast().answer());
+    assertEquals("{\"a\":1}", partition.variables(instance));
+  }
+
+  @Test
   void shouldAskAboutTheCreationBeforeTheAssignment() {
     // given
     partition.deploy(

@@ -53,8 +53,8 @@ public abstract sealed class Subscription<S> extends Part
   /// What is waited for, by another event.
   protected abstract S by(int event, S start);
 
-  /// The event has another index, as its process was exchanged.
-  public final void move(int event) {
+  @Override
+  protected final void move(int event) {
     start = by(event, start);
   }
 

@@ -10,6 +10,7 @@ import io.skep.domain.engine.element.ElementCommand.EnterEvent;
 import io.skep.domain.engine.element.ElementCommand.TerminateElement;
 import io.skep.domain.engine.element.ElementEvent.EventTriggered;
 import io.skep.domain.engine.element.ElementInstance;
+import io.skep.domain.engine.element.ElementInstanceTable;
 import io.skep.domain.engine.element.ElementState;
 import io.skep.domain.engine.element.Extraction;
 import io.skep.domain.engine.element.ProcessModel;
@@ -25,6 +26,7 @@ import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.StaticText;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 
 /// What an element instance waits for beside its work: its own event, those of its boundary events,
@@ -63,6 +65,23 @@ public final class Subscriptions {
     for (int index : boundaryEvents) awaited.add(((AttachedEvent) model.element(index)).awaited());
     for (int index : handlers) awaited.add(((AttachedEvent) model.element(index)).awaited());
     return awaited;
+  }
+
+  /// What an active element does not wait for although it should: somebody has put the element
+  /// there, and it could not be found out what to wait for. There is an incident then.
+  public static List<AwaitedEvent> missing(ElementInstance self, ElementInstanceTable elements) {
+    var there = new HashSet<Integer>();
+    for (int i = 0; i < self.partCount(); i++)
+      if (elements.parts(self.partKind(i)).get(self.partKey(i)) instanceof Subscription<?> awaited)
+        there.add(awaited.event());
+    return awaitedEvents(self).stream()
+        .filter(awaited -> !there.contains(awaited.index()))
+        .filter(awaited -> !isThrown(awaited.definition()))
+        .toList();
+  }
+
+  private static boolean isThrown(EventDefinition event) {
+    return event instanceof ThrownDefinition || event instanceof CompensationDefinition;
   }
 
   /// The name of the message that is waited for, `null` if it is none or not known before.

@@ -7,7 +7,6 @@ import io.skep.domain.engine.element.Elements;
 import io.skep.domain.engine.element.Extraction;
 import io.skep.domain.engine.element.Flow;
 import io.skep.domain.engine.element.Node;
-import io.skep.domain.engine.incident.IncidentType;
 import io.skep.domain.engine.incident.Incidents;
 
 /// Takes the first flow whose condition is true, else the default flow.
@@ -37,11 +36,7 @@ public record ExclusiveGateway(Node node, Flow defaultFlow) implements Element {
     if (defaultFlow != null) {
       Elements.passOver(self, defaultFlow, turn);
     } else {
-      Incidents.raise(
-          self,
-          IncidentType.CONDITION_ERROR,
-          "Expected at least one condition to be true, or a default flow, but there is none",
-          turn);
+      Incidents.raiseNoFlow(self, turn);
     }
   }
 }

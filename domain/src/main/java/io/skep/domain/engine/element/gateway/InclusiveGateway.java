@@ -7,7 +7,6 @@ import io.skep.domain.engine.element.Elements;
 import io.skep.domain.engine.element.Extraction;
 import io.skep.domain.engine.element.Flow;
 import io.skep.domain.engine.element.Node;
-import io.skep.domain.engine.incident.IncidentType;
 import io.skep.domain.engine.incident.Incidents;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,11 +40,7 @@ public record InclusiveGateway(Node node, Flow defaultFlow) implements Element {
     }
     if (taken.isEmpty() && defaultFlow != null) taken.add(defaultFlow);
     if (taken.isEmpty()) {
-      Incidents.raise(
-          self,
-          IncidentType.CONDITION_ERROR,
-          "Expected at least one condition to be true, or a default flow, but there is none",
-          turn);
+      Incidents.raiseNoFlow(self, turn);
       return;
     }
     Elements.passOver(self, List.copyOf(taken), turn);

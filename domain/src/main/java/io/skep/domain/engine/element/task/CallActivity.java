@@ -16,8 +16,15 @@ import io.skep.domain.expression.Expression;
 ///   those of the activity itself
 /// @param takesAll whether all variables of the other process come back; those that output mappings
 ///   name do in any case
+/// @param businessId gives a string, empty for none; `null` if the other process has that of this
+///   one
 public record CallActivity(
-    Node node, Expression processId, Binding binding, boolean givesAll, boolean takesAll)
+    Node node,
+    Expression processId,
+    Binding binding,
+    boolean givesAll,
+    boolean takesAll,
+    Expression businessId)
     implements Element {
 
   @Override

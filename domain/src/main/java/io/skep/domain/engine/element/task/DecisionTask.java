@@ -22,22 +22,30 @@ import java.util.List;
 ///
 /// @param decisionId gives a string
 /// @param binding which version is called
+/// @param versionTag gives the tag of the binding, `null` if that has it
 /// @param resultVariable the name under which the result is known from then on
-public record DecisionTask(Node node, Expression decisionId, Binding binding, String resultVariable)
+public record DecisionTask(
+    Node node, Expression decisionId, Binding binding, Expression versionTag, String resultVariable)
     implements Element {
 
   @Override
   public void enter(ElementInstance self, Turn turn) {
     String id = Extraction.text(self, decisionId, turn);
     if (id == null) return;
+    Binding bound = binding;
+    if (versionTag != null && turn.hasLogic(2)) {
+      String tag = Extraction.text(self, versionTag, turn);
+      if (tag == null) return;
+      bound = Binding.taggedWith(tag);
+    }
     DecisionDefinition decision =
-        turn.state().resources().boundDecision(id, binding, self.definition());
+        turn.state().resources().boundDecision(id, bound, self.definition());
     if (decision == null) {
       Incidents.raise(
           self,
           IncidentType.CALLED_DECISION_ERROR,
           "Expected to evaluate decision '%s', but no decision found for id '%s'%s"
-              .formatted(id, id, binding.describe()),
+              .formatted(id, id, bound.describe()),
           turn);
       return;
     }

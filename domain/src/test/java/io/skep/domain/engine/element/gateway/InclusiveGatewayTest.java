@@ -6,8 +6,11 @@ import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.incident.IncidentType;
+import io.skep.domain.engine.instance.ModificationCommand.Activation;
+import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.FakeExpression;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class InclusiveGatewayTest {
@@ -67,6 +70,22 @@ class InclusiveGatewayTest {
     // then
     partition.work("after", "elsewhere");
     partition.assertNothingLeft();
+  }
+
+  @Test
+  void shouldGoOnWhenTheOtherBranchIsMovedBehindIt() {
+    // given
+    deployForkAndJoin();
+    long instance = partition.create("order", "{\"total\":50}");
+    partition.work("b");
+    long awaited = partition.element("c").key();
+
+    // when
+    var behind = new Activation("after", -1, List.of());
+    partition.process(new ModifyProcessInstance(instance, List.of(behind), List.of(awaited)));
+
+    // then
+    assertEquals(2, partition.activate("after", 2).size());
   }
 
   @Test

@@ -51,7 +51,8 @@ class ServiceTaskTest {
             EngineFixture.START_MS + 300_000,
             json("{\"total\":42}"),
             TENANT,
-            io.skep.domain.engine.job.JobKind.BPMN_ELEMENT),
+            io.skep.domain.engine.job.JobKind.BPMN_ELEMENT,
+            java.util.List.of()),
         job);
 
     // when

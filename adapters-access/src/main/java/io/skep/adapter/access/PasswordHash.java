@@ -1,0 +1,79 @@
+package io.skep.adapter.access;
+
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.Base64;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+
+/// A password as it is stored: nobody can tell it from this, and trying one out takes a while.
+final class PasswordHash {
+  private static final String KIND = "pbkdf2-sha256";
+  private static final int ITERATIONS = 600_000;
+  private static final int MAX_ITERATIONS = 10_000_000;
+  private static final int BYTES = 32;
+
+  /// How often it is mixed, 1 or more.
+  private final int iterations;
+
+  private final byte[] salt;
+  private final byte[] hash;
+
+  private PasswordHash(int iterations, byte[] salt, byte[] hash) {
+    this.iterations = iterations;
+    this.salt = salt;
+    this.hash = hash;
+  }
+
+  static PasswordHash of(char[] password) {
+    byte[] salt = new byte[16];
+    new SecureRandom().nextBytes(salt);
+    return new PasswordHash(ITERATIONS, salt, mix(password, salt, ITERATIONS));
+  }
+
+  /// @throws IllegalArgumentException if it is none; the message says what was expected
+  static PasswordHash parse(String text) {
+    String[] parts = text.split("\\$", -1);
+    try {
+      if (parts.length == 4 && parts[0].equals(KIND)) {
+        int iterations = Integer.parseInt(parts[1]);
+        byte[] salt = Base64.getDecoder().decode(parts[2]);
+        byte[] hash = Base64.getDecoder().decode(parts[3]);
+        if (iterations > 0 && iterations <= MAX_ITERATIONS && hash.length == BYTES)
+          return new PasswordHash(iterations, salt, hash);
+      }
+    } catch (IllegalArgumentException _) {
+      // Told below.
+    }
+    throw new IllegalArgumentException(
+        "Expected a password as 'skep user' writes it, which begins with %s$".formatted(KIND));
+  }
+
+  /// Takes some tenths of a second.
+  boolean fits(char[] password) {
+    return MessageDigest.isEqual(hash, mix(password, salt, iterations));
+  }
+
+  private static byte[] mix(char[] password, byte[] salt, int iterations) {
+    var spec = new PBEKeySpec(password, salt, iterations, BYTES * 8);
+    try {
+      return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256").generateSecret(spec).getEncoded();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("Expected PBKDF2 in this JVM, but: " + e.getMessage(), e);
+    } finally {
+      spec.clearPassword();
+    }
+  }
+
+  /// To be written into the file of users.
+  String text() {
+    Base64.Encoder encoder = Base64.getEncoder();
+    return String.join(
+        "$",
+        KIND,
+        Integer.toString(iterations),
+        encoder.encodeToString(salt),
+        encoder.encodeToString(hash));
+  }
+}

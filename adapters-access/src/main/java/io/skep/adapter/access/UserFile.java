@@ -1,0 +1,79 @@
+package io.skep.adapter.access;
+
+import io.skep.port.in.Caller;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The users in a file, by name. What is changed there counts some seconds later; a file that
+/// cannot be read leaves things as they were.
+final class UserFile {
+  private static final Logger LOG = LoggerFactory.getLogger(UserFile.class);
+  private static final long LOOK_NANOS = 5_000_000_000L;
+
+  private final Path file;
+  private Map<String, User> users;
+  private FileTime changed;
+  private long lookedAtNanos = System.nanoTime();
+
+  /// @throws IllegalArgumentException if it cannot be read; the message names file and line
+  UserFile(Path file) {
+    this.file = file;
+    try {
+      changed = Files.getLastModifiedTime(file);
+      users = read();
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          "Expected users in '%s', which skep.access.users names, but: %s".formatted(file, e), e);
+    }
+  }
+
+  /// `null` if there is no such user.
+  synchronized User find(String name) {
+    if (System.nanoTime() - lookedAtNanos > LOOK_NANOS) look();
+    return users.get(name);
+  }
+
+  /// In the order of the file.
+  synchronized List<Caller> all() {
+    if (System.nanoTime() - lookedAtNanos > LOOK_NANOS) look();
+    return users.values().stream().map(User::caller).toList();
+  }
+
+  private void look() {
+    lookedAtNanos = System.nanoTime();
+    try {
+      FileTime now = Files.getLastModifiedTime(file);
+      if (now.equals(changed)) return;
+      changed = now;
+      users = read();
+      LOG.info("There are {} users in '{}'", users.size(), file);
+    } catch (IOException | IllegalArgumentException e) {
+      LOG.error("The users stay as they were: {}", e.getMessage());
+    }
+  }
+
+  private Map<String, User> read() throws IOException {
+    var read = new LinkedHashMap<String, User>();
+    int number = 0;
+    for (String line : Files.readAllLines(file)) {
+      number++;
+      if (line.isBlank() || line.startsWith("#")) continue;
+      try {
+        User user = User.parse(line);
+        read.put(user.caller().name(), user);
+      } catch (IllegalArgumentException e) {
+        // Not the line: it holds what nobody should read in a log.
+        throw new IllegalArgumentException(
+            "%s, in line %d of '%s'".formatted(e.getMessage(), number, file), e);
+      }
+    }
+    return read;
+  }
+}

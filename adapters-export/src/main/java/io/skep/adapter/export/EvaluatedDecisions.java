@@ -1,0 +1,61 @@
+package io.skep.adapter.export;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.domain.engine.decision.DecisionResult;
+import io.skep.domain.engine.deployment.DeployedDecision;
+import io.skep.domain.expression.EvaluatedDecision;
+import io.skep.domain.expression.EvaluatedDecision.Input;
+import io.skep.domain.expression.EvaluatedDecision.MatchedRule;
+import io.skep.domain.expression.EvaluatedDecision.Output;
+import java.util.List;
+
+/// What is said of each decision that took part in an evaluation.
+final class EvaluatedDecisions {
+  private EvaluatedDecisions() {}
+
+  /// @return a JSON array
+  static String json(DecisionResult result) {
+    List<EvaluatedDecision> evaluated = result.evaluated();
+    int[] index = {0};
+    return JsonLine.list(
+        evaluated,
+        (each, to) -> {
+          String instance = result.key() + "-" + ++index[0];
+          write(each, result.requirements().decision(each.id()), instance, to);
+          to.text("tenantId", result.requirements().tenantId());
+        });
+  }
+
+  /// @param deployed `null` of a knowledge model
+  private static void write(
+      EvaluatedDecision evaluated, DeployedDecision deployed, String instance, JsonLine to) {
+    to.text("decisionId", evaluated.id())
+        .text("decisionName", evaluated.name())
+        .number("decisionKey", deployed == null ? -1 : deployed.key())
+        .number("decisionVersion", deployed == null ? -1 : deployed.version())
+        .text("decisionEvaluationInstanceKey", instance)
+        .text("decisionType", evaluated.type().name())
+        .text("decisionOutput", new String(evaluated.output(), UTF_8))
+        .json("evaluatedInputs", JsonLine.list(evaluated.inputs(), EvaluatedDecisions::input))
+        .json("matchedRules", JsonLine.list(evaluated.matchedRules(), EvaluatedDecisions::rule));
+  }
+
+  private static void input(Input input, JsonLine to) {
+    to.text("inputId", input.id())
+        .text("inputName", input.name())
+        .text("inputValue", new String(input.value(), UTF_8));
+  }
+
+  private static void rule(MatchedRule rule, JsonLine to) {
+    to.text("ruleId", rule.id())
+        .number("ruleIndex", rule.index())
+        .json("evaluatedOutputs", JsonLine.list(rule.outputs(), EvaluatedDecisions::output));
+  }
+
+  private static void output(Output output, JsonLine to) {
+    to.text("outputId", output.id())
+        .text("outputName", output.name())
+        .text("outputValue", new String(output.value(), UTF_8));
+  }
+}

@@ -1,0 +1,72 @@
+package io.skep.adapter.export;
+
+import io.skep.domain.engine.element.Element;
+import io.skep.domain.engine.element.ElementType;
+import io.skep.domain.engine.element.event.AttachedEvent;
+import io.skep.domain.engine.element.event.CompensationDefinition;
+import io.skep.domain.engine.element.event.CompensationThrowEvent;
+import io.skep.domain.engine.element.event.ConditionDefinition;
+import io.skep.domain.engine.element.event.ErrorDefinition;
+import io.skep.domain.engine.element.event.ErrorEndEvent;
+import io.skep.domain.engine.element.event.EscalationDefinition;
+import io.skep.domain.engine.element.event.EscalationThrowEvent;
+import io.skep.domain.engine.element.event.EventDefinition;
+import io.skep.domain.engine.element.event.IntermediateCatchEvent;
+import io.skep.domain.engine.element.event.LinkThrowEvent;
+import io.skep.domain.engine.element.event.MessageDefinition;
+import io.skep.domain.engine.element.event.SignalDefinition;
+import io.skep.domain.engine.element.event.SignalThrowEvent;
+import io.skep.domain.engine.element.event.SubscribedStartEvent;
+import io.skep.domain.engine.element.event.TerminateEndEvent;
+import io.skep.domain.engine.element.event.TimerDefinition;
+import io.skep.domain.engine.element.event.TimerStartEvent;
+import io.skep.domain.engine.element.task.JobTask;
+
+/// What the protocol calls the kinds of events.
+final class EventTypes {
+  private EventTypes() {}
+
+  /// @return `UNSPECIFIED` if the element is no event
+  static String of(Element element) {
+    return switch (element) {
+      case AttachedEvent attached -> of(attached.event());
+      case IntermediateCatchEvent caught -> of(caught.event());
+      case TimerStartEvent _ -> "TIMER";
+      case SubscribedStartEvent start ->
+          switch (start.trigger()) {
+            case MESSAGE -> "MESSAGE";
+            case SIGNAL -> "SIGNAL";
+            case CONDITION -> "CONDITIONAL";
+          };
+      case ErrorEndEvent _ -> "ERROR";
+      case EscalationThrowEvent _ -> "ESCALATION";
+      case SignalThrowEvent _ -> "SIGNAL";
+      case LinkThrowEvent _ -> "LINK";
+      case TerminateEndEvent _ -> "TERMINATE";
+      case CompensationThrowEvent _ -> "COMPENSATION";
+      default -> ofOther(element);
+    };
+  }
+
+  private static String of(EventDefinition event) {
+    return switch (event) {
+      case TimerDefinition _ -> "TIMER";
+      case MessageDefinition _ -> "MESSAGE";
+      case SignalDefinition _ -> "SIGNAL";
+      case ErrorDefinition _ -> "ERROR";
+      case EscalationDefinition _ -> "ESCALATION";
+      case CompensationDefinition _ -> "COMPENSATION";
+      case ConditionDefinition _ -> "CONDITIONAL";
+    };
+  }
+
+  private static String ofOther(Element element) {
+    ElementType type = element.type();
+    return switch (type) {
+      case START_EVENT, INTERMEDIATE_CATCH_EVENT, BOUNDARY_EVENT -> "NONE";
+      // What workers do for events is to send messages.
+      case INTERMEDIATE_THROW_EVENT, END_EVENT -> element instanceof JobTask ? "MESSAGE" : "NONE";
+      default -> "UNSPECIFIED";
+    };
+  }
+}

@@ -1,0 +1,21 @@
+package io.skep.adapter.export;
+
+import io.skep.adapter.export.host.ExporterSettings;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/// Who reads the record streams of this broker's partitions.
+///
+/// @param nodeId of this broker
+/// @param directory where records are kept until all exporters have them
+/// @param brokerVersion that of Zeebe whose protocol is spoken
+/// @param backlogBytes how much a partition keeps for exporters that do not keep up
+/// @param distributionInterval how often the other replicas are told what exporters have
+public record ExportSettings(
+    int nodeId,
+    Path directory,
+    String brokerVersion,
+    long backlogBytes,
+    Duration distributionInterval,
+    List<ExporterSettings> exporters) {}

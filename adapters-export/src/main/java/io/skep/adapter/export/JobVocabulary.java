@@ -1,0 +1,156 @@
+package io.skep.adapter.export;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.RecordContext;
+import io.skep.domain.engine.RecordContext.Activation;
+import io.skep.domain.engine.deployment.ProcessDefinition;
+import io.skep.domain.engine.element.Place;
+import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.job.JobCommand.FailJob;
+import io.skep.domain.engine.job.JobCommand.ThrowError;
+import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
+import io.skep.domain.engine.job.JobEvent;
+import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.job.JobOrigin;
+import java.util.function.Consumer;
+
+/// What is said of jobs: all that is known of them, whatever has become of them.
+final class JobVocabulary {
+  private static final Activation NONE = new Activation(0, "", 0);
+
+  private final JobOrigin origin;
+  private final RecordContext context;
+  private final Command cause;
+  private final Activation before;
+
+  private JobVocabulary(JobOrigin origin, RecordContext context, Command cause) {
+    this.origin = origin;
+    this.context = context;
+    this.cause = cause;
+    this.before = context == null || context.activation() == null ? NONE : context.activation();
+  }
+
+  /// @param context `null` if nothing is known beside the event
+  /// @param cause the command that caused it, `null` if it is not known
+  /// @return `null` for events that have no name outside
+  static Vocabulary of(JobEvent event, RecordContext context, Command cause) {
+    return new JobVocabulary(event.origin(), context, cause).of(event);
+  }
+
+  private Vocabulary of(JobEvent event) {
+    return switch (event) {
+      case JobEvent.JobCreated created -> job("CREATED", created.retries());
+      case JobEvent.JobActivated activated -> activated(activated);
+      case JobEvent.JobCompleted _ -> job("COMPLETED", before, this::variables);
+      case JobEvent.JobCanceled _ -> job("CANCELED", before.retries());
+      case JobEvent.JobFailed(_, int retries, long againAtMs, String message) ->
+          job(
+              "FAILED",
+              withRetries(retries),
+              to -> variables(to.number("recurringTime", againAtMs).text("errorMessage", message)));
+      case JobEvent.JobTimedOut _ -> job("TIMED_OUT", before.retries());
+      case JobEvent.JobRecurred _ -> job("RECURRED_AFTER_BACKOFF", before.retries());
+      case JobEvent.JobYielded _ -> job("YIELDED", before.retries());
+      case JobEvent.JobSuspended _ -> job("SUSPENDED", before.retries());
+      case JobEvent.JobResumed _ -> job("RESUMED", before.retries());
+      case JobEvent.JobErrorThrown(_, String code, String message) ->
+          job(
+              "ERROR_THROWN",
+              before,
+              to -> variables(to.text("errorCode", code).text("errorMessage", message)));
+      case JobEvent.JobRetriesUpdated updated -> job("RETRIES_UPDATED", updated.retries());
+      case JobEvent.JobTimeoutUpdated(_, long deadlineMs) ->
+          job(
+              "TIMEOUT_UPDATED",
+              new Activation(before.retries(), before.worker(), deadlineMs),
+              _ -> {});
+      case JobEvent.JobBlocked _ -> null;
+    };
+  }
+
+  private Activation withRetries(int retries) {
+    return new Activation(retries, before.worker(), before.deadlineMs());
+  }
+
+  private Vocabulary job(String intent, int retries) {
+    return job(intent, withRetries(retries), _ -> {});
+  }
+
+  private Vocabulary job(String intent, Activation activation, Consumer<JsonLine> more) {
+    return new Vocabulary(
+        "JOB",
+        intent,
+        to ->
+            more.accept(
+                write(activation, to).number("version", origin.place().definition().version())));
+  }
+
+  private Vocabulary activated(JobEvent.JobActivated event) {
+    var activation = new Activation(before.retries(), event.worker(), event.deadlineMs());
+    return new Vocabulary(
+        "JOB_BATCH",
+        "ACTIVATED",
+        to ->
+            to.text("type", origin.type())
+                .text("worker", event.worker())
+                .number("deadline", event.deadlineMs())
+                .json("jobKeys", "[" + origin.key() + "]")
+                .json("jobs", "[" + write(activation, new JsonLine().begin()).endText() + "]"));
+  }
+
+  private JsonLine write(Activation activation, JsonLine to) {
+    Place place = origin.place();
+    to.text("type", origin.type())
+        .text("worker", activation.worker())
+        .number("retries", activation.retries())
+        .number("deadline", activation.deadlineMs() == 0 ? -1 : activation.deadlineMs())
+        .text("elementId", place.element().id())
+        .text("elementType", place.element().type().name())
+        .number("elementInstanceKey", origin.elementInstanceKey())
+        .number("processInstanceKey", place.processInstanceKey());
+    ProcessDefinition definition = place.definition();
+    to.text("bpmnProcessId", definition.bpmnProcessId())
+        .number("processDefinitionKey", definition.key())
+        .number("processDefinitionVersion", definition.version())
+        .text("tenantId", definition.tenantId())
+        .json("customHeaders", origin.headers().toString())
+        .text("jobKind", kind(origin.kind()))
+        .text("jobListenerEventType", listenerEventType(origin.kind()));
+    InstanceWords.root(context, to);
+    InstanceWords.details(context, to);
+    return to;
+  }
+
+  /// What the worker has given.
+  private void variables(JsonLine to) {
+    var variables =
+        switch (cause) {
+          case CompleteJob command -> command.variables();
+          case CompleteJobWithResult command -> command.variables();
+          case FailJob command -> command.variables();
+          case ThrowError command -> command.variables();
+          case null, default -> null;
+        };
+    if (variables != null) to.json("variables", variables.toString());
+  }
+
+  private static String kind(JobKind kind) {
+    if (kind.isTaskListener()) return "TASK_LISTENER";
+    return kind.isListener() ? "EXECUTION_LISTENER" : kind.name();
+  }
+
+  private static String listenerEventType(JobKind kind) {
+    return switch (kind) {
+      case BPMN_ELEMENT, AD_HOC_SUB_PROCESS -> "UNSPECIFIED";
+      case START_LISTENER -> "START";
+      case END_LISTENER -> "END";
+      case BEFORE_ALL_LISTENER -> "BEFORE_ALL";
+      case CANCEL_LISTENER -> "CANCEL";
+      case CREATING_LISTENER -> "CREATING";
+      case ASSIGNING_LISTENER -> "ASSIGNING";
+      case UPDATING_LISTENER -> "UPDATING";
+      case COMPLETING_LISTENER -> "COMPLETING";
+      case CANCELING_LISTENER -> "CANCELING";
+    };
+  }
+}

@@ -1,0 +1,234 @@
+package io.skep.adapter.export;
+
+import io.skep.adapter.export.host.ExporterSettings;
+import io.skep.adapter.export.host.ExporterStates;
+import io.skep.adapter.export.stream.Gap;
+import io.skep.adapter.export.stream.RecordFiles;
+import io.skep.adapter.export.stream.Shipment;
+import io.skep.domain.cluster.Broker;
+import io.skep.domain.cluster.Topology;
+import io.skep.domain.engine.Answer.HistoryRead;
+import io.skep.domain.search.ReadingCommand.ReadRecords;
+import io.skep.port.out.BrokerClient;
+import io.skep.port.out.Membership;
+import io.skep.port.out.Reply;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Fetches records that this replica of a partition lacks from those that have them: it was away,
+/// and a snapshot has taken the place of the log that would have made them. Until they are here no
+/// exporter begins.
+final class MissingRecords {
+  private static final Logger LOG = LoggerFactory.getLogger(MissingRecords.class);
+  private static final long ANSWER_MS = 10_000;
+  private static final long STOP_MS = 2_000;
+  private static final long RETRY_MS = 500;
+
+  /// After so many tries the log says whom it waits for.
+  private static final int LONG = 20;
+
+  private final int partitionId;
+  private final ExportSettings settings;
+  private final RecordFiles files;
+  private final ExporterStates states;
+  private final BrokerClient brokers;
+  private final Membership membership;
+  private final List<String> exporters;
+
+  /// `null` while nothing is missing.
+  private Thread thread;
+
+  private Runnable whenWhole = () -> {};
+  private volatile boolean closed;
+
+  MissingRecords(
+      int partitionId,
+      ExportSettings settings,
+      RecordFiles files,
+      ExporterStates states,
+      BrokerClient brokers,
+      Membership membership) {
+    this.partitionId = partitionId;
+    this.settings = settings;
+    this.files = files;
+    this.states = states;
+    this.brokers = brokers;
+    this.membership = membership;
+    this.exporters = settings.exporters().stream().map(ExporterSettings::id).toList();
+  }
+
+  /// Begins, if anything is missing and it has not begun.
+  synchronized void fetch() {
+    if (thread != null || closed || states.gap() == null) return;
+    thread = Thread.ofVirtual().name("missing-records-" + partitionId).start(this::run);
+  }
+
+  /// Runs something once nothing is missing, in place of what was to be run before.
+  void whenWhole(Runnable action) {
+    synchronized (this) {
+      if (thread != null) {
+        whenWhole = action;
+        return;
+      }
+    }
+    action.run();
+  }
+
+  synchronized boolean isFetching() {
+    return thread != null;
+  }
+
+  private void run() {
+    try {
+      for (int tries = 1; !closed; ) {
+        Gap gap = states.gap();
+        if (gap == null && end()) return;
+        if (gap == null || fetch(gap)) {
+          tries = 1;
+          continue;
+        }
+        if (tries++ == LONG) complain(gap);
+        Thread.sleep(RETRY_MS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /// @return `false` if there is something missing again
+  private boolean end() {
+    Runnable action;
+    synchronized (this) {
+      if (states.gap() != null) return false;
+      thread = null;
+      action = whenWhole;
+      // Once: what it opens stays open.
+      whenWhole = () -> {};
+    }
+    action.run();
+    return true;
+  }
+
+  private void complain(Gap gap) {
+    LOG.warn(
+        "Partition {}: exporters wait for records {} to {}, which brokers have that are away. To go on without them, disable the exporters and enable them again",
+        partitionId,
+        gap.after() + 1,
+        gap.upTo());
+  }
+
+  /// @return whether there was any progress
+  private boolean fetch(Gap gap) throws InterruptedException {
+    try {
+      if (states.lowest(exporters) >= gap.upTo()) {
+        filled(gap.upTo());
+        return true;
+      }
+      Topology topology = membership.topology();
+      int without = 0;
+      for (Broker broker : topology.brokers()) {
+        if (broker.nodeId() == settings.nodeId() || !holdsPartition(broker)) continue;
+        Source source = new Source(broker);
+        if (fetch(gap, source)) return true;
+        if (source.hasNone) without++;
+      }
+      if (topology.partitionCount() == 0 || without < topology.replicationFactor() - 1)
+        return false;
+      // Without any before it, these exporters are new.
+      if (gap.after() > 0)
+        LOG.warn(
+            "Partition {}: no replica has records {} to {}. They were made while no exporter was configured",
+            partitionId,
+            gap.after() + 1,
+            gap.upTo());
+      filled(gap.upTo());
+      return true;
+    } catch (IOException e) {
+      LOG.warn(
+          "Partition {}: expected to fetch missing records, but: {}", partitionId, e.toString());
+      return false;
+    }
+  }
+
+  private boolean holdsPartition(Broker broker) {
+    return broker.partitions().stream().anyMatch(each -> each.partitionId() == partitionId);
+  }
+
+  private void filled(long upTo) throws IOException {
+    states.filled(upTo);
+    states.store();
+  }
+
+  /// @return whether some of it has come
+  private boolean fetch(Gap gap, Source source) throws IOException, InterruptedException {
+    var shipment = new Shipment(gap.after());
+    while (!closed && shipment.position() < gap.upTo() && !shipment.isFull()) {
+      long before = shipment.position() + shipment.begunBytes();
+      ByteBuffer piece = source.next(shipment, gap.upTo());
+      if (piece == null) break;
+      shipment.add(piece);
+      if (shipment.position() + shipment.begunBytes() == before) break;
+    }
+    if (closed || shipment.position() == gap.after()) return false;
+    files.insert(gap.after(), shipment);
+    filled(shipment.position());
+    LOG.info(
+        "Partition {}: records {} to {} have come from broker {}",
+        partitionId,
+        gap.after() + 1,
+        shipment.position(),
+        source.broker.nodeId());
+    return true;
+  }
+
+  /// A replica that is asked.
+  private final class Source {
+    private final Broker broker;
+    private boolean hasNone;
+
+    Source(Broker broker) {
+      this.broker = broker;
+    }
+
+    /// @return `null` if it gives nothing
+    ByteBuffer next(Shipment shipment, long upTo) throws IOException, InterruptedException {
+      var reply = new CompletableFuture<Reply>();
+      var wanted = new ReadRecords(partitionId, shipment.position(), upTo, shipment.begunBytes());
+      brokers.send(broker, partitionId, wanted, ANSWER_MS, reply::complete);
+      switch (reply.join()) {
+        case Reply.Answered(HistoryRead(byte[] content)) -> {
+          ByteBuffer piece = ByteBuffer.wrap(content);
+          byte[] told = new byte[piece.getInt()];
+          piece.get(told);
+          if (told.length > 0) states.adopt(told);
+          hasNone = !piece.hasRemaining();
+          return hasNone ? null : piece;
+        }
+        case Reply.Answered _ -> hasNone = true;
+        // A broker of a former version.
+        case Reply.Refused refused -> hasNone = refused.reason() == Reply.Reason.MALFORMED;
+      }
+      return null;
+    }
+  }
+
+  /// Ends without having all. Nothing is written any more then, unless a disk hangs.
+  void close() {
+    Thread running;
+    synchronized (this) {
+      closed = true;
+      running = thread;
+    }
+    if (running == null) return;
+    running.interrupt();
+    try {
+      running.join(STOP_MS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

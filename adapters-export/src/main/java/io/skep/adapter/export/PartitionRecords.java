@@ -1,0 +1,323 @@
+package io.skep.adapter.export;
+
+import io.skep.adapter.export.host.ExporterStates;
+import io.skep.adapter.export.stream.Gap;
+import io.skep.adapter.export.stream.RecordFiles;
+import io.skep.adapter.export.stream.Shipment;
+import io.skep.adapter.export.stream.StoredRecord;
+import io.skep.domain.engine.Record;
+import io.skep.domain.engine.export.ExportCommand;
+import io.skep.domain.search.ReadingCommand.ReadRecords;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The records of one partition on their way into files, on a thread of their own.
+final class PartitionRecords {
+  private static final Logger LOG = LoggerFactory.getLogger(PartitionRecords.class);
+
+  /// So many may wait in memory.
+  private static final int MOST_WAITING = 100_000;
+
+  /// Enough to be written at once, in bytes.
+  private static final int PLENTY = 1 << 18;
+
+  /// Records come in crowds: to look again soon is cheaper, for whoever brings them, than to be
+  /// woken.
+  private static final long LOOK_NANOS = 1_000_000;
+
+  private static final int LOOKS = 20;
+  private static final long RETRY_NANOS = 1_000_000_000;
+
+  private final int partitionId;
+  private final RecordFiles files;
+  private final ExporterStates states;
+  private final RecordWords words;
+  private final Runnable written;
+  private final Runnable missing;
+  private final Thread thread;
+  private final Queue<Item> items = new ConcurrentLinkedQueue<>();
+
+  /// By who brings them.
+  private volatile long broughtCount;
+
+  /// By the thread.
+  private volatile long takenCount;
+
+  /// The last position that was seen, whether or not it has a record for others.
+  private long seen;
+
+  private volatile boolean asleep;
+  private volatile boolean closed;
+
+  /// Whether the disk takes nothing.
+  private volatile boolean failing;
+
+  /// Whether records had to be left out, so that the log has to make them again.
+  private volatile boolean incomplete;
+
+  private sealed interface Item {}
+
+  private record Brought(List<Record> records) implements Item {}
+
+  /// Something to be done behind what has been brought before.
+  private record Step(IoStep work, CompletableFuture<Void> done) implements Item {}
+
+  @FunctionalInterface
+  private interface IoStep {
+    void run() throws IOException;
+  }
+
+  /// @param written is told when there is more to read
+  /// @param missing is told when there is something missing
+  PartitionRecords(
+      int partitionId,
+      RecordFiles files,
+      ExporterStates states,
+      Runnable written,
+      Runnable missing) {
+    this.partitionId = partitionId;
+    this.files = files;
+    this.states = states;
+    this.written = written;
+    this.missing = missing;
+    this.words = new RecordWords(partitionId);
+    this.seen = files.last();
+    thread = Thread.ofPlatform().daemon().name("records-" + partitionId).start(this::run);
+  }
+
+  RecordFiles files() {
+    return files;
+  }
+
+  /// Takes records of a turn. Waits only if very many are there already that the disk has not
+  /// taken.
+  void accept(List<Record> records) {
+    if (records.isEmpty() || incomplete) return;
+    items.add(new Brought(records));
+    broughtCount = broughtCount + records.size();
+    wake();
+    if (broughtCount - takenCount > MOST_WAITING) awaitRoom();
+  }
+
+  private void awaitRoom() {
+    while (broughtCount - takenCount > MOST_WAITING && !closed) {
+      if (failing) {
+        giveUp();
+        return;
+      }
+      LockSupport.parkNanos(LOOK_NANOS);
+    }
+  }
+
+  private void giveUp() {
+    incomplete = true;
+    LOG.error(
+        "Partition {}: records cannot be written and are left out from now on. The log is kept: once the disk takes them again, restart the broker, and it makes them anew",
+        partitionId);
+  }
+
+  /// Does something once all that was brought before has been written.
+  void afterwards(Runnable work) {
+    then(work::run);
+  }
+
+  private CompletableFuture<Void> then(IoStep work) {
+    var step = new Step(work, new CompletableFuture<>());
+    items.add(step);
+    wake();
+    return step.done;
+  }
+
+  /// Waits until everything up to this position is on disk, all of which has been brought.
+  ///
+  /// @throws UncheckedIOException if that cannot be
+  void persist(long position) {
+    CompletableFuture<Void> done = then(() -> persistHere(position));
+    try {
+      done.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof IOException io ? new UncheckedIOException(io) : e;
+    }
+  }
+
+  /// See [io.skep.port.out.RecordSink#copy].
+  void copy(long position, Path directory) throws IOException {
+    then(() -> {}).join();
+    files.copy(position, directory);
+    states.copy(directory.resolve(ExporterStates.FILE), position);
+  }
+
+  private void persistHere(long position) throws IOException {
+    if (incomplete)
+      throw new IOException(
+          "Expected all records of partition %d to be on disk, but some had to be left out"
+              .formatted(partitionId));
+    files.mark(position);
+    files.write();
+    files.sync();
+    states.store();
+    seen = Math.max(seen, position);
+  }
+
+  private void wake() {
+    if (asleep) LockSupport.unpark(thread);
+  }
+
+  // ---- the thread
+
+  private void run() {
+    int looks = 0;
+    while (true) {
+      Item item = items.poll();
+      if (item != null) {
+        take(item);
+        looks = 0;
+        continue;
+      }
+      write();
+      if (closed) break;
+      if (looks++ < LOOKS) LockSupport.parkNanos(LOOK_NANOS);
+      else sleep();
+    }
+    files.close();
+  }
+
+  private void sleep() {
+    asleep = true;
+    if (items.isEmpty() && !closed) LockSupport.park(this);
+    asleep = false;
+  }
+
+  private void take(Item item) {
+    switch (item) {
+      case Brought(var records) -> {
+        for (Record record : records) take(record);
+        takenCount = takenCount + records.size();
+        if (files.waitingBytes() >= PLENTY) write();
+      }
+      case Step(var work, var done) -> {
+        write();
+        try {
+          work.run();
+          done.complete(null);
+        } catch (IOException | RuntimeException e) {
+          done.completeExceptionally(e);
+        }
+      }
+    }
+  }
+
+  private void take(Record record) {
+    long position = record.position();
+    if (record.content() instanceof ExportCommand command && record.rejection() == null) {
+      states.apply(command, position);
+      written.run();
+    }
+    words.follow(record);
+    // The log is run again from a checkpoint, and makes again what is there.
+    if (position <= seen) return;
+    if (position > seen + 1) miss(new Gap(seen, position - 1));
+    seen = position;
+    StoredRecord stored = words.of(record);
+    if (stored != null) untilDone(() -> files.append(stored));
+  }
+
+  /// Records were made while no exporter was configured, or on other brokers while this one was
+  /// away.
+  private void miss(Gap gap) {
+    untilDone(
+        () -> {
+          // What comes into the gap follows this, else it would look torn off.
+          files.mark(gap.after());
+          files.leaveGap(gap.upTo() + 1);
+          states.miss(gap);
+          states.store();
+        });
+    missing.run();
+  }
+
+  /// Gives another replica records that it lacks.
+  ///
+  /// @param answer takes a piece of them, behind what has to be known of exporters
+  void give(ReadRecords wanted, int maxBytes, Consumer<byte[]> answer) {
+    afterwards(
+        () -> {
+          long upTo = Math.min(wanted.upTo(), seen);
+          Thread.startVirtualThread(
+              () -> answer.accept(read(wanted, Math.max(upTo, wanted.after()), maxBytes)));
+        });
+  }
+
+  private byte[] read(ReadRecords wanted, long upTo, int maxBytes) {
+    try {
+      byte[] told = wanted.skippedBytes() > 0 ? new byte[0] : states.told();
+      long whole = states.wholeUpTo(new Gap(wanted.after(), upTo));
+      byte[] piece =
+          whole <= wanted.after()
+              ? new byte[0]
+              : Shipment.read(
+                  files,
+                  new Gap(wanted.after(), whole),
+                  wanted.skippedBytes(),
+                  maxBytes - told.length - Integer.BYTES);
+      return ByteBuffer.allocate(Integer.BYTES + told.length + piece.length)
+          .putInt(told.length)
+          .put(told)
+          .put(piece)
+          .array();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void write() {
+    if (files.waitingBytes() == 0) return;
+    untilDone(files::write);
+    written.run();
+  }
+
+  private void untilDone(IoStep step) {
+    while (!incomplete) {
+      try {
+        step.run();
+        if (failing) LOG.info("Partition {}: records can be written again", partitionId);
+        failing = false;
+        return;
+      } catch (IOException e) {
+        if (!failing)
+          LOG.error(
+              "Partition {}: expected to write records, but: {}. It is tried again",
+              partitionId,
+              e.toString());
+        failing = true;
+        // What comes behind it is left out as well: the log makes again what is behind the last
+        // one.
+        if (closed) incomplete = true;
+        else LockSupport.parkNanos(RETRY_NANOS);
+      }
+    }
+  }
+
+  /// Writes what has been brought, and ends.
+  void close() {
+    closed = true;
+    LockSupport.unpark(thread);
+    try {
+      if (!thread.join(java.time.Duration.ofSeconds(5)))
+        LOG.warn("Partition {}: the disk does not take the last records", partitionId);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

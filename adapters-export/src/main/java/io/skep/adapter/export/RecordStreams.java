@@ -1,0 +1,184 @@
+package io.skep.adapter.export;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.skep.adapter.export.host.ExporterHost;
+import io.skep.adapter.export.host.ExporterStates;
+import io.skep.adapter.export.host.PartitionExporters;
+import io.skep.adapter.export.stream.RecordFiles;
+import io.skep.domain.cluster.Broker;
+import io.skep.domain.cluster.PartitionRole;
+import io.skep.domain.cluster.PartitionState;
+import io.skep.domain.cluster.Topology;
+import io.skep.domain.engine.Record;
+import io.skep.domain.search.ReadingCommand.ReadRecords;
+import io.skep.port.out.BrokerClient;
+import io.skep.port.out.Membership;
+import io.skep.port.out.RecordSink;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+
+/// The record streams of this broker's partitions, and those who read them. Nothing is there while
+/// no exporter is configured.
+@Singleton
+public final class RecordStreams implements RecordSink {
+  /// When the next file begins, in bytes.
+  private static final long SEGMENT_BYTES = 16 << 20;
+
+  private final ExportSettings settings;
+  private final BrokerClient brokers;
+  private final Membership membership;
+  private final ExporterHost host;
+  private final ExporterCare care;
+  private final Map<Integer, Partition> partitions = new ConcurrentSkipListMap<>();
+  private volatile boolean closing;
+
+  /// A partition that this broker holds.
+  static final class Partition {
+    final int id;
+    final PartitionRecords records;
+    final PartitionExporters exporters;
+    final MissingRecords missing;
+
+    /// In which this broker leads; 0 while it does not.
+    private volatile long term;
+
+    Partition(
+        int id, PartitionRecords records, PartitionExporters exporters, MissingRecords missing) {
+      this.id = id;
+      this.records = records;
+      this.exporters = exporters;
+      this.missing = missing;
+    }
+
+    boolean isLed() {
+      return term > 0;
+    }
+  }
+
+  @Inject
+  RecordStreams(
+      ExportSettings settings,
+      BrokerClient brokers,
+      Membership membership,
+      MeterRegistry meters,
+      ExporterCare care) {
+    this.settings = settings;
+    this.brokers = brokers;
+    this.membership = membership;
+    this.care = care;
+    this.host = new ExporterHost(settings.exporters(), settings.brokerVersion(), meters);
+  }
+
+  /// Checks the exporters. They begin when partitions are led.
+  ///
+  /// @throws IllegalStateException if one of them cannot be used; the message names it
+  public void start() {
+    if (!isOpen()) return;
+    host.check();
+    membership.onChange(this::changed);
+    care.start(partitions.values());
+  }
+
+  /// Closes exporters while partitions still run, which are told how far these are.
+  public void stopExporters() {
+    if (!isOpen()) return;
+    closing = true;
+    for (Partition partition : partitions.values()) {
+      partition.missing.close();
+      partition.exporters.close();
+    }
+    care.stop();
+  }
+
+  /// Brings what is left into files.
+  public void stop() {
+    for (Partition partition : partitions.values()) partition.records.close();
+  }
+
+  @Override
+  public boolean isOpen() {
+    return !settings.exporters().isEmpty();
+  }
+
+  @Override
+  public void accept(int partitionId, List<Record> records) {
+    partition(partitionId).records.accept(records);
+  }
+
+  @Override
+  public boolean give(ReadRecords wanted, int maxBytes, Consumer<byte[]> answer) {
+    if (!isOpen()) return false;
+    partition(wanted.partitionId()).records.give(wanted, maxBytes, answer);
+    return true;
+  }
+
+  @Override
+  public void persist(int partitionId, long position) {
+    if (isOpen()) partition(partitionId).records.persist(position);
+  }
+
+  @Override
+  public void copy(int partitionId, long position, Path directory) throws IOException {
+    if (isOpen()) partition(partitionId).records.copy(position, directory);
+  }
+
+  /// Those that this broker holds, as far as they have records.
+  Collection<Partition> partitions() {
+    return partitions.values();
+  }
+
+  private Partition partition(int partitionId) {
+    Partition partition = partitions.get(partitionId);
+    return partition != null ? partition : partitions.computeIfAbsent(partitionId, this::open);
+  }
+
+  private Partition open(int partitionId) {
+    Path directory = settings.directory().resolve(Integer.toString(partitionId));
+    try {
+      RecordFiles files = RecordFiles.open(directory, SEGMENT_BYTES);
+      ExporterStates states = ExporterStates.open(directory.resolve(ExporterStates.FILE));
+      var exporters = new PartitionExporters(partitionId, host, files, states);
+      var missing = new MissingRecords(partitionId, settings, files, states, brokers, membership);
+      var records =
+          new PartitionRecords(partitionId, files, states, exporters::wake, missing::fetch);
+      missing.fetch();
+      return new Partition(partitionId, records, exporters, missing);
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "Expected to open the records in '%s', but: %s".formatted(directory, e), e);
+    }
+  }
+
+  private void changed(Topology topology) {
+    Broker self = topology.broker(settings.nodeId());
+    if (self == null || closing) return;
+    for (PartitionState state : self.partitions()) {
+      long term = state.role() == PartitionRole.LEADER ? Math.max(1, state.term()) : 0;
+      if (term == 0 && !partitions.containsKey(state.partitionId())) continue;
+      Partition partition = partition(state.partitionId());
+      synchronized (partition) {
+        if (partition.term == term) continue;
+        partition.term = term;
+        partition.exporters.close();
+      }
+      if (term > 0)
+        partition.records.afterwards(
+            () -> partition.missing.whenWhole(() -> lead(partition, term)));
+    }
+  }
+
+  private void lead(Partition partition, long term) {
+    synchronized (partition) {
+      // It may have lost the lead meanwhile.
+      if (!closing && partition.term == term) partition.exporters.open();
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package io.skep.adapter.export;
+
+import io.skep.adapter.export.stream.RecordKind;
+import io.skep.adapter.export.stream.StoredRecord;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Event;
+import io.skep.domain.engine.Record;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Puts records into the vocabulary of the Zeebe protocol. For one thread.
+final class RecordWords {
+  private static final Logger LOG = LoggerFactory.getLogger(RecordWords.class);
+
+  private final int partitionId;
+  private final JsonLine line = new JsonLine();
+  private boolean complained;
+
+  /// Of the last command.
+  private long commandPosition;
+
+  private Command command;
+
+  RecordWords(int partitionId) {
+    this.partitionId = partitionId;
+  }
+
+  /// Takes notice of a record, whether or not it is to be put into words: those that it causes come
+  /// next.
+  void follow(Record record) {
+    if (!(record.content() instanceof Command next)) return;
+    command = next;
+    commandPosition = record.position();
+  }
+
+  /// @return `null` if it says nothing to others, as some events of this engine, or cannot be told:
+  ///   it alone is left out then
+  StoredRecord of(Record record) {
+    try {
+      return words(record);
+    } catch (RuntimeException e) {
+      if (!complained)
+        LOG.error(
+            "Expected to tell what record {} of partition {} says, but it failed. It is left out, and so are others like it",
+            record.position(),
+            partitionId,
+            e);
+      complained = true;
+      return null;
+    }
+  }
+
+  private StoredRecord words(Record record) {
+    Vocabulary words =
+        switch (record.content()) {
+          case Event event ->
+              EventVocabulary.of(
+                  event,
+                  record.context(),
+                  record.sourcePosition() == commandPosition ? command : null);
+          case Command command -> CommandVocabulary.of(command);
+          default -> null;
+        };
+    if (words == null) return null;
+    line.begin();
+    words.value().accept(line);
+    boolean isRejection = record.rejection() != null;
+    RecordKind kind =
+        isRejection
+            ? RecordKind.COMMAND_REJECTION
+            : record.content() instanceof Event ? RecordKind.EVENT : RecordKind.COMMAND;
+    return new StoredRecord(
+        record.position(),
+        record.sourcePosition(),
+        record.key(),
+        record.timestampMs(),
+        kind,
+        words.valueType(),
+        words.intent(),
+        isRejection ? record.rejection().reason().name() : "",
+        isRejection ? record.rejection().message() : "",
+        line.shape(),
+        line.end(),
+        record.origin().operationReference(),
+        record.origin().username());
+  }
+}

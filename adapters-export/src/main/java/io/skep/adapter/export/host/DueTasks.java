@@ -1,0 +1,55 @@
+package io.skep.adapter.export.host;
+
+import io.camunda.zeebe.exporter.api.context.ScheduledTask;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+
+/// What an exporter wants done later, on its own thread.
+final class DueTasks {
+  private final PriorityQueue<Task> tasks =
+      new PriorityQueue<>(Comparator.comparingLong((Task task) -> task.dueNanos));
+  private final long startNanos = System.nanoTime();
+
+  private final class Task implements ScheduledTask {
+    private final long dueNanos;
+    private final Runnable work;
+
+    Task(long dueNanos, Runnable work) {
+      this.dueNanos = dueNanos;
+      this.work = work;
+    }
+
+    @Override
+    public void cancel() {
+      synchronized (DueTasks.this) {
+        tasks.remove(this);
+      }
+    }
+  }
+
+  /// From any thread.
+  synchronized ScheduledTask add(Duration delay, Runnable work) {
+    var task = new Task(sinceStart() + delay.toNanos(), work);
+    tasks.add(task);
+    return task;
+  }
+
+  synchronized void clear() {
+    tasks.clear();
+  }
+
+  private long sinceStart() {
+    return System.nanoTime() - startNanos;
+  }
+
+  /// What is due, `null` if nothing is.
+  synchronized Runnable next() {
+    return tasks.isEmpty() || tasks.element().dueNanos > sinceStart() ? null : tasks.remove().work;
+  }
+
+  /// How long until something is due, in nanoseconds; [Long#MAX_VALUE] if nothing is planned.
+  synchronized long nanosToNext() {
+    return tasks.isEmpty() ? Long.MAX_VALUE : Math.max(0, tasks.element().dueNanos - sinceStart());
+  }
+}

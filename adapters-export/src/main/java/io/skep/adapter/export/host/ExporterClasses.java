@@ -1,0 +1,56 @@
+package io.skep.adapter.export.host;
+
+import io.camunda.zeebe.exporter.api.Exporter;
+import java.net.MalformedURLException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// Makes exporters of what their configuration names. A jar is loaded once, whoever is in it.
+final class ExporterClasses {
+  private final Map<Path, ClassLoader> loaders = new LinkedHashMap<>();
+
+  /// @throws IllegalArgumentException if there is no such exporter; the message says what is
+  ///   missing, and which key names it
+  synchronized Exporter make(ExporterSettings settings) {
+    ClassLoader loader =
+        settings.jar() == null
+            ? ExporterClasses.class.getClassLoader()
+            : loaders.computeIfAbsent(settings.jar(), jar -> open(settings));
+    try {
+      Class<?> type = Class.forName(settings.className(), true, loader);
+      if (!Exporter.class.isAssignableFrom(type))
+        throw wrong(settings, "className", "a class that implements " + Exporter.class.getName());
+      var constructor = type.getDeclaredConstructor();
+      constructor.setAccessible(true);
+      return (Exporter) constructor.newInstance();
+    } catch (ClassNotFoundException e) {
+      String where = settings.jar() == null ? "this program; jarPath is not set" : "its jarPath";
+      throw wrong(settings, "className", "a class in " + where);
+    } catch (ReflectiveOperationException | LinkageError e) {
+      Throwable cause = e.getCause() == null ? e : e.getCause();
+      var wrong = wrong(settings, "className", "a class that can be made without arguments");
+      throw new IllegalArgumentException(wrong.getMessage() + ": " + cause, e);
+    }
+  }
+
+  private static ClassLoader open(ExporterSettings settings) {
+    if (!Files.isReadable(settings.jar()) || Files.isDirectory(settings.jar()))
+      throw wrong(settings, "jarPath", "a jar that can be read");
+    try {
+      return new JarClassLoader(
+          settings.jar().toUri().toURL(), ExporterClasses.class.getClassLoader());
+    } catch (MalformedURLException e) {
+      throw new IllegalArgumentException(e);
+    }
+  }
+
+  private static IllegalArgumentException wrong(
+      ExporterSettings settings, String key, String expected) {
+    Object value = key.equals("jarPath") ? settings.jar() : settings.className();
+    return new IllegalArgumentException(
+        "Expected zeebe.broker.exporters.%s.%s to name %s, but it is '%s'"
+            .formatted(settings.id(), key, expected, value));
+  }
+}

@@ -1,0 +1,68 @@
+package io.skep.adapter.export.host;
+
+import io.camunda.zeebe.exporter.api.context.Configuration;
+import io.camunda.zeebe.exporter.api.context.Context;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.skep.adapter.export.typed.RecordTypes;
+import java.time.InstantSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What an exporter is told when it is configured, and what it says then.
+final class ExporterContext implements Context {
+  private final ExporterConfiguration configuration;
+  private final int partitionId;
+  private final MeterRegistry meters;
+  private final Logger logger;
+  private RecordFilter filter;
+
+  ExporterContext(ExporterSettings settings, int partitionId, MeterRegistry meters) {
+    this.configuration = new ExporterConfiguration(settings);
+    this.partitionId = partitionId;
+    this.meters = meters;
+    this.logger = LoggerFactory.getLogger("exporter." + settings.id());
+  }
+
+  @Override
+  public MeterRegistry getMeterRegistry() {
+    return meters;
+  }
+
+  @Override
+  public Logger getLogger() {
+    return logger;
+  }
+
+  @Override
+  public InstantSource clock() {
+    return InstantSource.system();
+  }
+
+  @Override
+  public Configuration getConfiguration() {
+    return configuration;
+  }
+
+  @Override
+  public int getPartitionId() {
+    return partitionId;
+  }
+
+  @Override
+  public void setFilter(RecordFilter filter) {
+    this.filter = filter;
+  }
+
+  /// Whether the exporter wants records of this kind.
+  boolean accepts(RecordTypes types) {
+    if (filter == null) return true;
+    try {
+      return filter.acceptType(types.recordType())
+          && filter.acceptValue(types.valueType())
+          && filter.acceptIntent(types.intent());
+    } catch (RuntimeException | LinkageError e) {
+      logger.warn("Expected the filter to take {}, but it failed: it counts as taken", types, e);
+      return true;
+    }
+  }
+}

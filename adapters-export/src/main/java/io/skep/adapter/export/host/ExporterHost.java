@@ -1,0 +1,84 @@
+package io.skep.adapter.export.host;
+
+import io.camunda.zeebe.exporter.api.Exporter;
+import io.camunda.zeebe.exporter.api.context.Context;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import java.util.List;
+
+/// What makes the exporters that are configured.
+public final class ExporterHost {
+  /// To those who are only checked.
+  private static final int NO_PARTITION = 1;
+
+  private final ExporterClasses classes = new ExporterClasses();
+  private final List<ExporterSettings> exporters;
+  private final String brokerVersion;
+  private final MeterRegistry meters;
+  private final ExporterMeters exporterMeters;
+
+  public ExporterHost(
+      List<ExporterSettings> exporters, String brokerVersion, MeterRegistry meters) {
+    this.exporters = exporters;
+    this.brokerVersion = brokerVersion;
+    this.meters = meters;
+    this.exporterMeters = new ExporterMeters(meters);
+  }
+
+  /// Has each exporter look at its configuration.
+  ///
+  /// @throws IllegalStateException if one cannot be loaded or does not like what it sees; the
+  ///   message names it and says why
+  public void check() {
+    for (ExporterSettings settings : exporters) {
+      Context context = new ExporterContext(settings, NO_PARTITION, new CompositeMeterRegistry());
+      try {
+        Exporter exporter = make(settings);
+        inLoaderOf(exporter, () -> exporter.configure(context));
+      } catch (IllegalArgumentException e) {
+        throw new IllegalStateException(e.getMessage(), e);
+      } catch (Exception | LinkageError e) {
+        throw new IllegalStateException(
+            "Expected exporter '%s' to accept its configuration, but: %s"
+                .formatted(settings.id(), e.getMessage() == null ? e : e.getMessage()),
+            e);
+      }
+    }
+  }
+
+  @FunctionalInterface
+  interface Call {
+    void run() throws Exception;
+  }
+
+  private static void inLoaderOf(Exporter exporter, Call call) throws Exception {
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    thread.setContextClassLoader(exporter.getClass().getClassLoader());
+    try {
+      call.run();
+    } finally {
+      thread.setContextClassLoader(before);
+    }
+  }
+
+  List<ExporterSettings> exporters() {
+    return exporters;
+  }
+
+  Exporter make(ExporterSettings settings) {
+    return classes.make(settings);
+  }
+
+  ExporterContext context(ExporterSettings settings, int partitionId) {
+    return new ExporterContext(settings, partitionId, meters);
+  }
+
+  ExporterMeters meters() {
+    return exporterMeters;
+  }
+
+  String brokerVersion() {
+    return brokerVersion;
+  }
+}

@@ -1,0 +1,59 @@
+package io.skep.adapter.export.host;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.function.ToDoubleFunction;
+
+/// How far exporters are.
+final class ExporterMeters {
+  private final MeterRegistry registry;
+
+  ExporterMeters(MeterRegistry registry) {
+    this.registry = registry;
+  }
+
+  void add(int partitionId, String exporter, PartitionExporters exporters) {
+    gauge(
+        "zeebe_exporter_last_exported_position",
+        "Up to where it has all records, -1 where this broker does not lead",
+        partitionId,
+        exporter,
+        exporters,
+        each -> each.acknowledged(exporter));
+    gauge(
+        "zeebe_exporter_last_updated_exported_position",
+        "Up to where all replicas know that it has them",
+        partitionId,
+        exporter,
+        exporters,
+        each -> each.distributed(exporter));
+    gauge(
+        "skep_exporter_lag_positions",
+        "How many positions it is behind the newest record, 0 where this broker does not lead",
+        partitionId,
+        exporter,
+        exporters,
+        each -> each.lag(exporter));
+    gauge(
+        "skep_exporter_backlog_bytes",
+        "How much the partition keeps on disk for all exporters",
+        partitionId,
+        exporter,
+        exporters,
+        PartitionExporters::backlogBytes);
+  }
+
+  private void gauge(
+      String name,
+      String description,
+      int partitionId,
+      String exporter,
+      PartitionExporters exporters,
+      ToDoubleFunction<PartitionExporters> value) {
+    Gauge.builder(name, exporters, value)
+        .description(description)
+        .tag("partition", Integer.toString(partitionId))
+        .tag("exporter", exporter)
+        .register(registry);
+  }
+}

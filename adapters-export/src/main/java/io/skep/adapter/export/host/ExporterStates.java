@@ -1,0 +1,246 @@
+package io.skep.adapter.export.host;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.adapter.export.stream.Gap;
+import io.skep.adapter.export.stream.RecordFiles;
+import io.skep.domain.engine.export.ExportCommand;
+import io.skep.domain.engine.export.ExportCommand.Acknowledgement;
+import io.skep.domain.engine.export.ExportPhase;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.AtomicMoveNotSupportedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// What all replicas of a partition know of its exporters: how far they are, and what they should
+/// do. Follows from commands in the log; a file has it as of the last checkpoint.
+public final class ExporterStates {
+  /// The file's name.
+  public static final String FILE = "exporters.json";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final byte[] NOTHING = {};
+
+  private final Path file;
+  private final Map<String, State> states = new LinkedHashMap<>();
+
+  /// Records that other replicas may have, in their order.
+  private final List<Gap> gaps = new ArrayList<>();
+
+  private ExportPhase ofAll = ExportPhase.EXPORTING;
+
+  /// The position of the last command that paused, resumed, disabled or enabled something.
+  private long switchedAt;
+
+  private boolean changed;
+
+  /// @param position up to which it has all records
+  private record State(long position, byte[] metadata, boolean disabled) {}
+
+  private ExporterStates(Path file) {
+    this.file = file;
+  }
+
+  public static ExporterStates open(Path file) throws IOException {
+    var states = new ExporterStates(file);
+    if (Files.exists(file)) states.read();
+    return states;
+  }
+
+  private void read() throws IOException {
+    JsonNode root = JSON.readTree(Files.readAllBytes(file));
+    readPhases(root);
+    for (var entry : root.path("exporters").properties())
+      states.put(entry.getKey(), state(entry.getValue()));
+    for (JsonNode gap : root.path("missing"))
+      gaps.add(new Gap(gap.path("after").asLong(), gap.path("upTo").asLong()));
+  }
+
+  private void readPhases(JsonNode root) {
+    ofAll = ExportPhase.valueOf(root.path("phase").asText(ExportPhase.EXPORTING.name()));
+    switchedAt = root.path("switchedAt").asLong();
+  }
+
+  private static State state(JsonNode node) throws IOException {
+    return new State(
+        node.path("position").asLong(),
+        node.path("metadata").binaryValue(),
+        node.path("disabled").asBoolean());
+  }
+
+  /// What another replica has to know that was not told of all this.
+  public synchronized byte[] told() throws IOException {
+    return JSON.writeValueAsBytes(json(Long.MAX_VALUE));
+  }
+
+  /// Takes over what another replica knows and this one does not.
+  ///
+  /// @param told see [#told]
+  public synchronized void adopt(byte[] told) throws IOException {
+    JsonNode root = JSON.readTree(told);
+    boolean isNewer = root.path("switchedAt").asLong() > switchedAt;
+    if (isNewer) readPhases(root);
+    for (var entry : root.path("exporters").properties()) {
+      State other = state(entry.getValue());
+      State own = states.getOrDefault(entry.getKey(), new State(0, NOTHING, false));
+      State further = other.position > own.position ? other : own;
+      states.put(
+          entry.getKey(),
+          new State(further.position, further.metadata, (isNewer ? other : own).disabled));
+    }
+    changed = true;
+  }
+
+  // ---- what is missing
+
+  /// Notes records that this replica does not have.
+  public synchronized void miss(Gap gap) {
+    // A crash may have taken what had come of it.
+    gaps.removeIf(known -> known.upTo() > gap.after());
+    gaps.add(gap);
+    changed = true;
+  }
+
+  /// The first records that are missing, `null` if none are.
+  public synchronized Gap gap() {
+    return gaps.isEmpty() ? null : gaps.getFirst();
+  }
+
+  /// The first that are missing have come, or will never come.
+  ///
+  /// @param upTo the position up to which that holds
+  public synchronized void filled(long upTo) {
+    Gap gap = gaps.removeFirst();
+    if (upTo < gap.upTo()) gaps.addFirst(new Gap(upTo, gap.upTo()));
+    changed = true;
+  }
+
+  /// Up to where nothing is missing behind a position; the position itself if what comes next is.
+  public synchronized long wholeUpTo(Gap wanted) {
+    for (Gap gap : gaps)
+      if (gap.upTo() > wanted.after())
+        return Math.clamp(gap.after(), wanted.after(), wanted.upTo());
+    return wanted.upTo();
+  }
+
+  // ---- what is to be done
+
+  /// @param position of the command
+  public synchronized void apply(ExportCommand command, long position) {
+    changed = true;
+    switch (command) {
+      case ExportCommand.AcknowledgeRecords acknowledged ->
+          acknowledged.exporters().forEach(this::acknowledge);
+      case ExportCommand.SwitchExporting(String id, ExportPhase phase) -> {
+        if (position <= switchedAt) return;
+        switchedAt = position;
+        if (id.isEmpty()) ofAll = phase;
+        else change(id, phase == ExportPhase.DISABLED, position);
+      }
+    }
+  }
+
+  private void acknowledge(Acknowledgement it) {
+    State before = states.get(it.exporterId());
+    if (before != null && before.position >= it.position()) return;
+    boolean disabled = before != null && before.disabled;
+    states.put(it.exporterId(), new State(it.position(), it.metadata(), disabled));
+  }
+
+  /// One that is enabled again begins there: nothing was kept for it.
+  private void change(String id, boolean disabled, long position) {
+    State before = states.getOrDefault(id, new State(0, NOTHING, false));
+    if (before.disabled == disabled) return;
+    states.put(id, new State(disabled ? before.position : position, before.metadata, disabled));
+  }
+
+  /// Up to where an exporter has all records, 0 if it has none.
+  synchronized long position(String id) {
+    State state = states.get(id);
+    return state == null ? 0 : state.position;
+  }
+
+  synchronized byte[] metadata(String id) {
+    State state = states.get(id);
+    return state == null || state.metadata == null ? NOTHING : state.metadata;
+  }
+
+  synchronized ExportPhase phase(String id) {
+    State state = states.get(id);
+    return state != null && state.disabled ? ExportPhase.DISABLED : ofAll;
+  }
+
+  /// Up to where all of these have all records that they will ever want.
+  ///
+  /// @return [Long#MAX_VALUE] if none of them wants any
+  public synchronized long lowest(Collection<String> ids) {
+    long lowest = Long.MAX_VALUE;
+    for (String id : ids)
+      if (phase(id) != ExportPhase.DISABLED) lowest = Math.min(lowest, position(id));
+    return lowest;
+  }
+
+  /// Brings it onto the disk, if it has changed.
+  public synchronized void store() throws IOException {
+    if (!changed) return;
+    write(file, Long.MAX_VALUE);
+    changed = false;
+  }
+
+  /// Writes it as of an earlier position: what exporters have got since comes again.
+  public synchronized void copy(Path to, long upTo) throws IOException {
+    if (!states.isEmpty()) write(to, upTo);
+  }
+
+  private void write(Path to, long upTo) throws IOException {
+    Path unfinished = to.resolveSibling(to.getFileName() + ".tmp");
+    try (var channel =
+        FileChannel.open(
+            unfinished,
+            Set.of(
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.TRUNCATE_EXISTING),
+            RecordFiles.ownerOnly("rw-------"))) {
+      var bytes = ByteBuffer.wrap(JSON.writeValueAsBytes(json(upTo)));
+      while (bytes.hasRemaining()) channel.write(bytes);
+      channel.force(true);
+    }
+    try {
+      Files.move(unfinished, to, StandardCopyOption.ATOMIC_MOVE);
+    } catch (AtomicMoveNotSupportedException e) {
+      Files.move(unfinished, to, StandardCopyOption.REPLACE_EXISTING);
+    }
+  }
+
+  private ObjectNode json(long until) {
+    ObjectNode root =
+        JSON.createObjectNode()
+            .put("phase", ofAll.name())
+            .put("switchedAt", Math.min(switchedAt, until));
+    ObjectNode exporters = root.putObject("exporters");
+    states.forEach(
+        (id, state) ->
+            exporters
+                .putObject(id)
+                .put("position", Math.min(state.position, until))
+                .put("disabled", state.disabled)
+                .put("metadata", state.metadata));
+    var missing = root.putArray("missing");
+    for (Gap gap : gaps)
+      if (gap.after() < until)
+        missing.addObject().put("after", gap.after()).put("upTo", Math.min(gap.upTo(), until));
+    return root;
+  }
+}

@@ -1,0 +1,158 @@
+package io.skep.adapter.export.host;
+
+import io.skep.adapter.export.stream.RecordFiles;
+import io.skep.adapter.export.stream.RecordReader;
+import io.skep.adapter.export.typed.TypedRecords;
+import io.skep.domain.engine.export.ExportCommand.Acknowledgement;
+import io.skep.domain.engine.export.ExportPhase;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The exporters of one partition: at work while this broker leads it.
+public final class PartitionExporters {
+  private final int partitionId;
+  private final ExporterHost host;
+  private final RecordFiles files;
+  private final ExporterStates states;
+
+  /// By id. What was there before stays until something new is begun.
+  private final Map<String, ExporterRun> runs = new LinkedHashMap<>();
+
+  private volatile List<ExporterRun> working = List.of();
+
+  public PartitionExporters(
+      int partitionId, ExporterHost host, RecordFiles files, ExporterStates states) {
+    this.partitionId = partitionId;
+    this.host = host;
+    this.files = files;
+    this.states = states;
+    for (ExporterSettings settings : host.exporters())
+      host.meters().add(partitionId, settings.id(), this);
+  }
+
+  /// This broker leads, and all records of before are there.
+  public synchronized void open() {
+    var opened = new ArrayList<ExporterRun>();
+    for (ExporterSettings settings : host.exporters()) {
+      String id = settings.id();
+      ExporterRun before = runs.get(id);
+      boolean isAhead = before != null && before.acknowledged() > states.position(id);
+      long position = isAhead ? before.acknowledged() : states.position(id);
+      var run =
+          new ExporterRun(
+              settings,
+              partitionId,
+              () -> host.make(settings),
+              host.context(settings, partitionId),
+              new RecordReader(files, position),
+              new TypedRecords(partitionId, host.brokerVersion()),
+              () -> states.phase(id),
+              () -> states.position(id),
+              position,
+              isAhead ? before.metadata() : states.metadata(id));
+      run.start(before);
+      runs.put(id, run);
+      opened.add(run);
+    }
+    working = List.copyOf(opened);
+  }
+
+  /// This broker does not lead any more.
+  public synchronized void close() {
+    working.forEach(ExporterRun::close);
+    working = List.of();
+  }
+
+  /// Waits until all that were closed have ended, which may take them a while.
+  ///
+  /// @return those that have not by then
+  public synchronized List<String> awaitEnd(Duration timeout) throws InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    var late = new ArrayList<String>();
+    for (ExporterRun run : runs.values()) {
+      Duration left = Duration.ofNanos(Math.max(1, deadline - System.nanoTime()));
+      if (!run.awaitEnd(left)) late.add(run.settings().id());
+    }
+    return late;
+  }
+
+  List<ExporterRun> working() {
+    return working;
+  }
+
+  /// There is more to read, or another phase.
+  public void wake() {
+    for (ExporterRun run : working) run.wake();
+  }
+
+  /// What is wrong with an exporter that works here, empty if nothing is known to be.
+  public String problem(String id) {
+    for (ExporterRun run : working) if (run.settings().id().equals(id)) return run.problem();
+    return "";
+  }
+
+  /// Says so if one does not come back.
+  public void lookAfter() {
+    for (ExporterRun run : working) run.lookAfter();
+  }
+
+  public ExportPhase phase(String id) {
+    return states.phase(id);
+  }
+
+  long backlogBytes() {
+    return files.bytes();
+  }
+
+  /// Up to where an exporter that works here has all records; -1 if it does not.
+  long acknowledged(String id) {
+    for (ExporterRun run : working) if (run.settings().id().equals(id)) return run.acknowledged();
+    return -1;
+  }
+
+  /// Up to where all replicas know that it has them.
+  long distributed(String id) {
+    return states.position(id);
+  }
+
+  /// How many positions an exporter that works here is behind; 0 if it does not.
+  long lag(String id) {
+    long acknowledged = acknowledged(id);
+    return acknowledged < 0 ? 0 : Math.max(0, files.lastRecord() - acknowledged);
+  }
+
+  /// What the other replicas do not know yet of those that work here, or did until they were
+  /// closed.
+  public synchronized List<Acknowledgement> news() {
+    var news = new ArrayList<Acknowledgement>();
+    for (ExporterRun run : runs.values()) {
+      String id = run.settings().id();
+      long position = run.acknowledged();
+      if (states.phase(id) == ExportPhase.EXPORTING && position > states.position(id))
+        news.add(new Acknowledgement(id, position, run.metadata()));
+    }
+    return news;
+  }
+
+  /// Deletes what nobody wants any more, and what is more than may be kept.
+  public void trim(long backlogBytes) {
+    long lowest = states.lowest(host.exporters().stream().map(ExporterSettings::id).toList());
+    // The others may not be told while the disk is full: this may make room.
+    var here = working;
+    if (!here.isEmpty()) {
+      lowest = Long.MAX_VALUE;
+      for (ExporterRun run : here) {
+        switch (states.phase(run.settings().id())) {
+          case DISABLED -> {}
+          case SOFT_PAUSED -> lowest = Math.min(lowest, states.position(run.settings().id()));
+          case EXPORTING, PAUSED -> lowest = Math.min(lowest, run.acknowledged());
+        }
+      }
+    }
+    files.deleteUpTo(lowest);
+    files.deleteDownTo(backlogBytes);
+  }
+}

@@ -1,0 +1,331 @@
+package io.skep.adapter.export.stream;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The files that hold the records of one partition. One thread writes, any may read.
+///
+/// Nothing is synced but by [#sync]. After a crash the log is run again from its last checkpoint,
+/// before which all was synced, and makes what a crash has torn off.
+public final class RecordFiles implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RecordFiles.class);
+
+  /// When the next file begins, in bytes.
+  private final long segmentBytes;
+
+  private final Path directory;
+  private final ConcurrentSkipListMap<Long, Segment> segments = new ConcurrentSkipListMap<>();
+  private final Frames frames = new Frames();
+
+  /// Written to and not synced, the newest last.
+  private final List<FileChannel> unsynced = new ArrayList<>();
+
+  private Segment newest;
+  private boolean isDirectorySynced = true;
+
+  /// Of the last record or mark that was appended, whether or not it has been written.
+  private long last;
+
+  /// The last that is no mark.
+  private long appended;
+
+  private volatile long lastRecord;
+
+  /// Where the files begin that were deleted though somebody may have waited for them.
+  private volatile long droppedUpTo = -1;
+
+  private RecordFiles(Path directory, long segmentBytes) {
+    this.directory = directory;
+    this.segmentBytes = segmentBytes;
+  }
+
+  /// Opens what is there, and cuts off a torn end.
+  public static RecordFiles open(Path directory, long segmentBytes) throws IOException {
+    Files.createDirectories(directory, ownerOnly("rwx------"));
+    var files = new RecordFiles(directory, segmentBytes);
+    files.recover();
+    return files;
+  }
+
+  /// For making a file or directory that nobody but the user of this process can use.
+  public static FileAttribute<?>[] ownerOnly(String permissions) {
+    return FileSystems.getDefault().supportedFileAttributeViews().contains("posix")
+        ? new FileAttribute<?>[] {
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
+        }
+        : new FileAttribute<?>[0];
+  }
+
+  private void recover() throws IOException {
+    List<Path> found;
+    try (var files = Files.list(directory)) {
+      found = files.filter(file -> file.toString().endsWith(Segment.SUFFIX)).sorted().toList();
+    }
+    boolean torn = false;
+    for (Path file : found) {
+      SegmentScan scan = SegmentScan.of(file);
+      // What comes behind a torn end is made again as well. Less than what is there was known where
+      // missing records have come since.
+      torn |= newest != null && scan.before() > last;
+      if (torn || scan.position() < 0) {
+        torn = true;
+        Files.delete(file);
+        continue;
+      }
+      torn = scan.length() < Files.size(file);
+      if (torn) {
+        LOG.info("{} was cut from {} to {} bytes", file, Files.size(file), scan.length());
+        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+          channel.truncate(scan.length());
+        }
+      }
+      String name = file.getFileName().toString();
+      long first = Long.parseLong(name.substring(0, name.length() - Segment.SUFFIX.length()));
+      newest = new Segment(file, first, scan.length());
+      segments.put(first, newest);
+      last = scan.position();
+      appended = Math.max(appended, scan.lastRecord());
+      lastRecord = appended;
+    }
+    if (newest != null) unsynced.add(FileChannel.open(newest.file, StandardOpenOption.WRITE));
+  }
+
+  /// The position up to which everything is there, 0 if nothing is.
+  public long last() {
+    return last;
+  }
+
+  /// The position of the last record that can be read, 0 if there is none. From any thread.
+  public long lastRecord() {
+    return lastRecord;
+  }
+
+  /// Takes a record behind all others. It can be read after [#write].
+  public void append(StoredRecord record) throws IOException {
+    if (frames.bytes() == 0 && isFull()) begin(record.position());
+    frames.append(record);
+    last = record.position();
+    appended = last;
+  }
+
+  /// Notes that there is nothing else up to this position.
+  public void mark(long position) throws IOException {
+    if (position <= last) return;
+    if (frames.bytes() == 0 && isFull()) begin(last + 1);
+    frames.appendMark(position);
+    last = position;
+  }
+
+  /// Leaves room for records that are missing: what comes from a position on goes into another
+  /// file.
+  public void leaveGap(long position) throws IOException {
+    write();
+    sync();
+    begin(position);
+  }
+
+  /// Puts records where there was a gap. From any thread.
+  ///
+  /// @param before the position behind which the gap began
+  public void insert(long before, Shipment shipment) throws IOException {
+    if (shipment.isEmpty()) return;
+    long first = shipment.firstPosition();
+    Path file = directory.resolve(Segment.name(first));
+    Path unfinished = directory.resolve(file.getFileName() + ".tmp");
+    ByteBuffer frames = shipment.wholeFrames();
+    long length = Segment.HEADER_BYTES + (long) frames.remaining();
+    try (var channel = create(unfinished)) {
+      var header = ByteBuffer.allocate(Segment.HEADER_BYTES);
+      write(channel, header.putLong(Segment.MAGIC).putLong(before).flip(), 0);
+      write(channel, frames, Segment.HEADER_BYTES);
+      channel.force(true);
+    }
+    Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
+    syncDirectory(directory);
+    segments.put(first, new Segment(file, first, length));
+  }
+
+  private static FileChannel create(Path file) throws IOException {
+    return FileChannel.open(
+        file,
+        Set.of(
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE,
+            StandardOpenOption.TRUNCATE_EXISTING),
+        ownerOnly("rw-------"));
+  }
+
+  /// How much has been taken and not written, in bytes.
+  public int waitingBytes() {
+    return frames.bytes();
+  }
+
+  private boolean isFull() {
+    return newest == null || newest.length >= segmentBytes;
+  }
+
+  private void begin(long position) throws IOException {
+    Path file = directory.resolve(Segment.name(position));
+    FileChannel channel = create(file);
+    try {
+      var header = ByteBuffer.allocate(Segment.HEADER_BYTES);
+      write(channel, header.putLong(Segment.MAGIC).putLong(last).flip(), 0);
+    } catch (IOException e) {
+      channel.close();
+      throw e;
+    }
+    isDirectorySynced = false;
+    unsynced.add(channel);
+    newest = new Segment(file, position, Segment.HEADER_BYTES);
+    segments.put(position, newest);
+  }
+
+  /// Hands to the operating system what has been taken, for readers. If that fails it can be tried
+  /// again.
+  public void write() throws IOException {
+    if (frames.bytes() == 0) return;
+    write(unsynced.getLast(), frames.written(), newest.length);
+    newest.length += frames.bytes();
+    frames.clear();
+    lastRecord = appended;
+  }
+
+  private static void write(FileChannel channel, ByteBuffer bytes, long at) throws IOException {
+    for (long offset = at; bytes.hasRemaining(); ) offset += channel.write(bytes, offset);
+  }
+
+  /// Waits until all that has been written is on disk.
+  public void sync() throws IOException {
+    for (FileChannel channel : unsynced) channel.force(false);
+    while (unsynced.size() > 1) unsynced.removeFirst().close();
+    if (isDirectorySynced) return;
+    syncDirectory(directory);
+    syncDirectory(directory.getParent());
+    isDirectorySynced = true;
+  }
+
+  static void syncDirectory(Path directory) throws IOException {
+    // Windows cannot open one, and does not need to.
+    if (!FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) return;
+    try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
+  }
+
+  /// Deletes files that hold nothing behind this position. From any thread.
+  public void deleteUpTo(long position) {
+    for (Segment segment : segments.values()) {
+      Map.Entry<Long, Segment> next = segments.higherEntry(segment.firstPosition);
+      if (next == null || next.getKey() > position + 1) return;
+      delete(segment);
+    }
+  }
+
+  /// Deletes the oldest files until no more than this is there, in bytes. The newest one stays.
+  ///
+  /// @return up to which position records are gone, -1 if none had to be deleted
+  public long deleteDownTo(long bytes) {
+    long from = -1;
+    while (segments.size() > 1 && bytes() > bytes) {
+      Segment oldest = segments.firstEntry().getValue();
+      from = segments.higherKey(oldest.firstPosition) - 1;
+      droppedUpTo = from;
+      delete(oldest);
+    }
+    return from;
+  }
+
+  private void delete(Segment segment) {
+    if (segments.remove(segment.firstPosition) == null) return;
+    try {
+      Files.deleteIfExists(segment.file);
+    } catch (IOException e) {
+      LOG.warn("Expected to delete '{}', but: {}", segment.file, e.toString());
+    }
+  }
+
+  /// Copies what has been written, as files that can be opened. From any thread.
+  ///
+  /// @param upTo the last position that may be in the copy
+  /// @param to a directory that is there
+  public void copy(long upTo, Path to) throws IOException {
+    var copies = new ArrayList<Path>();
+    for (Segment segment : segments.values()) {
+      if (segment.firstPosition > upTo) return;
+      try {
+        SegmentScan scan = SegmentScan.of(segment.file, upTo);
+        if (scan.position() < 0) continue;
+        copy(segment.file, scan.length(), to);
+        copies.add(to.resolve(segment.file.getFileName()));
+      } catch (NoSuchFileException _) {
+        // Nobody waits for it any more, nor for those before it; without it they look torn off.
+        for (Path copied : copies) Files.delete(copied);
+        copies.clear();
+      }
+    }
+  }
+
+  private static void copy(Path file, long length, Path to) throws IOException {
+    try (var in = FileChannel.open(file, StandardOpenOption.READ);
+        var out =
+            FileChannel.open(
+                to.resolve(file.getFileName()),
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
+                ownerOnly("rw-------"))) {
+      for (long at = 0; at < length; ) at += in.transferTo(at, length - at, out);
+    }
+  }
+
+  /// See [#deleteDownTo].
+  long droppedUpTo() {
+    return droppedUpTo;
+  }
+
+  public long bytes() {
+    long sum = 0;
+    for (Segment segment : segments.values()) sum += segment.length;
+    return sum;
+  }
+
+  /// The file that holds what comes behind a position, or the first one behind it; `null` if there
+  /// is none.
+  Segment holding(long position) {
+    Map.Entry<Long, Segment> found = segments.floorEntry(position + 1);
+    if (found == null) found = segments.firstEntry();
+    return found == null ? null : found.getValue();
+  }
+
+  Segment after(Segment segment) {
+    Map.Entry<Long, Segment> next = segments.higherEntry(segment.firstPosition);
+    return next == null ? null : next.getValue();
+  }
+
+  @Override
+  public void close() {
+    for (FileChannel channel : unsynced) {
+      try {
+        channel.close();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    unsynced.clear();
+  }
+}

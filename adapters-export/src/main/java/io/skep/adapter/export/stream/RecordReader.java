@@ -1,0 +1,138 @@
+package io.skep.adapter.export.stream;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.StandardOpenOption;
+
+/// Reads a partition's records in their order, while more are written. For one thread.
+public final class RecordReader implements AutoCloseable {
+  private static final int CHUNK = 1 << 18;
+
+  private final RecordFiles files;
+  private final Interned names = new Interned();
+  private final Frames frames = new Frames();
+  private ByteBuffer buffer = ByteBuffer.allocate(CHUNK).limit(0);
+  private Segment segment;
+  private FileChannel channel;
+
+  /// Where in the file the buffer ends.
+  private long offset;
+
+  private long position;
+  private long lost;
+
+  /// @param position behind which to begin
+  public RecordReader(RecordFiles files, long position) {
+    this.files = files;
+    this.position = position;
+  }
+
+  /// The next record, or `null` if none has been written yet.
+  ///
+  /// @throws IOException if a file cannot be read, or holds what was not written to it. The next
+  ///   call tries the same again
+  public StoredRecord next() throws IOException {
+    try {
+      return read();
+    } catch (IOException e) {
+      close();
+      throw e;
+    }
+  }
+
+  private StoredRecord read() throws IOException {
+    while (true) {
+      if (segment == null && !open(files.holding(position))) return null;
+      int frame = Frames.frameBytes(buffer);
+      if (frame < 0 && buffer.remaining() >= Frames.HEAD_BYTES) throw damaged();
+      if (frame < 0 || buffer.remaining() < frame) {
+        if (fill(Math.max(frame, CHUNK))) continue;
+        Segment next = files.after(segment);
+        // Something may have been written to it before the next one began.
+        if (next == null || offset - buffer.remaining() < segment.length) return null;
+        open(next);
+        continue;
+      }
+      long at = Frames.position(buffer);
+      boolean isMark = Frames.isMark(buffer);
+      if (at <= position || isMark) {
+        buffer.position(buffer.position() + frame);
+        position = Math.max(position, at);
+        continue;
+      }
+      if (!frames.isWhole(buffer, frame)) throw damaged();
+      position = at;
+      return Frames.read(buffer, frame, names);
+    }
+  }
+
+  private IOException damaged() {
+    return new IOException(
+        "Expected a record behind position %d in '%s', but what is there is damaged"
+            .formatted(position, segment.file));
+  }
+
+  /// Whether there may be something to read.
+  public boolean hasNext() {
+    if (segment == null) return files.holding(position) != null;
+    return buffer.hasRemaining() || offset < segment.length || files.after(segment) != null;
+  }
+
+  /// How many positions were gone before they could be read, as too much was kept. Counts from zero
+  /// again.
+  public long takeLost() {
+    long taken = lost;
+    lost = 0;
+    return taken;
+  }
+
+  private boolean open(Segment next) throws IOException {
+    close();
+    while (next != null) {
+      try {
+        channel = FileChannel.open(next.file, StandardOpenOption.READ);
+        break;
+      } catch (NoSuchFileException e) {
+        // Deleted meanwhile.
+        next = files.after(next);
+      }
+    }
+    if (next == null) return false;
+    long dropped = Math.min(files.droppedUpTo(), next.firstPosition - 1);
+    if (dropped > position) {
+      lost += dropped - position;
+      position = dropped;
+    }
+    segment = next;
+    offset = Segment.HEADER_BYTES;
+    return true;
+  }
+
+  /// @return whether there is more in the buffer than before
+  private boolean fill(int size) throws IOException {
+    long from = offset - buffer.remaining();
+    long end = segment.length;
+    if (end <= offset) return false;
+    int length = (int) Math.min(end - from, size);
+    ByteBuffer room = buffer.capacity() >= length ? buffer.clear() : ByteBuffer.allocate(length);
+    room.limit(length);
+    while (room.hasRemaining()) {
+      if (channel.read(room, from + room.position()) < 0)
+        throw new IOException(
+            "Expected %d bytes in '%s', but it is shorter".formatted(end, segment.file));
+    }
+    buffer = room.flip();
+    offset = from + length;
+    return true;
+  }
+
+  @Override
+  public void close() throws IOException {
+    segment = null;
+    buffer.limit(0);
+    if (channel != null) channel.close();
+    channel = null;
+  }
+}

@@ -1,0 +1,62 @@
+package io.skep.adapter.export.stream;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/// How far a file is whole: a crash may have torn its end.
+///
+/// @param length up to the end of the last whole frame, in bytes; 0 if not even the beginning is
+///   there
+/// @param before the last position of the file before
+/// @param position of the last frame, -1 if there is none
+/// @param lastRecord position of the last frame that is no mark, -1 if there is none
+record SegmentScan(long length, long before, long position, long lastRecord) {
+  private static final int CHUNK = 1 << 20;
+
+  static SegmentScan of(Path file) throws IOException {
+    return of(file, Long.MAX_VALUE);
+  }
+
+  /// Looks no further than this position.
+  static SegmentScan of(Path file, long upTo) throws IOException {
+    var frames = new Frames();
+    long position = -1;
+    long lastRecord = -1;
+    try (var channel = FileChannel.open(file, StandardOpenOption.READ)) {
+      ByteBuffer buffer = ByteBuffer.allocate(CHUNK).limit(0);
+      var header = fill(channel, 0, ByteBuffer.allocate(Segment.HEADER_BYTES), 0);
+      if (header.remaining() < Segment.HEADER_BYTES || header.getLong() != Segment.MAGIC)
+        return new SegmentScan(0, -1, -1, -1);
+      long before = header.getLong();
+      long length = Segment.HEADER_BYTES;
+      while (true) {
+        int frame = Frames.frameBytes(buffer);
+        if (frame < 0 && buffer.remaining() >= Frames.HEAD_BYTES) break;
+        if (frame < 0 || buffer.remaining() < frame) {
+          buffer = fill(channel, length, buffer, Math.max(frame, CHUNK));
+          frame = Frames.frameBytes(buffer);
+          if (frame < 0 || buffer.remaining() < frame) break;
+        }
+        if (!frames.isWhole(buffer, frame) || Frames.position(buffer) > upTo) break;
+        position = Frames.position(buffer);
+        if (!Frames.isMark(buffer)) lastRecord = position;
+        buffer.position(buffer.position() + frame);
+        length += frame;
+      }
+      return new SegmentScan(length, before, position, lastRecord);
+    }
+  }
+
+  /// Reads on from an offset, into a buffer that is large enough.
+  private static ByteBuffer fill(FileChannel channel, long offset, ByteBuffer buffer, int atLeast)
+      throws IOException {
+    ByteBuffer room = buffer.capacity() >= atLeast ? buffer.clear() : ByteBuffer.allocate(atLeast);
+    while (room.hasRemaining()) {
+      if (channel.read(room, offset + room.position()) < 0) break;
+    }
+    return room.flip();
+  }
+}

@@ -1,0 +1,45 @@
+package io.skep.adapter.export.typed;
+
+import io.camunda.zeebe.protocol.record.RecordType;
+import io.camunda.zeebe.protocol.record.ValueType;
+import io.camunda.zeebe.protocol.record.ValueTypeMapping;
+import io.camunda.zeebe.protocol.record.intent.Intent;
+import io.skep.adapter.export.stream.RecordKind;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// What a record is, in the types of the protocol.
+///
+/// @param valueType [ValueType#SBE_UNKNOWN] if the protocol does not have it
+/// @param intent [Intent#UNKNOWN] if the protocol does not have it
+/// @param valueClass the interface that its value has
+public record RecordTypes(
+    RecordType recordType, ValueType valueType, Intent intent, Class<?> valueClass) {
+  private static final Map<Names, RecordTypes> KNOWN = new ConcurrentHashMap<>();
+
+  private record Names(RecordKind kind, String valueType, String intent) {}
+
+  public static RecordTypes of(RecordKind kind, String valueType, String intent) {
+    return KNOWN.computeIfAbsent(new Names(kind, valueType, intent), RecordTypes::read);
+  }
+
+  private static RecordTypes read(Names names) {
+    RecordType recordType = RecordType.valueOf(names.kind.name());
+    ValueType valueType;
+    try {
+      valueType = ValueType.valueOf(names.valueType);
+    } catch (IllegalArgumentException e) {
+      return new RecordTypes(recordType, ValueType.SBE_UNKNOWN, Intent.UNKNOWN, UnknownValue.class);
+    }
+    var mapping = ValueTypeMapping.get(valueType);
+    Intent intent = Intent.UNKNOWN;
+    for (Enum<?> constant : mapping.getIntentClass().getEnumConstants())
+      if (constant.name().equals(names.intent)) intent = (Intent) constant;
+    return new RecordTypes(recordType, valueType, intent, mapping.getValueClass());
+  }
+
+  /// Whether the protocol has values of this type.
+  public boolean isKnown() {
+    return valueType != ValueType.SBE_UNKNOWN;
+  }
+}

@@ -1,0 +1,153 @@
+package io.skep.adapter.export;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.adapter.export.TestExporter.Script;
+import io.skep.domain.engine.export.ExportCommand.AcknowledgeRecords;
+import io.skep.domain.engine.export.ExportCommand.SwitchExporting;
+import io.skep.domain.engine.export.ExportPhase;
+import io.skep.domain.engine.variable.VariableEvent.VariableCreated;
+import io.skep.domain.json.JsonObject;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A replica that was sent a snapshot has no records from before it.
+@Timeout(60)
+class MissingRecordsTest {
+  @TempDir Path directory;
+
+  private final String id = UUID.randomUUID().toString();
+  private final Script script = TestExporter.script(id);
+
+  private static VariableCreated variable(String name) {
+    var document = JsonObject.of(List.of(name), List.of("\"some text\"".getBytes(UTF_8)));
+    return new VariableCreated(41, 42, 40, document, 0);
+  }
+
+  private static void bring(Replicas replicas, int count) {
+    for (int i = 0; i < count; i++) replicas.bring(variable("v"));
+  }
+
+  @Test
+  void shouldGiveTheNextLeaderWhatItMissedAndExportersDoNotHave() {
+    // given: nobody takes more than five
+    script.behaviour =
+        (record, controller) -> {
+          if (record.getPosition() > 5) throw new IllegalStateException("away");
+          controller.updateLastExportedRecordPosition(record.getPosition());
+        };
+    try (var replicas = new Replicas(directory, 3, TestExporter.settings(id))) {
+      replicas.lead(0);
+      bring(replicas, 8);
+      replicas.away(1, true);
+      bring(replicas, 300);
+      replicas.away(1, false);
+      bring(replicas, 10);
+      Patience.await("five records", () -> script.given.size() == 5);
+      script.given.clear();
+
+      // when: the former leader gives nothing more
+      replicas.lead(1);
+      Patience.await("the former leader to stop", () -> script.calls.contains("close"));
+      script.behaviour = (_, _) -> {};
+
+      // then
+      Patience.await("the last", () -> script.positions().contains(318L));
+      List<Long> positions = script.positions();
+      assertTrue(positions.getFirst() <= 6, "begins at " + positions.getFirst());
+      assertEquals(replicas.exported(positions.getFirst(), positions.getLast()), positions);
+    }
+  }
+
+  /// The last one before the gap is nothing that exporters are given.
+  @Test
+  void shouldKeepOverAStartWhatHasComeIntoAGap() {
+    // given: nobody takes anything
+    script.behaviour =
+        (_, _) -> {
+          throw new IllegalStateException("away");
+        };
+    try (var replicas = new Replicas(directory, 2, TestExporter.settings(id))) {
+      bring(replicas, 3);
+      replicas.bring(new AcknowledgeRecords(List.of()));
+      replicas.away(1, true);
+      bring(replicas, 5);
+      replicas.away(1, false);
+      bring(replicas, 2);
+      var other = replicas.of(1).partitions().iterator().next();
+      Patience.await("what is missing", () -> hasFileOfGap() && !other.missing.isFetching());
+    }
+
+    // when: the other one has lost all
+    script.behaviour = (_, _) -> {};
+    try (var replicas = new Replicas(directory, 2, TestExporter.settings(id))) {
+      replicas.away(0, true);
+      replicas.runAgainFrom(11);
+      bring(replicas, 1);
+      replicas.lead(1);
+
+      // then
+      Patience.await("the last", () -> script.positions().contains(12L));
+      assertEquals(
+          List.of(1L, 2L, 3L, 5L, 6L, 7L, 8L, 9L, 10L, 11L, 12L),
+          script.positions().stream().distinct().toList());
+    }
+  }
+
+  /// Which begins with the fifth record.
+  private boolean hasFileOfGap() {
+    return Files.exists(directory.resolve("broker-1/1/%019d.records".formatted(5)));
+  }
+
+  @Test
+  void shouldKnowOfWhatWasSwitchedMeanwhile() {
+    // given
+    try (var replicas = new Replicas(directory, 2, TestExporter.settings(id))) {
+      replicas.lead(0);
+      bring(replicas, 3);
+      replicas.away(1, true);
+      replicas.bring(new SwitchExporting(id, ExportPhase.DISABLED));
+      bring(replicas, 3);
+
+      // when
+      replicas.away(1, false);
+      bring(replicas, 1);
+
+      // then
+      Patience.await(
+          "the other to know",
+          () ->
+              replicas.of(1).partitions().iterator().next().exporters.phase(id)
+                  == ExportPhase.DISABLED);
+    }
+  }
+
+  @Test
+  void shouldGoOnOnceNobodyHasWhatIsMissing() {
+    // given: the other broker was away as well
+    try (var replicas = new Replicas(directory, 2, TestExporter.settings(id))) {
+      bring(replicas, 3);
+      replicas.away(0, true);
+      replicas.away(1, true);
+      bring(replicas, 3);
+      replicas.away(0, false);
+      replicas.away(1, false);
+      bring(replicas, 3);
+
+      // when
+      replicas.lead(1);
+
+      // then
+      Patience.await("the last", () -> script.positions().contains(9L));
+      assertEquals(
+          List.of(1L, 2L, 3L, 7L, 8L, 9L), script.positions().stream().distinct().toList());
+    }
+  }
+}

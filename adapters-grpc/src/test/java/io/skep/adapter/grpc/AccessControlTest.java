@@ -1,0 +1,111 @@
+package io.skep.adapter.grpc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.camunda.zeebe.gateway.protocol.GatewayGrpc;
+import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CancelProcessInstanceRequest;
+import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CompleteJobRequest;
+import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.TopologyRequest;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
+import io.skep.port.in.Access;
+import io.skep.port.in.Caller;
+import io.skep.port.in.Role;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class AccessControlTest {
+  /// Knows whoever names a role, after a while, as if a password had been looked at.
+  private static final Access ROLES =
+      new Access() {
+        @Override
+        public boolean isOpen() {
+          return false;
+        }
+
+        @Override
+        public void identify(String authorization, Listener listener) {
+          Thread.startVirtualThread(
+              () -> {
+                if (authorization == null) listener.unknown("Say who you are");
+                else if (authorization.equals("away")) listener.undecided("Not now");
+                else
+                  listener.identified(
+                      new Caller("ada", Set.of(Role.valueOf(authorization)), List.of()));
+              });
+        }
+      };
+
+  private final FakeGateway gateway = new FakeGateway();
+  private GatewayApiServer server;
+  private ManagedChannel channel;
+
+  @BeforeEach
+  void start() {
+    server =
+        ServerFixture.server(
+            ServerFixture.settings(
+                0, Duration.ofSeconds(30), Duration.ofSeconds(1), ServerFixture.LIMITS),
+            gateway,
+            ROLES);
+    server.start();
+    channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port()).usePlaintext().build();
+  }
+
+  @AfterEach
+  void stop() {
+    channel.shutdownNow();
+    server.stop();
+  }
+
+  private GatewayGrpc.GatewayBlockingStub as(String authorization) {
+    var headers = new Metadata();
+    if (authorization != null)
+      headers.put(
+          Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), authorization);
+    return GatewayGrpc.newBlockingStub(channel)
+        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
+  }
+
+  private static Status.Code refusal(Runnable call) {
+    return assertThrows(StatusRuntimeException.class, call::run).getStatus().getCode();
+  }
+
+  @Test
+  void shouldServeThoseWhoMay() {
+    assertEquals(0, as("LOOK").topology(TopologyRequest.getDefaultInstance()).getBrokersCount());
+  }
+
+  @Test
+  void shouldKeepTheDeadlineOfTheirCalls() throws Exception {
+    // when
+    as("WORK")
+        .withDeadlineAfter(10, TimeUnit.SECONDS)
+        .completeJob(CompleteJobRequest.getDefaultInstance());
+
+    // then
+    long patienceMs = gateway.sent.take().patienceMs();
+    assertTrue(patienceMs <= 9_500, () -> "waits " + patienceMs + " ms");
+  }
+
+  @Test
+  void shouldRefuseThoseWhoMayNot() {
+    var cancel = CancelProcessInstanceRequest.getDefaultInstance();
+    assertEquals(
+        Status.Code.PERMISSION_DENIED, refusal(() -> as("WORK").cancelProcessInstance(cancel)));
+    assertEquals(
+        Status.Code.UNAUTHENTICATED, refusal(() -> as(null).cancelProcessInstance(cancel)));
+    assertEquals(Status.Code.UNAVAILABLE, refusal(() -> as("away").cancelProcessInstance(cancel)));
+  }
+}

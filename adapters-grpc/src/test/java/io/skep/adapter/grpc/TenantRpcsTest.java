@@ -1,0 +1,147 @@
+package io.skep.adapter.grpc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.camunda.zeebe.gateway.protocol.GatewayGrpc;
+import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CompleteJobRequest;
+import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.PublishMessageRequest;
+import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ResolveIncidentRequest;
+import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.SetVariablesRequest;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
+import io.skep.domain.engine.AttributedCommand;
+import io.skep.domain.engine.RestrictedCommand;
+import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
+import io.skep.domain.engine.message.MessageCommand.PublishMessage;
+import io.skep.domain.engine.variable.VariableCommand.SetVariables;
+import io.skep.domain.json.JsonObject;
+import io.skep.port.in.Access;
+import io.skep.port.in.Caller;
+import io.skep.port.in.Role;
+import io.skep.port.in.TenantScope;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TenantRpcsTest {
+  /// Callers name their tenants, after a while.
+  private static final Access TENANTS =
+      new Access() {
+        @Override
+        public boolean isOpen() {
+          return false;
+        }
+
+        @Override
+        public void identify(String authorization, Listener listener) {
+          var caller =
+              new Caller("ada", Set.of(Role.OPERATE), List.of(authorization.split(",", -1)));
+          Thread.startVirtualThread(() -> listener.identified(caller));
+        }
+
+        @Override
+        public TenantScope tenants(Caller caller) {
+          return new TenantScope(true, caller.tenants());
+        }
+      };
+
+  private final FakeGateway gateway = new FakeGateway();
+  private GatewayApiServer server;
+  private ManagedChannel channel;
+  private GatewayGrpc.GatewayBlockingStub client;
+
+  @BeforeEach
+  void start() {
+    server =
+        ServerFixture.server(
+            ServerFixture.settings(
+                0, Duration.ofSeconds(30), Duration.ofSeconds(1), ServerFixture.LIMITS),
+            gateway,
+            TENANTS);
+    server.start();
+    channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port()).usePlaintext().build();
+    var headers = new Metadata();
+    headers.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "blue,red");
+    client =
+        GatewayGrpc.newBlockingStub(channel)
+            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+            .withDeadlineAfter(20, TimeUnit.SECONDS);
+  }
+
+  @AfterEach
+  void stop() {
+    channel.shutdownNow();
+    server.stop();
+  }
+
+  @Test
+  void shouldSendTheTenantsOfTheCallerWithWhatNamesAKey() throws Exception {
+    // when
+    client.completeJob(CompleteJobRequest.newBuilder().setJobKey(7).build());
+
+    // then
+    var sent = gateway.sent.take();
+    var command = (RestrictedCommand) sent.command();
+    assertEquals(List.of("blue", "red"), command.tenantIds());
+    assertTrue(sent.patienceMs() <= 20_000, () -> "waits " + sent.patienceMs() + " ms");
+  }
+
+  @Test
+  void shouldSayWhoAsksForAChange() throws Exception {
+    // when
+    client.setVariables(
+        SetVariablesRequest.newBuilder().setElementInstanceKey(7).setVariables("{}").build());
+    client.resolveIncident(ResolveIncidentRequest.newBuilder().setIncidentKey(7).build());
+
+    // then
+    var tenants = List.of("blue", "red");
+    var set = new SetVariables(7, JsonObject.empty(), false);
+    var resolve = new ResolveIncident(7);
+    assertEquals(
+        new AttributedCommand(new RestrictedCommand(set, tenants), "ada"),
+        gateway.sent.take().command());
+    assertEquals(
+        new AttributedCommand(new RestrictedCommand(resolve, tenants), "ada"),
+        gateway.sent.take().command());
+  }
+
+  @Test
+  void shouldAnswerWithTheTenantOfTheRequest() throws Exception {
+    // when
+    var request = PublishMessageRequest.newBuilder().setName("m").setTenantId("red").build();
+    var response = client.publishMessage(request);
+
+    // then
+    assertEquals("red", response.getTenantId());
+    assertEquals("red", ((PublishMessage) gateway.sent.take().command()).tenantId());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "green, PERMISSION_DENIED, not authorized",
+    "<default>, PERMISSION_DENIED, not authorized",
+    "'', INVALID_ARGUMENT, no tenant identifier",
+    "a b, INVALID_ARGUMENT, others than letters",
+    "a1234567890123456789012345678901, INVALID_ARGUMENT, longer than 31",
+  })
+  void shouldRefuseOtherTenants(String tenantId, Status.Code code, String reason) {
+    var request = PublishMessageRequest.newBuilder().setName("m").setTenantId(tenantId).build();
+
+    var refusal = assertThrows(StatusRuntimeException.class, () -> client.publishMessage(request));
+
+    assertEquals(code, refusal.getStatus().getCode());
+    assertTrue(refusal.getMessage().contains(reason), refusal.getMessage());
+  }
+}

@@ -1,0 +1,20 @@
+package io.skep.adapter.history;
+
+import dagger.Binds;
+import dagger.Module;
+import io.skep.port.in.HistoryMoves;
+import io.skep.port.out.History;
+import io.skep.port.out.HistoryFeed;
+
+/// The history in local files. Needs [HistorySettings].
+@Module
+public interface HistoryModule {
+  @Binds
+  History history(LocalHistory history);
+
+  @Binds
+  HistoryFeed feed(LocalHistory history);
+
+  @Binds
+  HistoryMoves moves(LocalHistory history);
+}

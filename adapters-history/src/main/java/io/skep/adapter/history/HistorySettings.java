@@ -1,0 +1,28 @@
+package io.skep.adapter.history;
+
+import io.skep.adapter.history.postgres.PostgresSettings;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/// What is kept, and where.
+///
+/// @param enabled if not, there are no files and no threads
+/// @param directory of the index's files; `null` if they are to end with the process, as its data
+///   do
+/// @param keepFor how long after their end process instances are kept
+/// @param keepInstances how many that have ended are kept of each partition
+/// @param postgres takes what is not kept here any more; `null` if it is deleted
+public record HistorySettings(
+    boolean enabled,
+    Path directory,
+    Duration keepFor,
+    long keepInstances,
+    PostgresSettings postgres) {
+  /// The key that users know the first setting by.
+  public static final String ENABLED_KEY = "skep.broker.history.enabled";
+
+  /// Without PostgreSQL.
+  public HistorySettings(boolean enabled, Path directory, Duration keepFor, long keepInstances) {
+    this(enabled, directory, keepFor, keepInstances, null);
+  }
+}

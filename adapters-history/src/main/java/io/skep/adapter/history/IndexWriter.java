@@ -1,0 +1,282 @@
+package io.skep.adapter.history;
+
+import io.skep.adapter.history.TurnQueue.Turn;
+import io.skep.adapter.history.index.Indexer;
+import io.skep.adapter.history.store.Batch;
+import io.skep.adapter.history.store.BatchWriter;
+import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.Leaving;
+import io.skep.adapter.history.store.Places;
+import io.skep.adapter.history.store.Removal;
+import io.skep.adapter.history.store.Removals;
+import io.skep.adapter.history.store.Retention;
+import io.skep.adapter.history.store.Running;
+import io.skep.adapter.history.store.Schema;
+import io.skep.adapter.history.store.StoredValues;
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Event;
+import io.skep.port.out.HistoryFeed.Survey;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+
+/// Gathers what turns have done, and writes it in one transaction together with the position that
+/// it goes up to. For one thread.
+final class IndexWriter implements AutoCloseable {
+  /// So many items of a survey are gathered before they are written.
+  private static final int SURVEYED_AT_ONCE = 10_000;
+
+  private final int partitionId;
+  private final Connection connection;
+  private final Batch batch = new Batch();
+  private final Places places;
+  private final Indexer indexer;
+  private final BatchWriter writer;
+  private final PreparedStatement progress;
+  private final Retention retention;
+
+  /// Whether instances go elsewhere from here, and have to be deleted there as well.
+  private final boolean isMoving;
+
+  /// Whether what [#leaving] gave last is gone: another log may have the same keys since.
+  private boolean isLeavingPurged;
+
+  /// Up to where everything is gathered, and written.
+  private long gathered;
+
+  private long written;
+  private long writtenMs;
+  private long seen;
+  private long lastMs;
+
+  /// The last that came, for the case that the files turn out to be of another log.
+  private Survey lastSurvey;
+
+  /// Where what is missing comes from, `null` if nothing is.
+  private Survey survey;
+
+  /// Turns up to here may have ended what the last survey has not told of for that reason.
+  private long surveyedUpTo;
+
+  IndexWriter(int partitionId, Database database, HistorySettings settings)
+      throws SQLException, IOException {
+    this.partitionId = partitionId;
+    connection = database.openForWriting();
+    Schema.prepare(connection);
+    places = new Places(connection);
+    indexer = new Indexer(batch, places, new StoredValues(connection));
+    writer = new BatchWriter(connection);
+    retention = new Retention(connection, settings.keepFor().toMillis(), settings.keepInstances());
+    isMoving = settings.postgres() != null;
+    progress = connection.prepareStatement("UPDATE progress SET position = ? WHERE id = ?");
+    written = progress(1);
+    writtenMs = progress(2);
+    gathered = written;
+  }
+
+  private long progress(int id) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet found =
+            statement.executeQuery("SELECT position FROM progress WHERE id = " + id)) {
+      return found.next() ? found.getLong(1) : 0;
+    }
+  }
+
+  /// The position of the last turn that was taken, whether it was known or not.
+  long seen() {
+    return seen;
+  }
+
+  /// How many items are to be written.
+  int size() {
+    return batch.size();
+  }
+
+  /// Whether all that was taken is written.
+  boolean isClean() {
+    return gathered == written;
+  }
+
+  /// Whether what was there before is missing, and searches have to wait.
+  boolean isIncomplete() {
+    return survey != null;
+  }
+
+  /// Takes a turn, if it is not known already.
+  void take(Turn turn) throws SQLException {
+    if (turn.survey() != null) {
+      startAfter(turn.position(), turn.survey());
+      return;
+    }
+    seen = turn.position();
+    // The same turn comes again with the same time.
+    if (seen <= written && turn.timeMs() > writtenMs) forget();
+    if (seen <= gathered) return;
+    if (survey == null && seen > surveyedUpTo) indexer.surveying(false);
+    // A turn has more records than events, so these numbers are its own.
+    long number = Routing.key(partitionId, seen - turn.events().size());
+    for (Event event : turn.events()) indexer.apply(event, turn.timeMs(), ++number);
+    gathered = seen;
+    lastMs = turn.timeMs();
+  }
+
+  private void startAfter(long position, Survey now) throws SQLException {
+    seen = position;
+    lastSurvey = now;
+    if (gathered >= position) return;
+    Running.remove(connection);
+    batch.clear();
+    gathered = position;
+    // Turns before it may come again.
+    lastMs = Math.max(lastMs, now.timeMs());
+    survey(now);
+  }
+
+  private void survey(Survey next) {
+    survey = next;
+    indexer.surveying(next != null);
+  }
+
+  /// Up to here nothing has happened that was not taken.
+  ///
+  /// @param timeMs of the turn at that position or of a later one
+  void passOver(long position, long timeMs) {
+    if (isIncomplete() || position <= gathered) return;
+    gathered = position;
+    lastMs = Math.max(lastMs, timeMs);
+  }
+
+  /// The files belong to a log that is no longer there.
+  private void forget() {
+    batch.purge();
+    places.purge();
+    survey(lastSurvey);
+    gathered = 0;
+    written = 0;
+  }
+
+  /// Takes some of what is missing.
+  void survey() {
+    long nowMs = Math.max(System.currentTimeMillis(), lastMs);
+    boolean isMore = true;
+    while (isMore && batch.size() < SURVEYED_AT_ONCE)
+      isMore = survey.next(event -> indexer.apply(event, nowMs, 0));
+    if (isMore) return;
+    surveyedUpTo = survey.position();
+    survey = null;
+  }
+
+  /// Writes what was taken.
+  ///
+  /// @param durably whether it is to be on the disk when this returns
+  void write(boolean durably) throws SQLException {
+    if (isClean() && batch.size() == 0 && !durably) return;
+    if (durably) execute("PRAGMA synchronous = FULL");
+    inTransaction(
+        () -> {
+          places.write(connection);
+          writer.write(batch);
+          if (isMoving) Removals.add(connection, batch.removals());
+          // If it ends before nothing is missing, it starts anew.
+          setProgress(1, isIncomplete() ? 0 : gathered);
+          setProgress(2, Math.max(writtenMs, lastMs));
+        });
+    if (durably) execute("PRAGMA synchronous = NORMAL");
+    places.written();
+    if (batch.isPurged()) {
+      retention.purged();
+      isLeavingPurged = true;
+    }
+    retention.ended(batch.ended());
+    batch.clear();
+    written = gathered;
+    writtenMs = Math.max(writtenMs, lastMs);
+  }
+
+  private void setProgress(int id, long value) throws SQLException {
+    progress.setLong(1, value);
+    progress.setInt(2, id);
+    progress.executeUpdate();
+  }
+
+  /// Removes some of what is too old, or too much.
+  ///
+  /// @param limit of process instances
+  /// @return whether there may be more
+  boolean removeSome(int limit) throws SQLException {
+    // Tests move the time of processes ahead.
+    long nowMs = Math.max(System.currentTimeMillis(), lastMs);
+    boolean[] isMore = {false};
+    inTransaction(() -> isMore[0] = retention.removeSome(nowMs, limit));
+    return isMore[0];
+  }
+
+  /// Removes some of what was deleted by a user, wherever the rest goes.
+  ///
+  /// @param limit of process instances
+  /// @return whether there may be more
+  boolean removeDeleted(int limit) throws SQLException {
+    Leaving deleted = retention.deleted(limit);
+    if (!deleted.isEmpty()) inTransaction(() -> retention.remove(deleted));
+    return deleted.instances().size() == limit;
+  }
+
+  /// What is too old, or too much.
+  ///
+  /// @param limit of process instances
+  Leaving leaving(int limit) throws SQLException {
+    isLeavingPurged = false;
+    return retention.next(Math.max(System.currentTimeMillis(), lastMs), limit);
+  }
+
+  /// What was deleted here, but not yet where instances go from here.
+  ///
+  /// @param limit how many to give at most
+  List<Removal> removals(int limit) throws SQLException {
+    return Removals.read(connection, limit);
+  }
+
+  /// Removes what has arrived where it was to go.
+  void departed(Leaving leaving, List<Removal> removals) throws SQLException {
+    inTransaction(
+        () -> {
+          if (!isLeavingPurged) retention.remove(leaving);
+          Removals.done(connection, removals);
+        });
+  }
+
+  @FunctionalInterface
+  private interface Work {
+    void run() throws SQLException;
+  }
+
+  /// By the driver's own means: to a `BEGIN` that it does not know of, it tries to add one of its
+  /// own with each statement.
+  private void inTransaction(Work work) throws SQLException {
+    connection.setAutoCommit(false);
+    try {
+      work.run();
+      connection.commit();
+    } catch (SQLException | RuntimeException e) {
+      connection.rollback();
+      throw e;
+    } finally {
+      connection.setAutoCommit(true);
+    }
+  }
+
+  private void execute(String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  @Override
+  public void close() throws SQLException {
+    connection.close();
+  }
+}

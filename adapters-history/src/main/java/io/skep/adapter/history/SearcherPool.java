@@ -1,0 +1,71 @@
+package io.skep.adapter.history;
+
+import io.skep.adapter.history.PartitionIndex.Question;
+import io.skep.adapter.history.search.Searcher;
+import io.skep.adapter.history.store.Database;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Connections that read, as many as are used at once.
+final class SearcherPool implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SearcherPool.class);
+
+  private final Database database;
+  private final Deque<Reader> free = new ArrayDeque<>();
+  private boolean isClosed;
+
+  private record Reader(Connection connection, Searcher searcher) {}
+
+  SearcherPool(Database database) {
+    this.database = database;
+  }
+
+  <T> T use(Question<T> question) throws SQLException {
+    Reader reader = take();
+    boolean isWell = false;
+    try {
+      T answer = question.ask(reader.searcher);
+      isWell = true;
+      return answer;
+    } finally {
+      giveBack(reader, isWell);
+    }
+  }
+
+  private Reader take() throws SQLException {
+    synchronized (this) {
+      if (!free.isEmpty()) return free.pop();
+    }
+    Connection connection = database.openForReading();
+    return new Reader(connection, new Searcher(connection));
+  }
+
+  private void giveBack(Reader reader, boolean isWell) {
+    synchronized (this) {
+      if (isWell && !isClosed) {
+        free.push(reader);
+        return;
+      }
+    }
+    close(reader);
+  }
+
+  private static void close(Reader reader) {
+    try {
+      reader.connection.close();
+    } catch (SQLException e) {
+      LOG.warn("Expected to close a connection to the history, but: {}", e.getMessage());
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    free.forEach(SearcherPool::close);
+    free.clear();
+  }
+}

@@ -1,0 +1,173 @@
+package io.skep.adapter.history.index;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.adapter.history.store.Batch;
+import io.skep.adapter.history.store.Row;
+import io.skep.adapter.history.store.Table;
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.decision.DecisionEvent;
+import io.skep.domain.engine.decision.DecisionResult;
+import io.skep.domain.engine.deployment.DeployedDecision;
+import io.skep.domain.engine.element.Place;
+import io.skep.domain.expression.EvaluatedDecision;
+import io.skep.domain.json.Json;
+import io.skep.domain.search.Entity;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/// Decisions that were evaluated, each with those that it requires.
+final class DecisionItems {
+  private static final int EVALUATED = Choice.of(Entity.DECISION_INSTANCE, "state", "EVALUATED");
+  private static final int FAILED = Choice.of(Entity.DECISION_INSTANCE, "state", "FAILED");
+  private static final int TABLE = type("DECISION_TABLE");
+  private static final int EXPRESSION = type("LITERAL_EXPRESSION");
+
+  /// Numbers of rows are made of the evaluation's key and the decision's place in it. The same
+  /// number comes again when history is long gone.
+  private static final int PLACE_BITS = 7;
+
+  private static final long COUNTER_MASK = (1L << 51) - 1;
+
+  private static final Table INSTANCES = Table.of(Entity.DECISION_INSTANCE);
+
+  private final Batch batch;
+
+  DecisionItems(Batch batch) {
+    this.batch = batch;
+  }
+
+  private static int type(String name) {
+    return Choice.of(Entity.DECISION_INSTANCE, "decisionDefinitionType", name);
+  }
+
+  void apply(DecisionEvent event, long timeMs) {
+    switch (event) {
+      case DecisionEvent.DecisionEvaluated(DecisionResult result, _, Place place) -> {
+        int count = 0;
+        boolean hasFailed = false;
+        int left = result.evaluated().size();
+        for (EvaluatedDecision evaluated : result.evaluated()) {
+          left--;
+          // Knowledge models are no decisions.
+          DeployedDecision decision = result.requirements().decision(evaluated.id());
+          if (decision == null) continue;
+          // It may have been evaluated before, for others that require it.
+          hasFailed = left == 0 && evaluated.id().equals(result.failedDecisionId());
+          begin(result, decision, hasFailed, ++count, place, timeMs, evaluated);
+        }
+        if (result.isFailure() && !hasFailed) {
+          DeployedDecision failed = result.requirements().decision(result.failedDecisionId());
+          begin(
+              result,
+              failed == null ? result.decision() : failed,
+              true,
+              ++count,
+              place,
+              timeMs,
+              null);
+        }
+      }
+    }
+  }
+
+  /// @param evaluated `null` if no more is known than that it failed
+  private void begin(
+      DecisionResult result,
+      DeployedDecision decision,
+      boolean isFailure,
+      int index,
+      Place place,
+      long timeMs,
+      EvaluatedDecision evaluated) {
+    long number =
+        (result.key() & COUNTER_MASK) << PLACE_BITS | Math.min(index, (1 << PLACE_BITS) - 1);
+    Row row =
+        batch.begin(
+            Entity.DECISION_INSTANCE,
+            Routing.key(Routing.ofKey(result.key()), number & COUNTER_MASK));
+    set(row, "decisionEvaluationInstanceKey", result.key() + "-" + index);
+    set(row, "decisionEvaluationKey", result.key());
+    set(row, "state", isFailure ? FAILED : EVALUATED);
+    set(row, "evaluationDate", timeMs);
+    if (isFailure) set(row, "evaluationFailure", result.failureMessage());
+    set(row, "decisionDefinitionId", decision.id());
+    set(row, "decisionDefinitionKey", decision.key());
+    set(row, "decisionDefinitionName", decision.name());
+    set(row, "decisionDefinitionVersion", decision.version());
+    set(row, "decisionRequirementsKey", result.requirements().key());
+    set(row, "rootDecisionDefinitionKey", result.decision().key());
+    set(row, "tenantId", result.requirements().tenantId());
+    if (place != null) {
+      set(row, "elementInstanceKey", place.key());
+      set(row, "processDefinitionKey", place.definition().key());
+      set(row, "processInstanceKey", place.processInstanceKey());
+    }
+    set(row, "decisionDefinitionType", evaluated == null ? TABLE : type(evaluated));
+    set(row, "result", evaluated == null ? "null" : new String(evaluated.output(), UTF_8));
+    set(row, "evaluatedInputs", evaluated == null ? "[]" : inputs(evaluated));
+    set(row, "matchedRules", evaluated == null ? "[]" : rules(evaluated));
+  }
+
+  private static void set(Row row, String column, String text) {
+    row.set(INSTANCES.column(column), text);
+  }
+
+  private static void set(Row row, String column, long number) {
+    row.set(INSTANCES.column(column), number);
+  }
+
+  /// There are two names for all that can be.
+  private static int type(EvaluatedDecision evaluated) {
+    return evaluated.type() == EvaluatedDecision.Type.DECISION_TABLE ? TABLE : EXPRESSION;
+  }
+
+  private static String inputs(EvaluatedDecision evaluated) {
+    return list(
+        evaluated.inputs(),
+        (input, to) -> {
+          member(to, "inputId", input.id());
+          member(to, "inputName", input.name());
+          member(to, "inputValue", new String(input.value(), UTF_8));
+        });
+  }
+
+  private static String rules(EvaluatedDecision evaluated) {
+    return list(
+        evaluated.matchedRules(),
+        (rule, to) -> {
+          member(to, "ruleId", rule.id());
+          to.append(",\"ruleIndex\":").append(rule.index());
+          to.append(",\"evaluatedOutputs\":").append(outputs(rule));
+        });
+  }
+
+  private static String outputs(EvaluatedDecision.MatchedRule rule) {
+    return list(
+        rule.outputs(),
+        (output, to) -> {
+          member(to, "outputId", output.id());
+          member(to, "outputName", output.name());
+          member(to, "outputValue", new String(output.value(), UTF_8));
+          // Strict clients refuse an output that does not name its rule once more.
+          member(to, "ruleId", rule.id());
+          to.append(",\"ruleIndex\":").append(rule.index());
+        });
+  }
+
+  private static <T> String list(List<T> items, BiConsumer<T, StringBuilder> members) {
+    var list = new StringBuilder("[");
+    for (T item : items) {
+      list.append(list.length() > 1 ? ",{" : "{");
+      members.accept(item, list);
+      list.append('}');
+    }
+    return list.append(']').toString();
+  }
+
+  private static void member(StringBuilder to, String name, String text) {
+    if (to.charAt(to.length() - 1) != '{') to.append(',');
+    to.append('"').append(name).append("\":");
+    Json.appendQuoted(to, text);
+  }
+}

@@ -1,0 +1,134 @@
+package io.skep.adapter.history.index;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.adapter.history.store.Batch;
+import io.skep.adapter.history.store.Places;
+import io.skep.adapter.history.store.Table;
+import io.skep.domain.engine.condition.ConditionEvent;
+import io.skep.domain.engine.element.Element;
+import io.skep.domain.engine.element.ElementType;
+import io.skep.domain.engine.element.Place;
+import io.skep.domain.engine.element.event.ConditionDefinition;
+import io.skep.domain.engine.element.event.IntermediateCatchEvent;
+import io.skep.domain.engine.signal.SignalEvent;
+import io.skep.domain.engine.timer.Timer;
+import io.skep.domain.engine.timer.TimerEvent;
+import io.skep.domain.json.Json;
+import io.skep.domain.json.JsonArray;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.search.Entity;
+import java.util.ArrayList;
+
+/// Timers, signals and conditions that elements wait for, as long as they do. Those of boundary
+/// events and event sub-processes are left out: their elements wait for something else.
+final class EventItems {
+  private static final Entity ENTITY = Entity.EVENT_SUBSCRIPTION;
+  private static final int PLACE = column(Table.PLACE);
+  private static final int TYPE = column("waitStateType");
+  private static final int DETAILS = column("details");
+  private static final int ELEMENT = column("elementInstanceKey");
+  private static final int INSTANCE = column("processInstanceKey");
+
+  private final Batch batch;
+  private final Places places;
+
+  EventItems(Batch batch, Places places) {
+    this.batch = batch;
+    this.places = places;
+  }
+
+  private static int column(String name) {
+    return Table.of(ENTITY).column(name);
+  }
+
+  void apply(TimerEvent event) {
+    Place place = event.place();
+    Timer.Start start = event.start();
+    if (place == null || !isWaitedFor(place, start.element())) return;
+    switch (event) {
+      case TimerEvent.TimerCreated _ ->
+          begin(
+              event.key(),
+              place,
+              start.element(),
+              "TIMER",
+              new JsonObject.Builder()
+                  .append("waitStateType", Json.quote("TIMER"))
+                  .append("dueDate", number(start.dueAtMs()))
+                  .append(
+                      "repetitions", number(start.interval().isEmpty() ? 0 : start.repetitions())));
+      case TimerEvent.TimerTriggered _, TimerEvent.TimerCanceled _ -> end(event.key());
+      case TimerEvent.TimerSuspended _, TimerEvent.TimerResumed _ -> {}
+    }
+  }
+
+  void apply(SignalEvent event) {
+    switch (event) {
+      case SignalEvent.SubscriptionCreated(long key, _, var start, Place place)
+          when isWaitedFor(place, start.event()) ->
+          begin(
+              key,
+              place,
+              start.event(),
+              "SIGNAL",
+              new JsonObject.Builder()
+                  .append("waitStateType", Json.quote("SIGNAL"))
+                  .append("signalName", Json.quote(start.signalName())));
+      case SignalEvent.SubscriptionDeleted(long key, _, var start, Place place)
+          when isWaitedFor(place, start.event()) ->
+          end(key);
+      default -> {}
+    }
+  }
+
+  void apply(ConditionEvent event) {
+    if (!(event instanceof ConditionEvent.OfSubscription subscription)) return;
+    Place place = subscription.place();
+    int at = subscription.start().event();
+    if (!isWaitedFor(place, at)) return;
+    switch (subscription) {
+      case ConditionEvent.ConditionCreated _ ->
+          begin(event.key(), place, at, "CONDITION", condition(place, at));
+      case ConditionEvent.ConditionTriggered _, ConditionEvent.ConditionDeleted _ ->
+          end(event.key());
+    }
+  }
+
+  private static JsonObject.Builder condition(Place place, int at) {
+    var details = new JsonObject.Builder().append("waitStateType", Json.quote("CONDITION"));
+    Element element = place.definition().model().element(at);
+    if (!(element instanceof IntermediateCatchEvent(_, ConditionDefinition condition)))
+      return details;
+    var changes = new ArrayList<String>();
+    if (condition.onCreate()) changes.add("create");
+    if (condition.onUpdate()) changes.add("update");
+    return details
+        .append("expression", Json.quote("=" + condition.condition().text()))
+        .append("events", JsonArray.ofTexts(changes));
+  }
+
+  /// Whether an element goes on with an event, itself or as the first of several.
+  private static boolean isWaitedFor(Place place, int event) {
+    Element element = place.element();
+    return element.index() == event || element.type() == ElementType.EVENT_BASED_GATEWAY;
+  }
+
+  private static byte[] number(long number) {
+    return Long.toString(number).getBytes(UTF_8);
+  }
+
+  private void begin(long key, Place place, int event, String type, JsonObject.Builder details) {
+    batch
+        .begin(ENTITY, key)
+        .set(PLACE, places.of(place.definition(), event))
+        .set(TYPE, Choice.of(Entity.WAIT_STATE, "waitStateType", type))
+        .set(DETAILS, details.build().toString())
+        .set(ELEMENT, place.key())
+        .set(INSTANCE, place.processInstanceKey());
+  }
+
+  private void end(long key) {
+    batch.remove(ENTITY, key);
+  }
+}

@@ -1,0 +1,2 @@
+/// What events say about the things that can be searched for.
+package io.skep.adapter.history.index;

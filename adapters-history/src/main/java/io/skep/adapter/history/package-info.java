@@ -1,0 +1,2 @@
+/// What happened, to be searched.
+package io.skep.adapter.history;

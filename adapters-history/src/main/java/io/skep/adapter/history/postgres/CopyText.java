@@ -1,0 +1,67 @@
+package io.skep.adapter.history.postgres;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+
+/// Rows in the text format of PostgreSQL's `COPY`: a line for each, tabs in between.
+final class CopyText {
+  private final StringBuilder text = new StringBuilder();
+  private boolean isInRow;
+
+  /// Adds a value to the row.
+  ///
+  /// @param value a text, a number, a boolean, a list of texts or `null`
+  CopyText add(Object value) {
+    if (isInRow) text.append('\t');
+    isInRow = true;
+    switch (value) {
+      case null -> text.append("\\N");
+      case String string -> escape(TextForm.write(string));
+      // No text and no list are the same.
+      case List<?> texts when texts.isEmpty() -> text.append("\\N");
+      case List<?> texts -> escape(array(texts));
+      default -> text.append(value);
+    }
+    return this;
+  }
+
+  CopyText endRow() {
+    text.append('\n');
+    isInRow = false;
+    return this;
+  }
+
+  private void escape(String value) {
+    for (int i = 0; i < value.length(); i++) {
+      char c = value.charAt(i);
+      switch (c) {
+        case '\\' -> text.append("\\\\");
+        case '\n' -> text.append("\\n");
+        case '\r' -> text.append("\\r");
+        case '\t' -> text.append("\\t");
+        default -> text.append(c);
+      }
+    }
+  }
+
+  private static String array(List<?> texts) {
+    var array = new StringBuilder("{");
+    for (Object each : texts) {
+      String quoted = TextForm.write((String) each).replace("\\", "\\\\").replace("\"", "\\\"");
+      array.append(array.length() > 1 ? ",\"" : "\"").append(quoted).append('"');
+    }
+    return array.append('}').toString();
+  }
+
+  int length() {
+    return text.length();
+  }
+
+  /// Gives what was added since the last call.
+  byte[] take() {
+    byte[] bytes = text.toString().getBytes(UTF_8);
+    text.setLength(0);
+    return bytes;
+  }
+}

@@ -1,0 +1,11 @@
+package io.skep.adapter.history.postgres;
+
+import java.time.Duration;
+
+/// Where to bring process instances before they are deleted here.
+///
+/// @param url as its driver takes it, `jdbc:postgresql://host:5432/database`
+/// @param user empty for the one that the URL or the system names
+/// @param password empty for none
+/// @param keepFor how long after their end instances are kept there; `null` for ever
+public record PostgresSettings(String url, String user, String password, Duration keepFor) {}

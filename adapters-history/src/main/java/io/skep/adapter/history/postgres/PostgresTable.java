@@ -1,0 +1,115 @@
+package io.skep.adapter.history.postgres;
+
+import io.skep.adapter.history.store.FieldSource;
+import io.skep.adapter.history.store.Table;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Field;
+import io.skep.domain.search.FieldType;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The table of an [Entity] in PostgreSQL. It has the name that it has in local files, and a column
+/// for each field: what has ended does not change any more, so that nothing has to be looked up in
+/// other tables when it is read.
+final class PostgresTable {
+  /// When the process instance ended that a row belongs to, epoch milliseconds; of decisions that
+  /// no process has asked for, when they were evaluated.
+  static final String END = "instanceEnd";
+
+  static final String PARTITION = "onPartition";
+  static final String INSTANCE = "processInstanceKey";
+
+  /// Indexes have no room for long texts: they have so much of them.
+  static final int INDEXED_CHARS = 100;
+
+  /// Those of which instances that have ended have some, these themselves first.
+  static final List<Entity> ENTITIES =
+      Arrays.stream(Entity.values()).filter(PostgresTable::isKept).toList();
+
+  private static final Map<Entity, Set<String>> INDEXED_TEXTS =
+      Map.of(
+          Entity.PROCESS_INSTANCE,
+          Set.of("processDefinitionId", "businessId"),
+          Entity.VARIABLE,
+          Set.of("name", "value"),
+          Entity.DECISION_INSTANCE,
+          Set.of("decisionEvaluationInstanceKey"));
+
+  private PostgresTable() {}
+
+  private static boolean isKept(Entity entity) {
+    return switch (entity) {
+      case PROCESS_INSTANCE, SEQUENCE_FLOW -> true;
+      // It is there as long as an element waits.
+      case EVENT_SUBSCRIPTION -> false;
+      default -> Table.of(entity).isOfInstances();
+    };
+  }
+
+  static String name(Entity entity) {
+    return Table.of(entity).name();
+  }
+
+  /// The column with [io.skep.domain.search.Hit#id].
+  static String id(Entity entity) {
+    return FieldSource.isRowNumber(entity, entity.key()) ? entity.key().name() : "id";
+  }
+
+  /// Whether a text is compared with the help of an index, which has its beginning.
+  static boolean isIndexed(Entity entity, Field field) {
+    return INDEXED_TEXTS.getOrDefault(entity, Set.of()).contains(field.name());
+  }
+
+  /// All columns with their types, the number of the row first.
+  static Map<String, String> columns(Entity entity) {
+    var columns = new LinkedHashMap<String, String>();
+    columns.put(id(entity), "bigint NOT NULL");
+    columns.put(END, "bigint NOT NULL");
+    columns.put(PARTITION, "smallint NOT NULL");
+    for (Field field : entity.fields()) columns.putIfAbsent(field.name(), type(field.type()));
+    return columns;
+  }
+
+  /// Texts are sorted by code points, whatever language the database speaks.
+  private static String type(FieldType type) {
+    return switch (type) {
+      case TEXT, CHOICE, JSON -> "text COLLATE \"C\"";
+      case TEXTS -> "text[] COLLATE \"C\"";
+      case KEY, INTEGER, DATE -> "bigint";
+      case BOOLEAN -> "boolean";
+    };
+  }
+
+  /// What is indexed, by the names of the indexes.
+  static Map<String, String> indexes(Entity entity) {
+    String table = name(entity);
+    var indexes = new LinkedHashMap<String, String>();
+    indexes.put(table + "_by_id", id(entity));
+    if (!id(entity).equals(INSTANCE)) indexes.put(table + "_by_instance", INSTANCE);
+    switch (entity) {
+      case PROCESS_INSTANCE -> {
+        indexes.put(table + "_by_start", "startDate NULLS FIRST");
+        indexes.put(table + "_by_end", "endDate NULLS FIRST");
+        indexes.put(table + "_by_parent", "parentProcessInstanceKey");
+        indexes.put(
+            table + "_by_process", start("processDefinitionId") + ", startDate NULLS FIRST");
+        indexes.put(table + "_by_business", start("businessId"));
+      }
+      case VARIABLE -> indexes.put(table + "_by_value", start("name") + ", " + start("value"));
+      case DECISION_INSTANCE -> {
+        indexes.put(table + "_by_key", start("decisionEvaluationInstanceKey"));
+        indexes.put(table + "_by_end", END);
+      }
+      default -> {}
+    }
+    return indexes;
+  }
+
+  /// The beginning of a text, as indexes have it.
+  static String start(String text) {
+    return "left(%s, %d)".formatted(text, INDEXED_CHARS);
+  }
+}

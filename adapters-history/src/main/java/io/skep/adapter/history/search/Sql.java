@@ -1,0 +1,40 @@
+package io.skep.adapter.history.search;
+
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A statement that is being put together. What users have given never gets into its text.
+public final class Sql {
+  private final StringBuilder text = new StringBuilder();
+  private final List<Object> parameters = new ArrayList<>();
+
+  /// Adds text.
+  ///
+  /// @param piece of this program's own
+  public Sql add(String piece) {
+    text.append(piece);
+    return this;
+  }
+
+  public Sql add(long number) {
+    text.append(number);
+    return this;
+  }
+
+  /// Adds a value, as a parameter.
+  public Sql bind(Object value) {
+    text.append('?');
+    parameters.add(value);
+    return this;
+  }
+
+  public String text() {
+    return text.toString();
+  }
+
+  public void bindTo(PreparedStatement statement) throws SQLException {
+    for (int i = 0; i < parameters.size(); i++) statement.setObject(i + 1, parameters.get(i));
+  }
+}

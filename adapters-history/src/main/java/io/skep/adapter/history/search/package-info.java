@@ -1,0 +1,2 @@
+/// Searches as SQL.
+package io.skep.adapter.history.search;

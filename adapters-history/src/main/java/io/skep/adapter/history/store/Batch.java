@@ -1,0 +1,122 @@
+package io.skep.adapter.history.store;
+
+import io.skep.domain.search.Entity;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/// What has changed since the index was written last, each item once however much has happened to
+/// it.
+public final class Batch {
+  private final Map<Entity, Part> parts = new EnumMap<>(Entity.class);
+  private int size;
+  private int ended;
+  private boolean isPurged;
+  private final List<Removal> removals = new ArrayList<>();
+
+  /// Of one table. Rows are kept in the order in which they came, which is that of their numbers
+  /// for new ones: the end of a table is the cheapest place to write to.
+  static final class Part {
+    final Table table;
+    final Long2ObjectHashMap<Row> byId = new Long2ObjectHashMap<>();
+    final List<Row> rows = new ArrayList<>();
+
+    Part(Table table) {
+      this.table = table;
+    }
+
+    Row add(long id, boolean isNew) {
+      var row = new Row(table, id, isNew);
+      byId.put(id, row);
+      rows.add(row);
+      return row;
+    }
+  }
+
+  public Batch() {
+    for (Entity entity : Entity.values()) parts.put(entity, new Part(Table.of(entity)));
+  }
+
+  /// How many items have changed.
+  public int size() {
+    return size;
+  }
+
+  /// An item that begins.
+  public Row begin(Entity entity, long id) {
+    Row changed = get(entity, id);
+    if (changed != null) {
+      changed.begin();
+      return changed;
+    }
+    size++;
+    return parts.get(entity).add(id, true);
+  }
+
+  /// An item that was there, or began in this batch.
+  public Row change(Entity entity, long id) {
+    Row row = get(entity, id);
+    if (row != null) return row;
+    size++;
+    return parts.get(entity).add(id, false);
+  }
+
+  /// The item if it has changed in this batch, else `null`.
+  public Row get(Entity entity, long id) {
+    return parts.get(entity).byId.get(id);
+  }
+
+  /// An item that is gone.
+  public void remove(Entity entity, long id) {
+    change(entity, id).remove();
+  }
+
+  /// A process instance has ended.
+  public void countEnd() {
+    ended++;
+  }
+
+  /// How many process instances have ended.
+  public int ended() {
+    return ended;
+  }
+
+  /// Something was deleted by a user, wherever it is by now.
+  public void delete(Removal.Kind kind, long what) {
+    removals.add(new Removal(kind, what));
+  }
+
+  /// What was deleted.
+  public List<Removal> removals() {
+    return removals;
+  }
+
+  /// Everything is gone, whenever it was written. What comes next begins anew.
+  public void purge() {
+    clear();
+    isPurged = true;
+  }
+
+  public boolean isPurged() {
+    return isPurged;
+  }
+
+  Iterable<Part> parts() {
+    return parts.values();
+  }
+
+  /// Forgets everything, and keeps the room that it took.
+  public void clear() {
+    size = 0;
+    ended = 0;
+    isPurged = false;
+    removals.clear();
+    for (Part part : parts.values()) {
+      if (part.rows.isEmpty()) continue;
+      part.rows.clear();
+      part.byId.clear();
+    }
+  }
+}

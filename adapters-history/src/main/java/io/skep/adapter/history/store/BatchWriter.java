@@ -1,0 +1,151 @@
+package io.skep.adapter.history.store;
+
+import io.skep.domain.search.Entity;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.sql.Types;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Writes batches. Statements name just the columns that a row sets, and are kept: nearly all items
+/// of a table are written by a few of them.
+public final class BatchWriter {
+  private static final int MAX_STATEMENTS = 100;
+
+  /// So many new rows go into one statement: to call the library costs as much as the row.
+  private static final int TOGETHER = 32;
+
+  private static final Table VARIABLES = Table.of(Entity.VARIABLE);
+  private static final int NAME = VARIABLES.column("name");
+  private static final int VALUE = VARIABLES.column("value");
+
+  private final Connection connection;
+  private final ValueIndex values;
+  private final Map<Form, PreparedStatement> statements =
+      new LinkedHashMap<>(64, 0.75f, true) {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Form, PreparedStatement> eldest) {
+          if (size() <= MAX_STATEMENTS) return false;
+          close(eldest.getValue());
+          return true;
+        }
+      };
+
+  /// New rows of a table, by the columns that they set.
+  private final Map<Long, List<Row>> added = new LinkedHashMap<>();
+
+  /// @param columns a bit each
+  /// @param rows how many
+  private record Form(Table table, Action action, long columns, int rows) {}
+
+  private enum Action {
+    INSERT,
+    UPDATE,
+    DELETE
+  }
+
+  public BatchWriter(Connection connection) throws SQLException {
+    this.connection = connection;
+    this.values = new ValueIndex(connection);
+  }
+
+  private static void close(PreparedStatement statement) {
+    try {
+      statement.close();
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /// Writes all that has changed, within the transaction that is open.
+  public void write(Batch batch) throws SQLException {
+    if (batch.isPurged()) purge();
+    for (Batch.Part part : batch.parts()) {
+      if (part.rows.isEmpty()) continue;
+      for (Row row : part.rows) {
+        if (row.isRemoved()) run(part.table, Action.DELETE, 0, List.of(row));
+        else if (row.isNew()) added.computeIfAbsent(row.set(), _ -> new ArrayList<>()).add(row);
+        else if (row.set() != 0) run(part.table, Action.UPDATE, row.set(), List.of(row));
+      }
+      for (var alike : added.entrySet()) insert(part.table, alike.getKey(), alike.getValue());
+      added.clear();
+      if (part.table == VARIABLES) noteValues(part.rows);
+    }
+    values.write();
+  }
+
+  private void noteValues(List<Row> variables) throws SQLException {
+    for (Row row : variables)
+      if (!row.isRemoved() && row.text(NAME) != null && row.text(VALUE) != null)
+        values.add(row.id(), row.text(NAME), row.text(VALUE));
+  }
+
+  private void insert(Table table, long columns, List<Row> rows) throws SQLException {
+    int i = 0;
+    for (; i + TOGETHER <= rows.size(); i += TOGETHER)
+      run(table, Action.INSERT, columns, rows.subList(i, i + TOGETHER));
+    for (; i < rows.size(); i++) run(table, Action.INSERT, columns, rows.subList(i, i + 1));
+  }
+
+  private void purge() throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("DELETE FROM " + ValueIndex.TABLE);
+      for (Entity entity : Entity.values())
+        if (!Table.of(entity).isView()) statement.execute("DELETE FROM " + Table.of(entity).name());
+    }
+  }
+
+  private PreparedStatement prepare(Form form) {
+    try {
+      return connection.prepareStatement(sql(form));
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /// The number of a row is its last parameter in all of them.
+  private static String sql(Form form) {
+    String table = form.table.name();
+    var names = new ArrayList<String>();
+    List<Table.Column> all = form.table.columns();
+    for (int i = 0; i < all.size(); i++)
+      if ((form.columns & 1L << i) != 0) names.add(all.get(i).name());
+    return switch (form.action) {
+      case INSERT -> {
+        names.add("id");
+        String row = "(" + String.join(",", Collections.nCopies(names.size(), "?")) + ")";
+        yield "INSERT OR REPLACE INTO %s(%s) VALUES %s"
+            .formatted(
+                table,
+                String.join(", ", names),
+                String.join(",", Collections.nCopies(form.rows, row)));
+      }
+      case UPDATE ->
+          "UPDATE %s SET %s = ? WHERE id = ?".formatted(table, String.join(" = ?, ", names));
+      case DELETE -> "DELETE FROM %s WHERE id = ?".formatted(table);
+    };
+  }
+
+  private void run(Table table, Action action, long columns, List<Row> rows) throws SQLException {
+    PreparedStatement statement =
+        statements.computeIfAbsent(new Form(table, action, columns, rows.size()), this::prepare);
+    int parameter = 1;
+    for (int i = 0; i < rows.size(); i++) {
+      Row row = rows.get(i);
+      for (long left = columns; left != 0; left &= left - 1) {
+        int column = Long.numberOfTrailingZeros(left);
+        if (row.isEmpty(column)) statement.setNull(parameter++, Types.NULL);
+        else if (table.columns().get(column).isText())
+          statement.setString(parameter++, row.text(column));
+        else statement.setLong(parameter++, row.number(column));
+      }
+      statement.setLong(parameter++, row.id());
+    }
+    statement.executeUpdate();
+  }
+}

@@ -1,0 +1,105 @@
+package io.skep.adapter.history.store;
+
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteConfig.SynchronousMode;
+import org.sqlite.SQLiteOpenMode;
+
+/// The files of a partition's index. One connection writes; others read beside it.
+public final class Database {
+  /// Larger pages than usual: rows are written in the order of their numbers, and many fit.
+  private static final int PAGE_BYTES = 16_384;
+
+  private static final int WRITER_CACHE_KB = 8_192;
+  private static final int READER_CACHE_KB = 2_048;
+
+  /// How many pages are written to the log in front of the file before they are moved there.
+  private static final int LOG_PAGES = 1_000;
+
+  private static final int BUSY_MS = 10_000;
+
+  private final Path file;
+
+  /// @param file need not be there
+  public Database(Path file) {
+    this.file = file;
+  }
+
+  public boolean exists() {
+    return Files.exists(file);
+  }
+
+  /// Opens the only connection that writes. Makes the file if it is not there, for the user of this
+  /// process alone.
+  public Connection openForWriting() throws SQLException, IOException {
+    prepareFile();
+    var config = new SQLiteConfig();
+    // The log of the partition is the truth: what is lost with the machine is indexed again.
+    config.setSynchronous(SynchronousMode.NORMAL);
+    config.setCacheSize(-WRITER_CACHE_KB);
+    config.setBusyTimeout(BUSY_MS);
+    config.setPragma(SQLiteConfig.Pragma.JOURNAL_SIZE_LIMIT, "67108864");
+    Connection connection = config.createConnection("jdbc:sqlite:" + file);
+    try (Statement statement = connection.createStatement()) {
+      // In this order: the size is fixed by the first thing that is written.
+      statement.execute("PRAGMA page_size = " + PAGE_BYTES);
+      statement.execute("PRAGMA journal_mode = WAL");
+      statement.execute("PRAGMA wal_autocheckpoint = " + LOG_PAGES);
+    }
+    return connection;
+  }
+
+  /// Opens a connection that cannot change anything.
+  public Connection openForReading() throws SQLException {
+    var config = new SQLiteConfig();
+    config.setReadOnly(true);
+    config.setOpenMode(SQLiteOpenMode.READONLY);
+    config.setCacheSize(-READER_CACHE_KB);
+    config.setBusyTimeout(BUSY_MS);
+    return config.createConnection("jdbc:sqlite:" + file);
+  }
+
+  /// SQLite gives the files beside it the same permissions.
+  private void prepareFile() throws IOException {
+    Files.createDirectories(file.getParent(), ownerOnly("rwx------"));
+    NativeLibrary.load(file.getParent());
+    if (!Files.exists(file)) Files.createFile(file, ownerOnly("rw-------"));
+  }
+
+  private static FileAttribute<?>[] ownerOnly(String permissions) {
+    if (!FileSystems.getDefault().supportedFileAttributeViews().contains("posix"))
+      return new FileAttribute<?>[0];
+    return new FileAttribute<?>[] {
+      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
+    };
+  }
+
+  /// The version that its tables have, 0 if there are none.
+  public static int version(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet version = statement.executeQuery("PRAGMA user_version")) {
+      return version.next() ? version.getInt(1) : 0;
+    }
+  }
+
+  /// Deletes everything. Nobody may have it open.
+  public void delete() throws IOException {
+    for (String end : List.of("", "-wal", "-shm"))
+      Files.deleteIfExists(file.resolveSibling(file.getFileName() + end));
+  }
+
+  @Override
+  public String toString() {
+    return file.toString();
+  }
+}

@@ -1,0 +1,162 @@
+package io.skep.adapter.history.store;
+
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Field;
+import io.skep.domain.search.FieldType;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/// Where the value of a field is, as SQL. Most are columns of the item's own row. What all items at
+/// one element of a process have in common stands once, in the table `place`; and some things are
+/// known to other tables. An `@` in the expressions here stands for the item's row.
+public final class FieldSource {
+  private static final String ROOT = "rootProcessInstanceKey";
+
+  /// What is told by the element of a process at which an item is.
+  private static final Set<Entity> WITH_PLACE =
+      EnumSet.of(
+          Entity.PROCESS_INSTANCE,
+          Entity.ELEMENT_INSTANCE,
+          Entity.INCIDENT,
+          Entity.JOB,
+          Entity.USER_TASK,
+          Entity.MESSAGE_SUBSCRIPTION,
+          Entity.CORRELATED_MESSAGE_SUBSCRIPTION,
+          Entity.SEQUENCE_FLOW,
+          Entity.EVENT_SUBSCRIPTION,
+          Entity.WAIT_STATE);
+
+  private static final Set<String> OF_PLACE =
+      Set.of(
+          "processDefinitionKey",
+          "processDefinitionId",
+          "processDefinitionName",
+          "processDefinitionVersion",
+          "processDefinitionVersionTag",
+          "elementId",
+          "elementName",
+          "tenantId");
+
+  private static final Map<String, String> OF_PLACE_BY_OTHER_NAME =
+      Map.of(
+          "ELEMENT_INSTANCE.type", "elementType",
+          "USER_TASK.name", "elementName",
+          "USER_TASK.processName", "processDefinitionName",
+          "WAIT_STATE.bpmnProcessId", "processDefinitionId",
+          "WAIT_STATE.elementType", "elementType");
+
+  private static final String HAS_INCIDENT = "PROCESS_INSTANCE.hasIncident";
+  private static final Map<String, String> COMPUTED = computed();
+
+  /// What is known of items for which a field is true, and finds them fast.
+  private static final Map<String, String> IF_TRUE =
+      Map.of(
+          HAS_INCIDENT,
+          "@.id IN " + StuckInstances.ALL,
+          "ELEMENT_INSTANCE.hasIncident",
+          "@.processInstanceKey IN " + StuckInstances.ALL);
+
+  /// A column that is left empty if it has the most likely value.
+  private static final String OR_ELSE = "coalesce(@";
+
+  private FieldSource() {}
+
+  private static Map<String, String> computed() {
+    // An incident that nobody has resolved has the first of the states.
+    String incidents = "SELECT %s FROM incident o WHERE o.state = 0 AND o.processInstanceKey = ";
+    String ofElement = incidents + "@.processInstanceKey AND o.elementInstanceKey = @.id";
+    var all = new HashMap<String, String>();
+    all.put(HAS_INCIDENT, StuckInstances.contain("@.id"));
+    all.put("PROCESS_INSTANCE.rootProcessInstanceKey", "coalesce(@.rootProcessInstanceKey, @.id)");
+    all.put(
+        "ELEMENT_INSTANCE.hasIncident",
+        ("(EXISTS(%s) OR EXISTS(SELECT 1 FROM process_instance e"
+                + " WHERE e.parentProcessInstanceKey = @.processInstanceKey"
+                + " AND e.parentElementInstanceKey = @.id AND %s))")
+            .formatted(ofElement.formatted("1"), StuckInstances.contain("e.id")));
+    all.put("ELEMENT_INSTANCE.incidentKey", "(" + ofElement.formatted("min(o.id)") + ")");
+    String tenant = ofInstance("(SELECT p.tenantId FROM place p WHERE p.id = o.place)");
+    all.put("VARIABLE.tenantId", tenant);
+    all.put("VARIABLE_VALUE.tenantId", tenant);
+    // One number tells both the flow and the process.
+    all.put(
+        "SEQUENCE_FLOW.sequenceFlowId",
+        "(SELECT @.processInstanceKey || '_' || p.elementId FROM place p WHERE p.id = @.place)");
+    all.put("USER_TASK.tags", ofInstance("o.tags"));
+    all.put("JOB.worker", "coalesce(@.worker, '')");
+    all.put("JOB.customHeaders", "coalesce(@.customHeaders, '{}')");
+    all.put("USER_TASK.customHeaders", "coalesce(@.customHeaders, '{}')");
+    all.put(
+        "PROCESS_DEFINITION.isLatestVersion",
+        "(@.state = 0 AND " + isLatest("processDefinitionId", " AND o.state = 0") + ")");
+    all.put("DECISION_DEFINITION.isLatestVersion", isLatest("decisionDefinitionId", ""));
+    all.put("FORM.isLatestVersion", isLatest("formId", ""));
+    return all;
+  }
+
+  private static String ofInstance(String expression) {
+    return "(SELECT " + expression + " FROM process_instance o WHERE o.id = @.processInstanceKey)";
+  }
+
+  private static String isLatest(String id, String andOther) {
+    return "(NOT EXISTS(SELECT 1 FROM @table o WHERE o.%s = @.%s AND o.tenantId = @.tenantId AND o.version > @.version%s))"
+        .formatted(id, id, andOther);
+  }
+
+  static boolean hasPlace(Entity entity) {
+    return WITH_PLACE.contains(entity);
+  }
+
+  /// Whether an item's row has a column for it.
+  static boolean isOwnColumn(Entity entity, Field field) {
+    if (isRowNumber(entity, field) || placeColumn(entity, field) != null) return false;
+    String computed = COMPUTED.get(nameOf(entity, field));
+    return computed == null ? !field.name().equals(ROOT) : computed.startsWith(OR_ELSE);
+  }
+
+  private static String nameOf(Entity entity, Field field) {
+    return entity.name() + '.' + field.name();
+  }
+
+  /// Whether the value is the number of the row.
+  public static boolean isRowNumber(Entity entity, Field field) {
+    return field.equals(entity.key())
+        && field.type() == FieldType.KEY
+        && entity != Entity.CORRELATED_MESSAGE_SUBSCRIPTION
+        && entity != Entity.BATCH_OPERATION_ITEM;
+  }
+
+  /// The column of `place` that has the value, or `null` if it is no matter of the place.
+  public static String placeColumn(Entity entity, Field field) {
+    if (!hasPlace(entity)) return null;
+    String other = OF_PLACE_BY_OTHER_NAME.get(nameOf(entity, field));
+    return other != null ? other : OF_PLACE.contains(field.name()) ? field.name() : null;
+  }
+
+  /// A condition that holds for all items for which a field is true, and for few others; `null` if
+  /// none is known.
+  ///
+  /// @param row the name that the statement gives to the item's row
+  public static String ifTrue(Entity entity, Field field, String row) {
+    String condition = IF_TRUE.get(nameOf(entity, field));
+    return condition == null ? null : condition.replace("@", row);
+  }
+
+  /// The value as an SQL expression.
+  ///
+  /// @param row the name that the statement gives to the item's row
+  public static String expression(Entity entity, Field field, String row) {
+    if (isRowNumber(entity, field)) return row + ".id";
+    String ofPlace = placeColumn(entity, field);
+    if (ofPlace != null)
+      return "(SELECT p.%s FROM place p WHERE p.id = %s.place)".formatted(ofPlace, row);
+    String computed = COMPUTED.get(nameOf(entity, field));
+    if (computed == null && field.name().equals(ROOT))
+      computed = ofInstance("coalesce(o.rootProcessInstanceKey, o.id)");
+    return computed == null
+        ? row + '.' + field.name()
+        : computed.replace("@table", Table.of(entity).name()).replace("@", row);
+  }
+}

@@ -1,0 +1,29 @@
+package io.skep.adapter.history.store;
+
+import java.util.List;
+
+/// What need not be kept in the files any more.
+///
+/// @param instances process instances that have ended, with all that belongs to them
+/// @param decisions those that no process has asked for, by their numbers
+public record Leaving(List<Instance> instances, List<Long> decisions) {
+
+  /// A process instance that has ended.
+  ///
+  /// @param startMs epoch milliseconds, as is `endMs`
+  /// @param endMs 0 if it was deleted
+  public record Instance(long key, long startMs, long endMs) {}
+
+  public boolean isEmpty() {
+    return instances.isEmpty() && decisions.isEmpty();
+  }
+
+  /// Whether there are as many as there may be at once.
+  boolean isFull(int limit) {
+    return instances.size() == limit || decisions.size() == limit;
+  }
+
+  public List<Long> instanceKeys() {
+    return instances.stream().map(Instance::key).toList();
+  }
+}

@@ -1,0 +1,119 @@
+package io.skep.adapter.history.store;
+
+import io.skep.domain.engine.deployment.ProcessDefinition;
+import io.skep.domain.engine.element.Element;
+import io.skep.domain.engine.element.ElementType;
+import io.skep.domain.engine.element.Flow;
+import io.skep.domain.engine.element.Place;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Field;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.collections.Long2LongHashMap;
+
+/// The elements of processes, each with a number. Items refer to them, so that names and ids are
+/// written once and not with everything that happens there.
+public final class Places {
+  /// The number of an element is that of its process, shifted, and its index in the model.
+  private static final int ELEMENT_BITS = 20;
+
+  private static final long NONE = -1;
+  private static final Field TYPE = Entity.ELEMENT_INSTANCE.field("type");
+
+  private final Long2LongHashMap numbers = new Long2LongHashMap(NONE);
+  private final List<ProcessDefinition> added = new ArrayList<>();
+
+  /// Reads which processes are known.
+  public Places(Connection connection) throws SQLException {
+    String roots =
+        "SELECT id >> %1$d, processDefinitionKey FROM place WHERE id & (1 << %1$d) - 1 = 0"
+            .formatted(ELEMENT_BITS);
+    try (Statement statement = connection.createStatement();
+        ResultSet known = statement.executeQuery(roots)) {
+      while (known.next()) numbers.put(known.getLong(2), known.getLong(1));
+    }
+  }
+
+  /// The number of the element at which an instance is.
+  public long of(Place place) {
+    return of(place.definition(), place.element().index());
+  }
+
+  /// The number of an element of a process; 0 is the index of the process itself.
+  public long of(ProcessDefinition definition, int element) {
+    long number = numbers.get(definition.key());
+    if (number == NONE) {
+      number = numbers.size() + 1L;
+      numbers.put(definition.key(), number);
+      added.add(definition);
+    }
+    return number << ELEMENT_BITS | element;
+  }
+
+  /// The number of a flow, which comes after those of the elements.
+  public long of(ProcessDefinition definition, Flow flow) {
+    return of(definition, index(definition, flow));
+  }
+
+  private static int index(ProcessDefinition definition, Flow flow) {
+    return definition.model().elements().size() + flow.index();
+  }
+
+  /// Writes what has been asked for and was not there, within the transaction that is open.
+  ///
+  /// @see #written
+  public void write(Connection connection) throws SQLException {
+    if (added.isEmpty()) return;
+    try (PreparedStatement insert =
+        connection.prepareStatement("INSERT OR REPLACE INTO place VALUES(?,?,?,?,?,?,?,?,?,?)")) {
+      for (ProcessDefinition definition : added) write(definition, insert);
+    }
+  }
+
+  /// Everything that refers to them is gone.
+  public void purge() {
+    numbers.clear();
+    added.clear();
+  }
+
+  /// The transaction is committed.
+  public void written() {
+    added.clear();
+  }
+
+  private void write(ProcessDefinition definition, PreparedStatement insert) throws SQLException {
+    BpmnFile file = BpmnFile.read(definition.deployed().resource());
+    for (Element element : definition.model().elements())
+      write(definition, element.index(), element.id(), element.type(), file, insert);
+    for (Flow flow : definition.model().flows())
+      write(
+          definition, index(definition, flow), flow.id(), ElementType.SEQUENCE_FLOW, file, insert);
+  }
+
+  private void write(
+      ProcessDefinition definition,
+      int index,
+      String id,
+      ElementType type,
+      BpmnFile file,
+      PreparedStatement insert)
+      throws SQLException {
+    String versionTag = definition.model().versionTag();
+    insert.setLong(1, of(definition, index));
+    insert.setLong(2, definition.key());
+    insert.setString(3, definition.bpmnProcessId());
+    insert.setString(4, file.name(definition.bpmnProcessId()));
+    insert.setInt(5, definition.version());
+    insert.setString(6, versionTag.isEmpty() ? null : versionTag);
+    insert.setString(7, definition.tenantId());
+    insert.setString(8, id);
+    insert.setString(9, file.name(id));
+    insert.setInt(10, TYPE.choices().indexOf(type.name()));
+    insert.executeUpdate();
+  }
+}

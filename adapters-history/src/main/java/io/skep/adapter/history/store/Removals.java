@@ -1,0 +1,67 @@
+package io.skep.adapter.history.store;
+
+import io.skep.domain.engine.store.Numbered;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Keeps in the files what was deleted there and is still to be deleted elsewhere.
+public final class Removals {
+  private static final String TABLE = "removed";
+
+  private Removals() {}
+
+  static void createTable(Statement statement) throws SQLException {
+    statement.execute(
+        "CREATE TABLE IF NOT EXISTS "
+            + TABLE
+            + "(kind INTEGER, what INTEGER, PRIMARY KEY(kind, what)) WITHOUT ROWID");
+  }
+
+  /// Gives all of them.
+  static List<Removal> read(Connection connection) throws SQLException {
+    return read(connection, -1);
+  }
+
+  /// Gives the first of them, in the order of their kinds.
+  ///
+  /// @param limit how many at most, a negative number for all
+  public static List<Removal> read(Connection connection, int limit) throws SQLException {
+    var removals = new ArrayList<Removal>();
+    try (Statement statement = connection.createStatement();
+        ResultSet all =
+            statement.executeQuery(
+                "SELECT kind, what FROM %s ORDER BY kind, what LIMIT %d".formatted(TABLE, limit))) {
+      while (all.next())
+        removals.add(
+            new Removal(Numbered.of(all.getInt(1), Removal.Kind.values()), all.getLong(2)));
+    }
+    return removals;
+  }
+
+  /// Notes them, within the transaction that is open.
+  public static void add(Connection connection, List<Removal> removals) throws SQLException {
+    run(connection, "INSERT OR IGNORE INTO " + TABLE + " VALUES(?, ?)", removals);
+  }
+
+  /// They are deleted elsewhere, too.
+  public static void done(Connection connection, List<Removal> removals) throws SQLException {
+    run(connection, "DELETE FROM " + TABLE + " WHERE kind = ? AND what = ?", removals);
+  }
+
+  private static void run(Connection connection, String sql, List<Removal> removals)
+      throws SQLException {
+    if (removals.isEmpty()) return;
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      for (Removal removal : removals) {
+        statement.setInt(1, removal.kind().number());
+        statement.setLong(2, removal.what());
+        statement.executeUpdate();
+      }
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package io.skep.adapter.history.store;
+
+/// What a batch is going to write of an item: all of a new one, or what has changed of one that is
+/// there.
+public final class Row {
+  private final Table table;
+  private final long id;
+  private final long[] numbers;
+
+  /// `null` as long as no text is set.
+  private String[] texts;
+
+  /// Columns that have been set, a bit each.
+  private long set;
+
+  /// Columns that have been set to no value, a bit each.
+  private long empty;
+
+  private boolean isNew;
+  private boolean isRemoved;
+
+  Row(Table table, long id, boolean isNew) {
+    this.table = table;
+    this.id = id;
+    this.isNew = isNew;
+    this.numbers = new long[table.columns().size()];
+  }
+
+  Table table() {
+    return table;
+  }
+
+  public long id() {
+    return id;
+  }
+
+  /// Whether the item began in this batch.
+  public boolean isNew() {
+    return isNew;
+  }
+
+  /// It was changed before it was said to begin.
+  void begin() {
+    isNew = true;
+    isRemoved = false;
+  }
+
+  boolean isRemoved() {
+    return isRemoved;
+  }
+
+  void remove() {
+    isRemoved = true;
+  }
+
+  boolean isEmpty(int column) {
+    return (empty & 1L << column) != 0;
+  }
+
+  /// Columns that have a value to be written, a bit each.
+  long set() {
+    return set;
+  }
+
+  public boolean isSet(int column) {
+    return (set & 1L << column) != 0;
+  }
+
+  /// The number that was set, 0 if none was.
+  public long number(int column) {
+    return numbers[column];
+  }
+
+  /// The text that was set, `null` if none was.
+  public String text(int column) {
+    return texts == null ? null : texts[column];
+  }
+
+  public Row set(int column, long number) {
+    numbers[column] = number;
+    set |= 1L << column;
+    empty &= ~(1L << column);
+    return this;
+  }
+
+  public Row set(int column, boolean flag) {
+    return set(column, flag ? 1 : 0);
+  }
+
+  /// Sets a text, or takes it away if it is `null`.
+  public Row set(int column, String text) {
+    if (text == null) return clear(column);
+    if (texts == null) texts = new String[numbers.length];
+    texts[column] = text;
+    set |= 1L << column;
+    empty &= ~(1L << column);
+    return this;
+  }
+
+  /// Takes a value away: the item has none from now on.
+  public Row clear(int column) {
+    set |= 1L << column;
+    empty |= 1L << column;
+    return this;
+  }
+}

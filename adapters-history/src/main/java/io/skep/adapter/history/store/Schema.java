@@ -1,0 +1,142 @@
+package io.skep.adapter.history.store;
+
+import io.skep.domain.search.Entity;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Makes the tables, and adds the columns of fields that are new.
+public final class Schema {
+  /// Raised if what is there cannot be read any more. Then the index is built anew, and what has
+  /// ended before is lost; so add columns rather than give one another meaning.
+  public static final int VERSION = 2;
+
+  /// The states of process instances that have not ended, by their numbers. An index is limited to
+  /// them: SQLite uses it for statements that say the same in the same words.
+  public static final String RUNNING = "0, 3";
+
+  /// Every index slows down the writing, so there is one only where searches would have to look at
+  /// a whole table otherwise. Numbers of rows grow with time, and are an index by themselves.
+  private static final List<String> INDEXES =
+      List.of(
+          "process_instance_start ON process_instance(startDate)",
+          "process_instance_end ON process_instance(endDate)",
+          "process_instance_place ON process_instance(place)",
+          "process_instance_parent ON process_instance(parentProcessInstanceKey)"
+              + " WHERE parentProcessInstanceKey IS NOT NULL",
+          "process_instance_running ON process_instance(startDate) WHERE state IN ("
+              + RUNNING
+              + ")",
+          "element_instance_instance ON element_instance(processInstanceKey)",
+          "element_instance_active ON element_instance(place) WHERE state = 0",
+          "variable_instance ON variable(processInstanceKey)",
+          "variable_value_variable ON variable_value(variableKey)",
+          "variable_value_instance ON variable_value(processInstanceKey)",
+          "incident_instance ON incident(processInstanceKey)",
+          "incident_active ON incident(processInstanceKey, elementInstanceKey) WHERE state = 0",
+          "job_instance ON job(processInstanceKey)",
+          "job_open ON job(type) WHERE endTime IS NULL",
+          "user_task_instance ON user_task(processInstanceKey)",
+          "user_task_open ON user_task(creationDate) WHERE completionDate IS NULL",
+          "message_subscription_instance ON message_subscription(processInstanceKey)",
+          "correlated_instance ON correlated_message_subscription(processInstanceKey)",
+          "decision_instance_instance ON decision_instance(processInstanceKey)",
+          "decision_instance_key ON decision_instance(decisionEvaluationInstanceKey)",
+          "process_definition_id ON process_definition(processDefinitionId)",
+          "decision_definition_id ON decision_definition(decisionDefinitionId)",
+          "form_id ON form(formId)",
+          "place_definition ON place(processDefinitionId)");
+
+  /// A row for each flow that an instance has taken.
+  private static final String FLOWS =
+      "SELECT i.id + f.key AS id, f.value AS place, i.id AS processInstanceKey"
+          + " FROM process_instance i, json_each('[' || i.flows || ']') f";
+
+  private Schema() {}
+
+  /// Whether an instance with one of these states has not ended.
+  ///
+  /// @param states their numbers, rising, with `, ` in between
+  public static boolean areRunning(String states) {
+    return !states.isEmpty() && RUNNING.contains(states);
+  }
+
+  /// Brings an open database to what this version needs.
+  public static void prepare(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      dropOtherVersions(statement);
+      statement.execute(
+          "CREATE TABLE IF NOT EXISTS progress(id INTEGER PRIMARY KEY, position INTEGER)");
+      // The position, and the time of its turn.
+      statement.execute("INSERT OR IGNORE INTO progress VALUES(1, 0), (2, 0)");
+      statement.execute(
+          "CREATE TABLE IF NOT EXISTS place(id INTEGER PRIMARY KEY, processDefinitionKey INTEGER,"
+              + " processDefinitionId TEXT, processDefinitionName TEXT,"
+              + " processDefinitionVersion INTEGER, processDefinitionVersionTag TEXT,"
+              + " tenantId TEXT, elementId TEXT, elementName TEXT, elementType INTEGER)");
+      for (Entity entity : Entity.values())
+        if (!Table.of(entity).isView()) prepare(Table.of(entity), statement);
+      ValueIndex.createTable(statement);
+      Removals.createTable(statement);
+      prepareView(Entity.WAIT_STATE, WaitStates.select(), statement);
+      prepareView(Entity.SEQUENCE_FLOW, FLOWS, statement);
+      prepareIndexes(statement);
+      statement.execute("PRAGMA user_version = " + VERSION);
+    }
+  }
+
+  private static void dropOtherVersions(Statement statement) throws SQLException {
+    try (ResultSet found = statement.executeQuery("PRAGMA user_version")) {
+      int version = found.next() ? found.getInt(1) : 0;
+      // A new file has 0.
+      if (version == 0 || version == VERSION) return;
+    }
+    var tables = new ArrayList<String>();
+    try (ResultSet found =
+        statement.executeQuery("SELECT name FROM sqlite_master WHERE type = 'table'")) {
+      while (found.next()) tables.add(found.getString(1));
+    }
+    for (String table : tables) statement.execute("DROP TABLE \"%s\"".formatted(table));
+  }
+
+  /// Makes those that are missing, and takes away what other versions had.
+  private static void prepareIndexes(Statement statement) throws SQLException {
+    var missing = new ArrayList<>(INDEXES.stream().map("CREATE INDEX "::concat).toList());
+    var others = new ArrayList<String>();
+    try (ResultSet found =
+        statement.executeQuery(
+            "SELECT name, sql FROM sqlite_master WHERE type = 'index' AND sql IS NOT NULL")) {
+      while (found.next()) if (!missing.remove(found.getString(2))) others.add(found.getString(1));
+    }
+    for (String other : others) statement.execute("DROP INDEX " + other);
+    for (String index : missing) statement.execute(index);
+  }
+
+  private static void prepareView(Entity entity, String select, Statement statement)
+      throws SQLException {
+    String name = Table.of(entity).name();
+    statement.execute("DROP VIEW IF EXISTS " + name);
+    statement.execute("CREATE VIEW %s AS %s".formatted(name, select));
+  }
+
+  private static void prepare(Table table, Statement statement) throws SQLException {
+    statement.execute(
+        "CREATE TABLE IF NOT EXISTS %s(id INTEGER PRIMARY KEY)".formatted(table.name()));
+    Set<String> there = new HashSet<>();
+    try (ResultSet columns =
+        statement.executeQuery("PRAGMA table_info(%s)".formatted(table.name()))) {
+      while (columns.next()) there.add(columns.getString("name"));
+    }
+    for (Table.Column column : table.columns()) {
+      if (there.contains(column.name())) continue;
+      statement.execute(
+          "ALTER TABLE %s ADD COLUMN %s %s"
+              .formatted(table.name(), column.name(), column.isText() ? "TEXT" : "INTEGER"));
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package io.skep.adapter.history.store;
+
+import io.skep.domain.search.Entity;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+
+/// Reads single values of items that were written before.
+public final class StoredValues {
+  private final Connection connection;
+  private final Map<String, PreparedStatement> statements = new HashMap<>();
+
+  @FunctionalInterface
+  private interface Value<T> {
+    T of(ResultSet found) throws SQLException;
+  }
+
+  public StoredValues(Connection connection) {
+    this.connection = connection;
+  }
+
+  /// The number in a column of an item's row, 0 if there is none.
+  public long number(Entity entity, long id, int column) {
+    Long number = read(entity, id, column, found -> found.getLong(1));
+    return number == null ? 0 : number;
+  }
+
+  /// The text in a column of an item's row, `null` if there is none.
+  public String text(Entity entity, long id, int column) {
+    return read(entity, id, column, found -> found.getString(1));
+  }
+
+  private <T> T read(Entity entity, long id, int column, Value<T> value) {
+    Table table = Table.of(entity);
+    String sql =
+        "SELECT %s FROM %s WHERE id = ?"
+            .formatted(table.columns().get(column).name(), table.name());
+    try {
+      PreparedStatement statement = statements.get(sql);
+      if (statement == null) {
+        statement = connection.prepareStatement(sql);
+        statements.put(sql, statement);
+      }
+      statement.setLong(1, id);
+      try (ResultSet found = statement.executeQuery()) {
+        return found.next() ? value.of(found) : null;
+      }
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

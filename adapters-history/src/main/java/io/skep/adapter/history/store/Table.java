@@ -1,0 +1,100 @@
+package io.skep.adapter.history.store;
+
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Field;
+import io.skep.domain.search.FieldType;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/// The table of an [Entity]: a row for each item, and a column for each field whose value is not
+/// known from elsewhere, see [FieldSource].
+///
+/// A row is told by a number, which is the item's key if that is one. New fields become new columns
+/// of tables that are there already, see [Schema].
+public final class Table {
+  /// The column that refers to [Places].
+  public static final String PLACE = "place";
+
+  /// The column of process instances with the flows that they have taken: their places, each once,
+  /// with commas in between. Rows of their own would be a quarter of all rows.
+  public static final String FLOWS = "flows";
+
+  private static final Map<Entity, Table> ALL = all();
+
+  private final Entity entity;
+  private final String name;
+  private final List<Column> columns = new ArrayList<>();
+
+  /// @param isText whether it holds texts, else whole numbers
+  record Column(String name, boolean isText) {}
+
+  private Table(Entity entity) {
+    this.entity = entity;
+    this.name = entity.name().toLowerCase(Locale.ROOT);
+    if (FieldSource.hasPlace(entity)) columns.add(new Column(PLACE, false));
+    if (entity == Entity.PROCESS_INSTANCE) columns.add(new Column(FLOWS, true));
+    for (Field field : entity.fields())
+      if (FieldSource.isOwnColumn(entity, field))
+        columns.add(new Column(field.name(), isText(field.type())));
+  }
+
+  private static Map<Entity, Table> all() {
+    var all = new EnumMap<Entity, Table>(Entity.class);
+    for (Entity entity : Entity.values()) all.put(entity, new Table(entity));
+    return all;
+  }
+
+  private static boolean isText(FieldType type) {
+    return switch (type) {
+      case TEXT, TEXTS, JSON -> true;
+      case CHOICE, KEY, INTEGER, DATE, BOOLEAN -> false;
+    };
+  }
+
+  public static Table of(Entity entity) {
+    return ALL.get(entity);
+  }
+
+  public Entity entity() {
+    return entity;
+  }
+
+  public String name() {
+    return name;
+  }
+
+  /// Whether it only shows what stands in others, so that nothing is written to it.
+  public boolean isView() {
+    return entity == Entity.WAIT_STATE || entity == Entity.SEQUENCE_FLOW;
+  }
+
+  List<Column> columns() {
+    return columns;
+  }
+
+  /// Whether its rows belong to process instances, and are of no use without them.
+  public boolean isOfInstances() {
+    return entity != Entity.PROCESS_INSTANCE && !isView() && hasColumn("processInstanceKey");
+  }
+
+  public boolean hasColumn(String name) {
+    return columns.stream().anyMatch(column -> column.name().equals(name));
+  }
+
+  /// The place of a column in rows.
+  ///
+  /// @throws IllegalArgumentException if there is none of this name
+  public int column(String name) {
+    for (int i = 0; i < columns.size(); i++) if (columns.get(i).name().equals(name)) return i;
+    throw new IllegalArgumentException(
+        "Expected a column of %s, but it is '%s'".formatted(this.name, name));
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

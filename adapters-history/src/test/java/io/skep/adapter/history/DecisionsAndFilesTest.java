@@ -1,0 +1,91 @@
+package io.skep.adapter.history;
+
+import static io.skep.domain.engine.EngineFixture.TENANT;
+import static io.skep.domain.engine.EngineFixture.json;
+import static io.skep.domain.engine.FakeDecisions.decisions;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.batch.BatchCommand.ContinueBatches;
+import io.skep.domain.engine.batch.BatchCommand.CreateBatch;
+import io.skep.domain.engine.batch.BatchItem;
+import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.engine.batch.BatchWork;
+import io.skep.domain.engine.decision.DecisionCommand.EvaluateDecision;
+import io.skep.domain.engine.deployment.DeploymentCommand.DeleteResource;
+import io.skep.domain.engine.deployment.ResourceKind;
+import io.skep.domain.expression.ProcessReader.Document;
+import io.skep.domain.search.Condition;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Hit;
+import io.skep.domain.search.Page;
+import io.skep.domain.search.Search;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What is there without a process.
+class DecisionsAndFilesTest {
+  @TempDir private Path directory;
+  private HistoryFixture fixture;
+  private EngineFixture engine;
+
+  @BeforeEach
+  void open() {
+    fixture = new HistoryFixture(directory.resolve("history"));
+    engine = fixture.engine;
+  }
+
+  @AfterEach
+  void close() {
+    fixture.close();
+  }
+
+  private List<Hit> decisionInstances() {
+    var all =
+        new Search(Entity.DECISION_INSTANCE, Condition.ALWAYS, List.of(), Page.first(10), false);
+    return fixture.search(all).hits();
+  }
+
+  @Test
+  void shouldForgetDecisionsThatABatchDeletes() {
+    // given
+    engine.deploy(engine.file("rules.dmn", decisions("rules", "pick")));
+    // Of these it is known that they have failed.
+    engine.process(new EvaluateDecision("pick", 0, json("{}"), TENANT));
+    engine.process(new EvaluateDecision("pick", 0, json("{}"), TENANT));
+    List<Hit> both = decisionInstances();
+    long first = both.getFirst().id();
+
+    // when
+    var work = BatchWork.of(BatchType.DELETE_DECISION_INSTANCE);
+    engine.process(new CreateBatch(1, 0, work, List.of(new BatchItem(first, first))));
+    engine.process(new ContinueBatches());
+
+    // then
+    assertEquals(2, both.size());
+    assertEquals(List.of(both.getLast()), decisionInstances());
+  }
+
+  @Test
+  void shouldKnowFilesUntilTheyAreDeleted() {
+    // when
+    engine.deploy(engine.file("a.rpa", new Document(ResourceKind.FILE, "robot", "v1")));
+
+    // then
+    var file = fixture.all(Entity.RESOURCE).getFirst();
+    assertEquals("robot", file.get("resourceId"));
+    assertEquals("a.rpa", file.get("resourceName"));
+    assertEquals("v1", file.get("versionTag"));
+    assertEquals(1L, file.get("version"));
+
+    // when
+    engine.process(new DeleteResource((long) file.get("resourceKey")));
+
+    // then
+    assertEquals(List.of(), fixture.all(Entity.RESOURCE));
+  }
+}

@@ -1,0 +1,79 @@
+package io.skep.adapter.history;
+
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.EngineFixture.Step;
+import io.skep.domain.search.Condition;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Hit;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.Page;
+import io.skep.domain.search.Search;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// A partition whose turns are given to a history in files.
+final class HistoryFixture implements AutoCloseable {
+  private static final int PARTITION = 1;
+
+  final EngineFixture engine = new EngineFixture();
+  private final HistorySettings settings;
+  private LocalHistory history;
+
+  HistoryFixture(Path directory) {
+    this(new HistorySettings(true, directory, Duration.ofDays(36_500), 1_000));
+  }
+
+  HistoryFixture(HistorySettings settings) {
+    this.settings = settings;
+    history = new LocalHistory(settings);
+    engine.onStep(step -> tell(step, position()));
+  }
+
+  LocalHistory history() {
+    return history;
+  }
+
+  void tell(Step step, long position) {
+    history.accept(PARTITION, position, engine.nowMs(), step.events());
+  }
+
+  long position() {
+    return engine.engine().position();
+  }
+
+  /// Goes on with what the files have.
+  void restart() {
+    history.stop();
+    history = new LocalHistory(settings);
+  }
+
+  Hits search(Search search) {
+    return history.search(PARTITION, position(), search).toCompletableFuture().join();
+  }
+
+  /// All of an entity, by the names of their fields; those without a value are left out.
+  List<Map<String, Object>> all(Entity entity) {
+    return all(entity, Condition.ALWAYS);
+  }
+
+  List<Map<String, Object>> all(Entity entity, Condition condition) {
+    return search(new Search(entity, condition, List.of(), Page.first(1_000), true)).hits().stream()
+        .map(hit -> byName(entity, hit))
+        .toList();
+  }
+
+  private static Map<String, Object> byName(Entity entity, Hit hit) {
+    var values = new HashMap<String, Object>();
+    for (var field : entity.fields())
+      if (hit.value(field) != null) values.put(field.name(), hit.value(field));
+    return values;
+  }
+
+  @Override
+  public void close() {
+    history.stop();
+  }
+}

@@ -1,0 +1,103 @@
+package io.skep.adapter.history;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.skep.domain.engine.AttributedCommand;
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.batch.BatchCommand.ContinueBatches;
+import io.skep.domain.engine.batch.BatchCommand.CreateBatch;
+import io.skep.domain.engine.batch.BatchItem;
+import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.engine.batch.BatchWork;
+import io.skep.domain.engine.element.InstanceDetails;
+import io.skep.domain.engine.element.task.Assignment;
+import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.engine.instance.InstanceCommand.CreateWithDetails;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.search.Condition;
+import io.skep.domain.search.Entity;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What people add to instances, and do to many of them.
+class InstanceDetailsTest {
+  @TempDir private Path directory;
+  private HistoryFixture fixture;
+  private EngineFixture engine;
+
+  @BeforeEach
+  void open() {
+    fixture = new HistoryFixture(directory.resolve("history"));
+    engine = fixture.engine;
+    engine.deploy(ModelBuilder.process("order").start("start").task("pay").end("end"));
+  }
+
+  @AfterEach
+  void close() {
+    fixture.close();
+  }
+
+  @Test
+  void shouldKnowTagsAndBusinessIds() {
+    // when
+    var create =
+        new CreateProcessInstance("order", -1, -1, JsonObject.empty(), null, EngineFixture.TENANT);
+    var details = new InstanceDetails(List.of("vip"), "A1", List.of());
+    engine.process(new CreateWithDetails(create, List.of(), details, false));
+
+    // then
+    var instance = fixture.all(Entity.PROCESS_INSTANCE).getFirst();
+    assertEquals(List.of("vip"), instance.get("tags"));
+    assertEquals("A1", instance.get("businessId"));
+  }
+
+  @Test
+  void shouldGiveUserTasksTheTagsOfTheirInstance() {
+    // given
+    var toAnybody = new Assignment(null, null, null, null, null, null, null);
+    engine.deploy(
+        ModelBuilder.process("approval").start("start").userTask("ask", toAnybody).end("end"));
+
+    // when
+    var create =
+        new CreateProcessInstance(
+            "approval", -1, -1, JsonObject.empty(), null, EngineFixture.TENANT);
+    var details = new InstanceDetails(List.of("vip"), "", List.of());
+    engine.process(new CreateWithDetails(create, List.of(), details, false));
+
+    // then
+    assertEquals(List.of("vip"), fixture.all(Entity.USER_TASK).getFirst().get("tags"));
+    var vip = Condition.equal(Entity.USER_TASK, "tags", "vip");
+    assertEquals(1, fixture.all(Entity.USER_TASK, vip).size());
+  }
+
+  @Test
+  void shouldTellWhatABatchHasDone() {
+    // given
+    long key = engine.create("order");
+    var items = List.of(new BatchItem(key, key), new BatchItem(7, 7));
+    var work = BatchWork.of(BatchType.CANCEL_PROCESS_INSTANCE);
+
+    // when
+    engine.process(new AttributedCommand(new CreateBatch(1, 0, work, items), "ada"));
+    engine.process(new ContinueBatches());
+
+    // then
+    var batch = fixture.all(Entity.BATCH_OPERATION).getFirst();
+    assertEquals("COMPLETED", batch.get("state"));
+    assertEquals("USER ada", batch.get("actorType") + " " + batch.get("actorId"));
+    assertEquals(1L, batch.get("operationsCompletedCount"));
+    assertEquals(1L, batch.get("operationsFailedCount"));
+    var states =
+        fixture.all(Entity.BATCH_OPERATION_ITEM).stream()
+            .map(item -> item.get("itemKey") + " " + item.get("state"))
+            .sorted()
+            .toList();
+    assertEquals(List.of(key + " COMPLETED", "7 FAILED"), states);
+  }
+}

@@ -1,0 +1,99 @@
+package io.skep.adapter.history;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.search.Entity;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+class RetentionTest {
+  private static final List<Entity> BELONGING =
+      List.of(Entity.ELEMENT_INSTANCE, Entity.VARIABLE, Entity.JOB, Entity.SEQUENCE_FLOW);
+
+  @TempDir private Path directory;
+
+  private HistoryFixture fixture(Duration keepFor, long keepInstances) {
+    return new HistoryFixture(new HistorySettings(true, directory, keepFor, keepInstances));
+  }
+
+  private static void deploy(EngineFixture engine) {
+    engine.deploy(ModelBuilder.process("order").start("start").task("pay").end("end"));
+  }
+
+  /// Has the writer look once more: what is old goes after what is new has been written.
+  private static List<Object> instances(HistoryFixture fixture) throws InterruptedException {
+    List<Object> before = List.of();
+    for (int same = 0; same < 3; ) {
+      fixture.engine.cancel(4711);
+      List<Object> now =
+          fixture.all(Entity.PROCESS_INSTANCE).stream()
+              .map(instance -> instance.get("processInstanceKey"))
+              .toList();
+      same = now.equals(before) ? same + 1 : 0;
+      before = now;
+      Thread.sleep(50);
+    }
+    return before;
+  }
+
+  @Test
+  void shouldKeepTheLastInstancesThatHaveEndedAndAllThatRun() throws Exception {
+    try (var fixture = fixture(Duration.ofDays(36_500), 2)) {
+      // given
+      deploy(fixture.engine);
+      long running = fixture.engine.create("order", "{\"a\":1}");
+      var job = fixture.engine.activate("pay");
+      for (int i = 0; i < 3; i++) {
+        fixture.engine.create("order", "{\"a\":1}");
+        fixture.engine.pass(Duration.ofSeconds(1));
+        fixture.engine.work("pay");
+      }
+
+      // when
+      long last = fixture.engine.create("order", "{\"a\":1}");
+      fixture.engine.work("pay");
+
+      // then
+      List<Object> left = instances(fixture);
+      assertEquals(3, left.size());
+      assertEquals(running, left.getFirst());
+      assertEquals(last, left.getLast());
+      for (Entity entity : BELONGING)
+        assertEquals(
+            3,
+            fixture.all(entity).stream()
+                .map(each -> each.get("processInstanceKey"))
+                .distinct()
+                .count(),
+            entity::name);
+      fixture.engine.complete(job, "{}");
+    }
+  }
+
+  @Test
+  void shouldRemoveWhatEndedLongAgo() throws Exception {
+    try (var fixture = fixture(Duration.ofHours(1), 1_000)) {
+      // given
+      fixture.engine.setClock(System.currentTimeMillis());
+      deploy(fixture.engine);
+      fixture.engine.create("order");
+      fixture.engine.work("pay");
+      fixture.engine.pass(Duration.ofMinutes(59));
+      assertEquals(1, instances(fixture).size());
+
+      // when
+      fixture.engine.pass(Duration.ofMinutes(2));
+      long running = fixture.engine.create("order");
+
+      // then
+      assertEquals(List.of(running), instances(fixture));
+    }
+  }
+}

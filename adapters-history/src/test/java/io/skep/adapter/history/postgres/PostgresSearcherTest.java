@@ -1,0 +1,92 @@
+package io.skep.adapter.history.postgres;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.skep.adapter.history.search.RandomItems;
+import io.skep.adapter.history.search.RandomSearch;
+import io.skep.adapter.history.store.Leaving;
+import io.skep.adapter.history.store.LocalStart;
+import io.skep.domain.Seeds;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Hit;
+import io.skep.domain.search.Search;
+import io.skep.domain.search.Tally;
+import io.skep.port.out.MemoryHistory;
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/// Random searches find what [MemoryHistory] finds. `-Dseed=` repeats a run that failed.
+@EnabledIfSystemProperty(named = PostgresServer.PORT, matches = "\\d+")
+class PostgresSearcherTest {
+  private static final List<Entity> ENTITIES = PostgresTable.ENTITIES;
+  private static final int SEEDS = Integer.getInteger("seeds", 5);
+  private static final int SEARCHES = 100;
+  private static final int INSTANCES = 8;
+  private static final int ITEMS = 25;
+  private static final LocalStart EMPTY =
+      new LocalStart(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, List.of());
+
+  @Test
+  void shouldFindWhatFulfilsTheCondition() {
+    Seeds.of(SEEDS, PostgresSearcherTest::run);
+  }
+
+  private static void run(SplittableRandom random) {
+    try (var server = new PostgresServer();
+        Connection connection = server.connect()) {
+      connection.setAutoCommit(false);
+      PostgresSchema.prepare(connection);
+      run(new RandomSearch(random), connection);
+    } catch (Exception e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private static void run(RandomSearch draw, Connection connection) throws Exception {
+    // given
+    var items = new RandomItems(draw);
+    var model = new MemoryHistory();
+    Map<Entity, List<Hit>> all = new EnumMap<>(Entity.class);
+    for (Entity entity : ENTITIES) {
+      var hits = new ArrayList<Hit>();
+      int count = entity == Entity.PROCESS_INSTANCE ? INSTANCES : ITEMS;
+      for (int id = 0; id < count; id++) {
+        long instance = entity == Entity.PROCESS_INSTANCE ? id : draw.random().nextInt(INSTANCES);
+        hits.add(items.item(entity, id, instance));
+      }
+      all.put(entity, hits);
+      for (Hit hit : hits) model.put(1, entity, hit);
+    }
+    var leaving =
+        LongStream.range(0, INSTANCES).mapToObj(key -> new Leaving.Instance(key, 1, 2)).toList();
+    new PostgresWriter(
+            connection,
+            1,
+            (entity, _, _, taker) -> {
+              for (Hit hit : all.get(entity)) taker.take(hit);
+            })
+        .add(new Leaving(leaving, List.of()));
+    var searcher = new PostgresSearcher(connection, 1, EMPTY);
+
+    for (int i = 0; i < SEARCHES; i++) {
+      // when
+      Entity entity = draw.oneOf(ENTITIES);
+      Search search = draw.search(entity, all.get(entity));
+      Tally tally = draw.tally(entity);
+
+      // then
+      var expected = model.search(1, 0, search).toCompletableFuture().join();
+      assertEquals(expected, searcher.search(search), search::toString);
+      var groups = model.count(1, 0, tally).toCompletableFuture().join();
+      assertEquals(new HashSet<>(groups), new HashSet<>(searcher.count(tally)), tally::toString);
+    }
+  }
+}

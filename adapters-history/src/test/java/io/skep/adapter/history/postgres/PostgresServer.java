@@ -1,0 +1,113 @@
+package io.skep.adapter.history.postgres;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A schema of its own on the server that `.ci/postgres` has started, and a way to it that can be
+/// cut.
+public final class PostgresServer implements AutoCloseable {
+  /// The port on 127.0.0.1; without it there is no server.
+  public static final String PORT = "skep.postgres.port";
+
+  private static final InetAddress HERE = InetAddress.getLoopbackAddress();
+
+  private final String schema = "test_" + Long.toHexString(System.nanoTime());
+  private final ServerSocket door;
+  private final List<Socket> open = new ArrayList<>();
+  private boolean isAway;
+
+  public PostgresServer() throws IOException, SQLException {
+    execute("CREATE SCHEMA " + schema);
+    door = new ServerSocket(0, 50, HERE);
+    Thread.ofVirtual().start(this::serve);
+  }
+
+  private void serve() {
+    try {
+      while (!door.isClosed()) {
+        Socket client = door.accept();
+        synchronized (this) {
+          if (isAway) {
+            client.close();
+            continue;
+          }
+          var server = new Socket(HERE, Integer.getInteger(PORT));
+          open.addAll(List.of(client, server));
+          Thread.ofVirtual().start(() -> pass(client, server));
+          Thread.ofVirtual().start(() -> pass(server, client));
+        }
+      }
+    } catch (IOException _) {
+      // Closed.
+    }
+  }
+
+  private static void pass(Socket from, Socket to) {
+    try (from;
+        to) {
+      from.getInputStream().transferTo(to.getOutputStream());
+    } catch (IOException _) {
+      // One of them was closed.
+    }
+  }
+
+  /// Cuts all connections, and lets no others through until told.
+  public synchronized void away(boolean isAway) {
+    this.isAway = isAway;
+    if (!isAway) return;
+    for (Socket each : open) {
+      try {
+        each.close();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    open.clear();
+  }
+
+  public PostgresSettings settings(Duration keepFor) {
+    return new PostgresSettings(url(door.getLocalPort()), "skep", "", keepFor);
+  }
+
+  private String url(int port) {
+    return "jdbc:postgresql://127.0.0.1:%d/postgres?currentSchema=%s".formatted(port, schema);
+  }
+
+  Connection connect() throws SQLException {
+    return DriverManager.getConnection(url(Integer.getInteger(PORT)), "skep", "");
+  }
+
+  public void execute(String sql) throws SQLException {
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  /// What a statement gives in its first row and column.
+  public long number(String sql) throws SQLException {
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement();
+        ResultSet found = statement.executeQuery(sql)) {
+      return found.next() ? found.getLong(1) : 0;
+    }
+  }
+
+  @Override
+  public void close() throws IOException, SQLException {
+    door.close();
+    away(true);
+    execute("DROP SCHEMA %s CASCADE".formatted(schema));
+  }
+}

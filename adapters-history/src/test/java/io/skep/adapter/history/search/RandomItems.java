@@ -1,0 +1,36 @@
+package io.skep.adapter.history.search;
+
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Field;
+import io.skep.domain.search.Hit;
+import java.util.Arrays;
+import java.util.List;
+
+/// Draws items of process instances.
+public record RandomItems(RandomSearch draw) {
+
+  /// One with this number.
+  ///
+  /// @param instanceKey of the process instance that it belongs to, which is itself if it is one
+  public Hit item(Entity entity, long id, long instanceKey) {
+    var values = new Object[entity.fields().size()];
+    for (Field field : entity.fields()) values[field.index()] = value(field);
+    if (entity.key().type() == io.skep.domain.search.FieldType.KEY)
+      values[entity.key().index()] = id;
+    values[entity.field("processInstanceKey").index()] = instanceKey;
+    return new Hit(id, Arrays.asList(values));
+  }
+
+  /// Leaves some empty, but not the times at which things begin.
+  private Object value(Field field) {
+    boolean isStart = field.name().matches("(start|creation|evaluation)(Date|Time)");
+    boolean isEmpty = !isStart && draw.random().nextInt(4) == 0;
+    return switch (field.type()) {
+      case TEXTS -> isEmpty ? List.of() : List.of(draw.text(), draw.text());
+      case TEXT, JSON -> isEmpty ? null : draw.text();
+      case CHOICE -> isEmpty ? null : draw.oneOf(field.choices());
+      case KEY, INTEGER, DATE -> isEmpty ? null : (Long) (long) draw.random().nextInt(8);
+      case BOOLEAN -> isEmpty ? null : (Boolean) draw.random().nextBoolean();
+    };
+  }
+}

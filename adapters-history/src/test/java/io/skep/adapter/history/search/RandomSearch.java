@@ -1,0 +1,131 @@
+package io.skep.adapter.history.search;
+
+import io.skep.domain.search.Condition;
+import io.skep.domain.search.Cursor;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Field;
+import io.skep.domain.search.FieldType;
+import io.skep.domain.search.Hit;
+import io.skep.domain.search.Operator;
+import io.skep.domain.search.Order;
+import io.skep.domain.search.Page;
+import io.skep.domain.search.Search;
+import io.skep.domain.search.Tally;
+import io.skep.domain.search.Use;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+
+/// Draws searches, and values that they may find.
+public record RandomSearch(SplittableRandom random) {
+  private static final List<String> TEXTS =
+      List.of(
+          "", "a", "ab", "abc", "A", "a*", "?", "[a]", "]", "a\\", "'; --", "ä", "\uFFFD", "😀b");
+  private static final List<String> PATTERNS =
+      List.of(
+          "*",
+          "a*",
+          "*b",
+          "?",
+          "??",
+          "a\\*",
+          "\\?",
+          "[a]",
+          "*]",
+          "a\\",
+          "*a*b*c*d*",
+          "\\a*",
+          "😀?");
+  private static final Operator[] OPERATORS = Operator.values();
+
+  public <T> T oneOf(List<T> all) {
+    return all.get(random.nextInt(all.size()));
+  }
+
+  public String text() {
+    return oneOf(TEXTS);
+  }
+
+  private Field field(Entity entity, Predicate<Field> fitting) {
+    return oneOf(entity.fields().stream().filter(fitting).toList());
+  }
+
+  private Object value(Field field) {
+    return switch (field.type()) {
+      case TEXT, TEXTS, JSON -> text();
+      case CHOICE -> oneOf(field.choices());
+      case KEY, INTEGER, DATE -> (long) random.nextInt(8);
+      case BOOLEAN -> random.nextBoolean();
+    };
+  }
+
+  Condition condition(Entity entity, int depth) {
+    return switch (random.nextInt(depth == 0 ? 3 : 6)) {
+      case 3 -> new Condition.All(conditions(entity, depth - 1));
+      case 4 -> new Condition.Any(conditions(entity, depth - 1));
+      case 5 -> {
+        Entity other = oneOf(List.of(Entity.VARIABLE, Entity.INCIDENT, Entity.JOB));
+        Predicate<Field> isKey = field -> field.type() == FieldType.KEY && field.is(Use.FILTER);
+        if (entity.fields().stream().noneMatch(isKey)) yield Condition.ALWAYS;
+        var related =
+            new Condition.Related(
+                other, field(other, isKey), field(entity, isKey), condition(other, depth - 1));
+        yield random.nextBoolean() ? related : new Condition.Unrelated(related);
+      }
+      default -> comparison(field(entity, field -> field.is(Use.FILTER)));
+    };
+  }
+
+  private List<Condition> conditions(Entity entity, int depth) {
+    var conditions = new ArrayList<Condition>();
+    for (int left = random.nextInt(4); left > 0; left--) conditions.add(condition(entity, depth));
+    return conditions;
+  }
+
+  private Condition comparison(Field field) {
+    Operator operator = OPERATORS[random.nextInt(OPERATORS.length)];
+    boolean isText = value(field) instanceof String;
+    var values = new ArrayList<Object>();
+    switch (operator) {
+      case EXISTS -> values.add(random.nextBoolean());
+      case LIKE -> {
+        if (!isText) return comparison(field);
+        values.add(oneOf(PATTERNS));
+      }
+      case IN, NOT_IN -> {
+        int count = random.nextInt(10) == 0 ? 100 : random.nextInt(4);
+        for (int i = 0; i < count; i++) values.add(value(field));
+      }
+      default -> values.add(value(field));
+    }
+    return new Condition.Compare(field, operator, values);
+  }
+
+  /// Draws a search.
+  ///
+  /// @param all what there is to be found
+  public Search search(Entity entity, List<Hit> all) {
+    var orders = new ArrayList<Order>();
+    if (entity.fields().stream().anyMatch(field -> field.is(Use.SORT)))
+      for (int left = random.nextInt(3); left > 0; left--)
+        orders.add(new Order(field(entity, field -> field.is(Use.SORT)), random.nextBoolean()));
+    Cursor place = all.isEmpty() ? null : Cursor.of(oneOf(all), orders);
+    int limit = random.nextInt(20);
+    var page =
+        switch (random.nextInt(3)) {
+          case 0 -> new Page(limit, random.nextInt(5), null, null);
+          case 1 -> new Page(limit, 0, place, null);
+          default -> new Page(limit, 0, null, place);
+        };
+    return new Search(entity, condition(entity, 2), orders, page, random.nextBoolean());
+  }
+
+  public Tally tally(Entity entity) {
+    var by = new ArrayList<Field>();
+    Predicate<Field> plain = field -> !field.is(Use.DETAIL) && field.type() != FieldType.TEXTS;
+    for (int left = 1 + random.nextInt(2); left > 0; left--) by.add(field(entity, plain));
+    Field distinct = random.nextBoolean() ? null : field(entity, plain);
+    return new Tally(entity, condition(entity, 1), by, distinct);
+  }
+}

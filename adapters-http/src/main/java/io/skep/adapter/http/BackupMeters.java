@@ -1,0 +1,50 @@
+package io.skep.adapter.http;
+
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.skep.port.in.Backups;
+import io.skep.port.in.ScheduledBackups;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Tells when the last backup was taken that can be restored. The store is asked now and then, and
+/// nobody who scrapes waits for it.
+@Singleton
+final class BackupMeters {
+  private static final long PERIOD_NANOS = 60_000_000_000L;
+
+  private final Backups backups;
+  private final AtomicLong askedAt = new AtomicLong(System.nanoTime() - PERIOD_NANOS);
+
+  /// 0 until the store has answered, so that one that never does raises the alert.
+  private volatile double seconds;
+
+  @Inject
+  BackupMeters(
+      MeterRegistry registry, Optional<Backups> backups, Optional<ScheduledBackups> scheduled) {
+    this.backups = backups.filter(Backups::isOpen).orElse(null);
+    if (this.backups == null) return;
+    scheduled.ifPresent(
+        due ->
+            FunctionCounter.builder("skep_backup_failures", due, ScheduledBackups::failures)
+                .description("How many backups were due and are not there, since the start")
+                .register(registry));
+    Gauge.builder("skep_backup_last_completed_timestamp", this, meters -> meters.seconds)
+        .description("When the last backup was taken that can be restored, in seconds since 1970")
+        .baseUnit("seconds")
+        .register(registry);
+  }
+
+  /// To be called before a scrape.
+  void refresh() {
+    if (backups == null) return;
+    long now = System.nanoTime();
+    long last = askedAt.get();
+    if (now - last < PERIOD_NANOS || !askedAt.compareAndSet(last, now)) return;
+    // A store that does not answer leaves the last time there: it gets old as well.
+    backups.lastCompletedMs().thenAccept(ms -> seconds = ms / 1_000.0);
+  }
+}

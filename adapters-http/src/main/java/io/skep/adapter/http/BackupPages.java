@@ -1,0 +1,162 @@
+package io.skep.adapter.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.json.JsonSyntaxException;
+import io.skep.port.in.Backups;
+import io.skep.port.in.Backups.BackupException;
+import io.skep.port.in.Backups.BackupReport;
+import io.skep.port.in.Backups.PartitionReport;
+import io.skep.port.in.ScheduledBackups;
+import io.skep.port.out.BackupStore.Part;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Backups, in the form that Zeebe's management endpoint has.
+@Singleton
+final class BackupPages {
+  private static final String BACKUPS = "/actuator/backups";
+
+  /// The second name is that of later versions of Zeebe.
+  private static final Pattern PATH =
+      Pattern.compile("/actuator/(?:backups|backupRuntime)(?:/([^/]+))?");
+
+  private final Backups backups;
+  private final ScheduledBackups scheduled;
+
+  @Inject
+  BackupPages(Optional<Backups> backups, Optional<ScheduledBackups> scheduled) {
+    this.backups = backups.orElse(null);
+    this.scheduled = scheduled.orElse(null);
+  }
+
+  /// Why the last backup that was due is not there, empty if nothing is wrong.
+  String problem() {
+    return scheduled == null ? "" : scheduled.problem();
+  }
+
+  /// @param body as it came
+  /// @return `null` if there is no such page
+  CompletionStage<Response> answer(String method, String path, Sender sender, byte[] body) {
+    if (backups == null) return null;
+    Matcher matcher = PATH.matcher(path);
+    if (!matcher.matches()) return null;
+    String id = matcher.group(1);
+    String allowed = id == null ? "GET, HEAD, POST" : "GET, HEAD, DELETE";
+    if (!List.of(allowed.split(", ")).contains(method))
+      return done(Endpoints.notAllowed(method, path, allowed.replace(", ", " or "), allowed));
+    boolean isRead = !method.equals("POST") && !method.equals("DELETE");
+    String objection = isRead ? null : sender.objection();
+    if (objection != null) return done(Response.error(403, "Forbidden", path, objection));
+    try {
+      return answer(method, id, body).exceptionally(failure -> refusal(path, failure));
+    } catch (IllegalArgumentException e) {
+      return done(Response.error(400, "Bad Request", path, e.getMessage()));
+    }
+  }
+
+  private CompletionStage<Response> answer(String method, String id, byte[] body) {
+    if (method.equals("POST")) {
+      long wanted = wanted(body);
+      return backups.take(wanted).thenApply(_ -> scheduled(wanted));
+    }
+    if (id == null)
+      return backups
+          .all()
+          .thenApply(all -> Response.json(200, all.stream().map(BackupPages::fields).toList()));
+    long backupId = number(id);
+    return method.equals("DELETE")
+        ? backups.delete(backupId).thenApply(_ -> Response.empty(204))
+        : backups.find(backupId).thenApply(report -> Response.json(200, fields(report)));
+  }
+
+  private static Response scheduled(long backupId) {
+    return Response.json(
+        202,
+        Map.of(
+            "message",
+            "A backup with id %d has been scheduled. Use GET %s/%d to monitor the status."
+                .formatted(backupId, BACKUPS, backupId)));
+  }
+
+  private static long wanted(byte[] body) {
+    try {
+      JsonObject json = JsonObject.parse(body);
+      int i = json.indexOf("backupId");
+      if (i >= 0) return Long.parseLong(new String(json.value(i), UTF_8));
+    } catch (JsonSyntaxException | NumberFormatException _) {
+      // Said below.
+    }
+    throw new IllegalArgumentException(
+        "Expected a body such as {\"backupId\": 1}, with a whole number of 1 or more");
+  }
+
+  private static long number(String id) {
+    try {
+      return Long.parseLong(id);
+    } catch (NumberFormatException _) {
+      throw new IllegalArgumentException(
+          "Expected the id of a backup, which is a whole number, but it is '%s'".formatted(id));
+    }
+  }
+
+  private static Map<String, Object> fields(BackupReport report) {
+    var fields = new LinkedHashMap<String, Object>();
+    fields.put("backupId", report.id());
+    fields.put("state", report.state().name());
+    if (!report.failure().isEmpty()) fields.put("failureReason", report.failure());
+    fields.put("details", report.partitions().stream().map(BackupPages::fields).toList());
+    return fields;
+  }
+
+  private static Map<String, Object> fields(PartitionReport report) {
+    var fields = new LinkedHashMap<String, Object>();
+    fields.put("partitionId", report.partitionId());
+    fields.put("state", report.state().name());
+    Part part = report.stored();
+    if (part == null) return fields;
+    if (!part.failure().isEmpty()) fields.put("failureReason", part.failure());
+    fields.put("createdAt", part.createdAt().toString());
+    fields.put("lastUpdatedAt", part.updatedAt().toString());
+    if (!part.snapshot().isEmpty()) fields.put("snapshotId", part.snapshot());
+    fields.put("checkpointPosition", part.position());
+    fields.put("brokerId", part.nodeId());
+    fields.put("brokerVersion", part.version());
+    fields.put("sizeInBytes", part.bytes());
+    fields.put("newBytes", part.newBytes());
+    return fields;
+  }
+
+  private static Response refusal(String path, Throwable failure) {
+    Throwable cause = failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
+    if (!(cause instanceof BackupException refused))
+      return Response.error(500, "Internal Server Error", path, cause.toString());
+    String reason = refused.getMessage();
+    return switch (refused.reason()) {
+      case NO_STORE, INVALID_ID -> Response.error(400, "Bad Request", path, reason);
+      case NOT_FOUND -> Response.error(404, "Not Found", path, reason);
+      case ID_TAKEN -> Response.error(409, "Conflict", path, reason);
+      case UNREACHABLE -> Response.error(503, "Service Unavailable", path, reason);
+      case STORE_FAILED -> Response.error(502, "Bad Gateway", path, reason);
+    };
+  }
+
+  /// Where there is something to be asked for.
+  List<String> paths() {
+    return backups == null ? List.of() : List.of(BACKUPS);
+  }
+
+  private static CompletionStage<Response> done(Response response) {
+    return CompletableFuture.completedStage(response);
+  }
+}

@@ -1,0 +1,72 @@
+package io.skep.adapter.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpVersion;
+import io.skep.port.in.Access;
+import io.skep.port.in.Caller;
+import io.skep.port.in.Role;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class AdministratorsTest {
+  /// Knows whoever names a role.
+  private static final Access ROLES =
+      new Access() {
+        @Override
+        public boolean isOpen() {
+          return false;
+        }
+
+        @Override
+        public void identify(String authorization, Listener listener) {
+          if (authorization == null) listener.unknown("Say who you are");
+          else
+            listener.identified(new Caller("ada", Set.of(Role.valueOf(authorization)), List.of()));
+        }
+      };
+
+  /// 0 if it is let through.
+  private static int status(Access access, String from, HttpMethod method, String authorization)
+      throws Exception {
+    var address = new InetSocketAddress(InetAddress.getByName(from), 1);
+    var channel =
+        new EmbeddedChannel(new Administrators(access)) {
+          @Override
+          protected SocketAddress remoteAddress0() {
+            return address;
+          }
+        };
+    var request =
+        new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, method, "/x", Unpooled.EMPTY_BUFFER);
+    if (authorization != null) request.headers().set("Authorization", authorization);
+    channel.writeInbound(request);
+    channel.runPendingTasks();
+    FullHttpRequest through = channel.readInbound();
+    FullHttpResponse answer = channel.readOutbound();
+    if (through == null) return answer.status().code();
+    assertNull(answer);
+    return 0;
+  }
+
+  @Test
+  void shouldLetThoseChangeThingsWhoMay() throws Exception {
+    assertEquals(0, status(Access.OPEN, "192.0.2.1", HttpMethod.POST, null));
+    assertEquals(0, status(ROLES, "192.0.2.1", HttpMethod.GET, null));
+    assertEquals(0, status(ROLES, "127.0.0.1", HttpMethod.POST, null));
+    assertEquals(0, status(ROLES, "192.0.2.1", HttpMethod.POST, "ADMINISTER"));
+    assertEquals(403, status(ROLES, "192.0.2.1", HttpMethod.POST, "OPERATE"));
+    assertEquals(401, status(ROLES, "192.0.2.1", HttpMethod.DELETE, null));
+  }
+}

@@ -1,0 +1,91 @@
+package io.skep.adapter.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class BackupPagesTest {
+  private static final String PATH = "/actuator/backups";
+  private static final String SEVEN =
+      """
+      {"backupId":7,"state":"COMPLETED","details":[{"partitionId":1,"state":"COMPLETED",\
+      "createdAt":"1970-01-01T00:16:40Z","lastUpdatedAt":"1970-01-01T00:16:40Z","snapshotId":"12-1",\
+      "checkpointPosition":99,"brokerId":0,"brokerVersion":"1.2.3","sizeInBytes":2000,"newBytes":300}]}""";
+
+  private final MonitoringFixture monitoring = new MonitoringFixture();
+
+  @AfterEach
+  void stop() {
+    monitoring.close();
+  }
+
+  @Test
+  void shouldTakeShowAndDeleteBackups() throws Exception {
+    // when, then
+    assertEquals("[]", monitoring.read(PATH).body());
+    var taken = monitoring.send("POST", PATH, "{\"backupId\":7}");
+    assertEquals(202, taken.statusCode());
+    assertTrue(taken.body().contains("backup with id 7 has been scheduled"), taken.body());
+    assertEquals(SEVEN, monitoring.read(PATH + "/7").body());
+    assertEquals("[" + SEVEN + "]", monitoring.read(PATH).body());
+    assertEquals(SEVEN, monitoring.read("/actuator/backupRuntime/7").body());
+    assertEquals(204, monitoring.send("DELETE", PATH + "/7").statusCode());
+    assertEquals(404, monitoring.send("DELETE", PATH + "/7").statusCode());
+    assertEquals(404, monitoring.read(PATH + "/7").statusCode());
+  }
+
+  @Test
+  void shouldRefuseWhatCannotBe() throws Exception {
+    // given
+    monitoring.send("POST", PATH, "{\"backupId\":7}");
+
+    // when, then
+    assertEquals(409, monitoring.send("POST", PATH, "{\"backupId\":7}").statusCode());
+    assertEquals(400, monitoring.send("POST", PATH, "{\"backupId\":0}").statusCode());
+    assertEquals(400, monitoring.send("POST", PATH, "{\"backupId\":\"x\"}").statusCode());
+    assertEquals(400, monitoring.send("POST", PATH).statusCode());
+    assertEquals(400, monitoring.read(PATH + "/x").statusCode());
+    assertEquals(405, monitoring.send("PUT", PATH, "{}").statusCode());
+
+    // when
+    monitoring.backups.isOpen = false;
+
+    // then
+    assertEquals(400, monitoring.send("POST", PATH, "{\"backupId\":8}").statusCode());
+  }
+
+  @Test
+  void shouldTellWhenTheLastBackupWasTaken() throws Exception {
+    // given
+    monitoring.send("POST", PATH, "{\"backupId\":7}");
+
+    // when
+    String page = monitoring.read("/metrics").body();
+
+    // then
+    assertTrue(page.contains("skep_backup_last_completed_timestamp_seconds 1000.0"), page);
+  }
+
+  @Test
+  void shouldSayThatABackupThatWasDueIsNotThereAndStayUp() throws Exception {
+    // given
+    monitoring.scheduled.problem = "the disk is gone";
+    monitoring.scheduled.failures = 2;
+
+    // when
+    var health = monitoring.read("/health");
+    String metrics = monitoring.read("/metrics").body();
+
+    // then
+    assertEquals(200, health.statusCode());
+    assertTrue(
+        health
+            .body()
+            .contains(
+                "\"backups\":{\"status\":\"UP\",\"details\":{\"problem\":\"the disk is gone\"}}"),
+        health.body());
+    assertTrue(metrics.contains("skep_backup_failures_total 2.0"), metrics);
+  }
+}

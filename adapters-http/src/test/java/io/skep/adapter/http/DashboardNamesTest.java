@@ -1,0 +1,77 @@
+package io.skep.adapter.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.domain.cluster.Address;
+import io.skep.domain.cluster.Broker;
+import io.skep.domain.cluster.PartitionRole;
+import io.skep.domain.cluster.PartitionState;
+import io.skep.domain.cluster.Topology;
+import io.skep.port.in.NodeStatus.DiskReport;
+import io.skep.port.in.NodeStatus.PartitionReport;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// An alert on a name that nobody tells never fires.
+class DashboardNamesTest {
+  private static final Pattern NAME =
+      Pattern.compile(
+          "\\b(?:(?:zeebe|skep|atomix|jvm|process|grpc_server)_\\w+|disk_free_bytes)\\b(?=[ {)\\[])");
+
+  /// Only a broker with certificates has it.
+  private static final String CERTIFICATES = "skep_certificate_end_timestamp_seconds";
+
+  private final MonitoringFixture monitoring = new MonitoringFixture();
+
+  @AfterEach
+  void stop() {
+    monitoring.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"alerts.yml", "grafana.json"})
+  void shouldAskForNamesThatMetricsHave(String file) throws Exception {
+    // given
+    everythingHappens();
+    String page = monitoring.read("/metrics").body();
+    String text = Files.readString(Path.of("..", "monitoring", file));
+
+    // when
+    var asked = new TreeSet<String>();
+    NAME.matcher(text).results().forEach(name -> asked.add(name.group()));
+
+    // then
+    assertTrue(asked.size() > 8, asked::toString);
+    asked.remove(CERTIFICATES);
+    asked.removeIf(name -> page.contains("\n" + name + " ") || page.contains("\n" + name + "{"));
+    assertEquals(List.of(), List.copyOf(asked));
+  }
+
+  private void everythingHappens() {
+    var partitions = monitoring.partitions;
+    partitions.received(1);
+    partitions.dropped(1);
+    partitions.answered(1, 1);
+    partitions.applied(1, 1, 1, 1, 1);
+    partitions.job(1, "completed", "payment");
+    partitions.instance(1, "activated");
+    partitions.created(1);
+    partitions.incident(1, "created");
+    partitions.inFlight(1, 1, 1);
+    partitions.role(1, 3);
+    monitoring.gateway.started("CompleteJob");
+    monitoring.gateway.ended("CompleteJob", "OK", 1);
+    monitoring.status.partitions = List.of(new PartitionReport(1, "LEADER", 1, 1, 1, 1, 1, true));
+    monitoring.status.disks = List.of(new DiskReport("data", 3, 2, 1, true, true));
+    var partition = new PartitionState(1, PartitionRole.LEADER, 1, true);
+    monitoring.topology =
+        new Topology(List.of(new Broker(0, new Address("a", 1), "1", List.of(partition))), 1, 1, 1);
+  }
+}

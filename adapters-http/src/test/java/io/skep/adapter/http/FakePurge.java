@@ -1,0 +1,20 @@
+package io.skep.adapter.http;
+
+import io.skep.port.in.ClusterPurge;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/// Counts how often it was asked for.
+final class FakePurge implements ClusterPurge {
+  private long count;
+
+  @Override
+  public CompletionStage<Long> purge() {
+    return CompletableFuture.supplyAsync(() -> ++count);
+  }
+
+  @Override
+  public long lastCompletedChangeId() {
+    return count;
+  }
+}

@@ -1,0 +1,25 @@
+package io.skep.adapter.http;
+
+import io.skep.port.in.ScheduledBackups;
+
+/// Backups that are due, and what tests say has become of them.
+final class FakeSchedule implements ScheduledBackups {
+  volatile String problem = "";
+  volatile long failures;
+
+  @Override
+  public void start() {}
+
+  @Override
+  public void stop() {}
+
+  @Override
+  public String problem() {
+    return problem;
+  }
+
+  @Override
+  public long failures() {
+    return failures;
+  }
+}

@@ -1,0 +1,10 @@
+package io.skep.adapter.raft;
+
+/// Where a broker keeps its logs.
+public enum DataPlace {
+  /// In its data directory, replicated where there are others.
+  DIRECTORY,
+  /// In memory: they end with the process. For a cluster of one broker, which then listens on no
+  /// Internal API.
+  MEMORY
+}

@@ -1,0 +1,176 @@
+package io.skep.adapter.raft;
+
+import io.skep.adapter.raft.backup.CopiedPartition;
+import io.skep.adapter.raft.backup.StoredBackups;
+import io.skep.adapter.raft.backup.StoredPartition;
+import io.skep.adapter.raft.disk.Directories;
+import io.skep.adapter.raft.disk.Disk;
+import io.skep.adapter.raft.disk.OwnerOnly;
+import io.skep.port.out.BackupStore.Backup;
+import io.skep.port.out.BackupStore.Part;
+import io.skep.port.out.BackupStore.Progress;
+import io.skep.port.out.LogException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorage.StartupOption;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.apache.ratis.util.SizeInBytes;
+
+/// Makes a broker's data directory out of a backup: the partitions that it holds, each as of its
+/// mark. The broker starts from it as from a directory of its own.
+public final class RestoredData {
+  private static final String LOGS = "raft";
+
+  /// Gets its name when it is complete, so that no broker starts with a part of it.
+  private static final String UNFINISHED = "raft.unfinished";
+
+  /// What an empty disk holds.
+  private static final String LOST_AND_FOUND = "lost+found";
+
+  private final InternalApiSettings settings;
+  private final StoredBackups backups;
+  private final long backupId;
+
+  /// @param settings of the broker, with the directory that is to be made
+  public RestoredData(InternalApiSettings settings, StoredBackups backups, long backupId) {
+    this.settings = settings;
+    this.backups = backups;
+    this.backupId = backupId;
+  }
+
+  /// Takes as long as it takes.
+  ///
+  /// @param partitions that the broker holds
+  /// @return how many bytes there are now
+  /// @throws LogException if it cannot be done; the message says what is in the way
+  public long restore(List<Integer> partitions) {
+    Path directory = settings.dataDirectory();
+    try {
+      checkEmpty(directory);
+      checkComplete(backups.find(backupId));
+      Path logs = directory.resolve(UNFINISHED);
+      Directories.deleteAll(logs);
+      long bytes = 0;
+      try (BrokerMarker marker = BrokerMarker.claim(logs, settings)) {
+        for (int partitionId : partitions) bytes += restore(partitionId, marker);
+        marker.admit();
+      }
+      OwnerOnly.restrict(logs);
+      sync(logs);
+      placeRecords(logs);
+      Disk.REAL.rename(logs, directory.resolve(LOGS));
+      Disk.REAL.syncDirectory(directory);
+      return bytes;
+    } catch (IOException e) {
+      throw new LogException(
+          "Expected to restore backup %d into '%s', but: %s"
+              .formatted(backupId, directory, e.getMessage()),
+          e);
+    }
+  }
+
+  private static void checkEmpty(Path directory) throws IOException {
+    if (!Files.exists(directory)) return;
+    try (Stream<Path> files = Files.list(directory)) {
+      List<String> names =
+          files
+              .map(file -> file.getFileName().toString())
+              .filter(name -> !name.equals(UNFINISHED) && !name.equals(LOST_AND_FOUND))
+              .sorted()
+              .toList();
+      if (names.isEmpty()) return;
+      throw new LogException(
+          "Expected an empty directory to restore into, but '%s' holds %s. Move these away, or choose another directory"
+              .formatted(directory, String.join(", ", names)),
+          null);
+    }
+  }
+
+  private void checkComplete(Backup backup) throws IOException {
+    if (backup == null)
+      throw new LogException(
+          "Expected backup %d in the store, but there %s"
+              .formatted(backupId, describe(backups.ids())),
+          null);
+    var problems = new ArrayList<String>();
+    var parts = new TreeMap<Integer, Part>();
+    for (Part part : backup.parts()) parts.put(part.partitionId(), part);
+    for (int id : IntStream.rangeClosed(1, backup.partitionCount()).toArray()) {
+      Part part = parts.get(id);
+      if (part == null) problems.add("partition %d is missing".formatted(id));
+      else if (part.progress() == Progress.FAILED)
+        problems.add("partition %d has failed: %s".formatted(id, part.failure()));
+      else if (part.progress() != Progress.COMPLETED)
+        problems.add("partition %d is still being stored".formatted(id));
+    }
+    if (backup.partitionCount() == 0) problems.add("it was deleted in part");
+    if (!problems.isEmpty())
+      throw new LogException(
+          "Expected backup %d to be complete, but %s. Take another one"
+              .formatted(backupId, String.join("; ", problems)),
+          null);
+    if (backup.partitionCount() != settings.partitionCount())
+      throw new LogException(
+          "Expected a backup of %d partitions, as zeebe.broker.cluster.partitionsCount says, but backup %d has %d. Set the key to that"
+              .formatted(settings.partitionCount(), backupId, backup.partitionCount()),
+          null);
+  }
+
+  private static String describe(List<Long> ids) {
+    if (ids.isEmpty()) return "is none";
+    return "are only " + String.join(", ", ids.stream().map(String::valueOf).toList());
+  }
+
+  private long restore(int partitionId, BrokerMarker marker) throws IOException {
+    StoredPartition partition = backups.partition(backupId, partitionId);
+    Path directory = marker.logOf(partition.group());
+    Files.createDirectories(directory);
+    // Before there is a log: storage without a vote is taken for new, and emptied.
+    try (RaftStorage storage =
+        RaftStorage.newBuilder()
+            .setDirectory(directory.toFile())
+            .setOption(StartupOption.RECOVER)
+            .setStorageFreeSpaceMin(SizeInBytes.valueOf(0))
+            .build()) {
+      storage.initialize();
+      storage.getMetadataFile().persist(RaftStorageMetadata.valueOf(partition.term(), null));
+    }
+    partition.fetch(directory);
+    Path records = directory.resolve(CopiedPartition.RECORDS);
+    if (Files.exists(records)) {
+      Path kept =
+          Files.createDirectories(directory.getParent().resolveSibling(CopiedPartition.RECORDS));
+      Disk.REAL.rename(records, kept.resolve(Integer.toString(partitionId)));
+    }
+    marker.remember(partitionId, partition.group());
+    return partition.bytes();
+  }
+
+  /// They lie beside the logs.
+  private void placeRecords(Path logs) throws IOException {
+    Path records = logs.resolve(CopiedPartition.RECORDS);
+    if (Files.exists(records))
+      Disk.REAL.rename(records, settings.dataDirectory().resolve(CopiedPartition.RECORDS));
+  }
+
+  private static void sync(Path directory) throws IOException {
+    try (Stream<Path> all = Files.walk(directory)) {
+      for (Path each : all.toList()) {
+        if (Files.isDirectory(each)) {
+          Disk.REAL.syncDirectory(each);
+        } else {
+          try (var file = Disk.REAL.open(each)) {
+            Disk.REAL.sync(file);
+          }
+        }
+      }
+    }
+  }
+}

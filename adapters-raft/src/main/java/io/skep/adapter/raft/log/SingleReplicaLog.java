@@ -1,0 +1,465 @@
+package io.skep.adapter.raft.log;
+
+import io.skep.adapter.raft.Housekeeping.Cancellable;
+import io.skep.adapter.raft.InternalApiSettings;
+import io.skep.adapter.raft.RunningApi;
+import io.skep.adapter.raft.backup.CopiedPartition;
+import io.skep.adapter.raft.disk.Disk;
+import io.skep.adapter.raft.disk.FullDisk;
+import io.skep.adapter.raft.ratis.RatisProperties;
+import io.skep.adapter.raft.state.LostState;
+import io.skep.adapter.raft.state.SnapshotStore;
+import io.skep.adapter.raft.state.Snapshots;
+import io.skep.domain.cluster.PartitionDistribution.Replicas;
+import io.skep.port.in.Arrivals;
+import io.skep.port.out.PartitionCopy;
+import io.skep.port.out.Replica;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The log of a partition that has one replica. There is nobody to agree with: the event loop that
+/// brings commands applies them and brings them onto the disk, once for all that it has read at a
+/// time. Only what takes too long for that, or comes from elsewhere, is left to the partition's own
+/// thread. Its files are those that Ratis writes.
+public final class SingleReplicaLog implements MemberLog {
+  private static final Logger LOG = LoggerFactory.getLogger(SingleReplicaLog.class);
+
+  /// While a state grows there is a checkpoint each time.
+  private static final long CHECKPOINT_LOOK_MS = 100;
+
+  private static final long CLOSE_MS = 10_000;
+
+  /// A second fence: proposers keep few entries in flight.
+  private static final int MOST_WAITING = 256;
+
+  private final int partitionId;
+  private final UUID group;
+  private final int nodeId;
+  private final Replica replica;
+  private final InternalApiSettings settings;
+  private final RunningApi api;
+  private final Disk disk;
+  private final Path directory;
+  private final SnapshotStore store;
+  private final Snapshots snapshots;
+  private final LogGuard guard;
+  private final LockedFiles files;
+  private final Thread thread;
+  private final BlockingQueue<Entry> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
+
+  /// Held by who applies entries.
+  private final ReentrantLock turn = new ReentrantLock();
+
+  private final Pace entries = new Pace();
+  private final Sources sources = new Sources();
+  private final Runnable applyHere = this::applyHere;
+  private final Runnable commitHere = this::commitHere;
+
+  private final AtomicBoolean closed = new AtomicBoolean();
+  private final AtomicReference<Throwable> failure = new AtomicReference<>();
+  private List<Cancellable> care = List.of();
+  private LogWriter writer;
+
+  /// `null` until it leads.
+  private volatile Commits commits;
+
+  /// The index of the last entry before it led.
+  private long before;
+
+  /// Taken from those that wait, and not applied. Of who has the turn.
+  private Entry current;
+
+  private long term;
+  private long appliedTerm;
+  private volatile long applied = -1;
+  private volatile boolean leading;
+  private volatile boolean asleep;
+  private volatile boolean checkpointDue;
+  private volatile boolean ended;
+
+  private record Entry(byte[] content, Proposal proposal) {}
+
+  /// See [io.skep.port.out.PartitionLogs#open].
+  public static SingleReplicaLog open(
+      Replicas partition,
+      Replica replica,
+      InternalApiSettings settings,
+      RunningApi api,
+      Disk disk) {
+    var log = new SingleReplicaLog(partition, replica, settings, api, disk);
+    log.open();
+    return log;
+  }
+
+  private SingleReplicaLog(
+      Replicas partition,
+      Replica replica,
+      InternalApiSettings settings,
+      RunningApi api,
+      Disk disk) {
+    this.disk = disk;
+    this.partitionId = partition.partitionId();
+    this.nodeId = settings.nodeId();
+    this.replica = replica;
+    this.settings = settings;
+    this.api = api;
+    group = api.marker().groupOf(partitionId);
+    api.marker().expectLog(partitionId, group);
+    directory = api.marker().logOf(group);
+    store = new SnapshotStore(partitionId, group);
+    snapshots =
+        new Snapshots(store, api.housekeeping().snapshots(), replica, partitionId, settings, 0);
+    guard = new LogGuard(partitionId, RatisProperties.appendBytes(settings));
+    files = new LockedFiles(store, guard);
+    thread = Thread.ofPlatform().daemon().name("partition-" + partitionId).unstarted(this::run);
+    try {
+      TermIndex restored = files.open(directory, replica, settings, disk);
+      if (restored != null) {
+        applied = restored.getIndex();
+        appliedTerm = restored.getTerm();
+      }
+      term = files.term();
+      api.marker().remember(partitionId, group);
+    } catch (IOException e) {
+      release();
+      throw LostState.cannotOpen(directory, partitionId, e);
+    } catch (RuntimeException | Error e) {
+      release();
+      throw e;
+    }
+  }
+
+  // ---- opening
+
+  private void open() {
+    api.logs().add(this);
+    care =
+        List.of(
+            api.housekeeping().every(CHECKPOINT_LOOK_MS, this::look),
+            // By itself: it may have to wait for the disk.
+            api.housekeeping().every(LogGuard.LOOK_MS, this::rememberSynced));
+    thread.start();
+  }
+
+  // ---- the partition's thread
+
+  private void run() {
+    try {
+      writer = replay();
+      if (writer != null) lead();
+      while (!isEnding()) {
+        if (checkpointDue) takeCheckpoint();
+        applyWaiting();
+        commits.commit();
+        rest();
+      }
+    } catch (Throwable e) {
+      // Also what nobody has declared, as Scala may throw.
+      fail(e);
+    } finally {
+      end();
+    }
+  }
+
+  private boolean isEnding() {
+    return closed.get() || failure.get() != null;
+  }
+
+  /// Applies what the log has beyond the snapshot.
+  ///
+  /// @return what goes on with it, `null` if this was closed before
+  private LogWriter replay() throws IOException {
+    long from = applied + 1;
+    LogReader.Found found = LogReader.read(files.log(), from, files.logEnd(), this::replay);
+    if (found == null) return null;
+    long next = Math.max(from, found.next());
+    appliedTerm = Math.max(appliedTerm, found.term());
+    // Ratis has entries of its own, which are not applied.
+    applied = next - 1;
+    return LogWriter.open(files.log(), disk, found, next, settings.segmentBytes());
+  }
+
+  private void lead() {
+    before = applied;
+    commits = new Commits(writer, term, applied, replica);
+    // What is proposed meanwhile is applied afterwards.
+    turn.lock();
+    try {
+      leading = true;
+      replica.leading(term);
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  private boolean replay(long entryTerm, long index, byte[] content) {
+    apply(entryTerm, index, content, null);
+    replica.committed(index);
+    return !isEnding();
+  }
+
+  private void applyWaiting() {
+    if (waiting.isEmpty()) return;
+    turn.lock();
+    try {
+      while (mayApply()) applyNext();
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  /// Nobody applies anything meanwhile.
+  private void takeCheckpoint() throws IOException {
+    turn.lock();
+    try {
+      checkpointDue = false;
+      commits.commit();
+      snapshots.take(TermIndex.valueOf(appliedTerm, applied), this::purge, this::fail);
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  private void rest() {
+    asleep = true;
+    if (waiting.isEmpty() && commits.areDone() && !checkpointDue && !isEnding())
+      LockSupport.park(this);
+    asleep = false;
+  }
+
+  private void wake() {
+    if (asleep) LockSupport.unpark(thread);
+  }
+
+  // ---- an event loop
+
+  private void applyHere() {
+    boolean isRest = false;
+    // Whoever else has the turn looks once more after giving it back.
+    while (!isRest && !waiting.isEmpty() && turn.tryLock()) {
+      try {
+        while (mayApplyHere()) applyNext();
+        isRest = !waiting.isEmpty();
+      } catch (Throwable e) {
+        // Also what nobody has declared, as Scala may throw.
+        fail(e);
+        return;
+      } finally {
+        turn.unlock();
+      }
+    }
+    boolean mayCommitHere = sources.isOnlyOne() && Arrivals.atLast(commitHere);
+    if (isRest || !mayCommitHere) wake();
+  }
+
+  private boolean mayApplyHere() {
+    return mayApply()
+        && !checkpointDue
+        && entries.isQuick()
+        && !waiting.element().proposal.mayTakeLong();
+  }
+
+  private void commitHere() {
+    try {
+      // Other partitions would have to wait for this one's write to disk.
+      if (Arrivals.isLeft() || !commits.commitIfQuick()) wake();
+    } catch (Throwable e) {
+      // Also what nobody has declared.
+      fail(e);
+    }
+  }
+
+  // ---- either of them
+
+  private boolean mayApply() {
+    return !waiting.isEmpty() && commits.haveRoom() && !isEnding();
+  }
+
+  private void applyNext() {
+    current = waiting.remove();
+    long index = applied + 1;
+    long start = System.nanoTime();
+    apply(term, index, current.content, current.proposal);
+    entries.took(System.nanoTime() - start);
+    commits.add(index, current.content);
+    current = null;
+  }
+
+  private void apply(long entryTerm, long index, byte[] content, Proposal own) {
+    replica.apply(index, content, own);
+    snapshots.applied(content.length);
+    appliedTerm = entryTerm;
+    applied = index;
+  }
+
+  // ---- the end
+
+  private void end() {
+    leading = false;
+    // Nobody applies anything from now on.
+    turn.lock();
+    if (commits != null) attempt("sync the log", commits::commit);
+    if (writer != null && failure.get() == null) attempt("trim the log", writer::trim);
+    snapshots.close();
+    care.forEach(Cancellable::cancel);
+    attempt("tell the replica", this::tellReplica);
+    if (current != null) end(current, Failure.LEAD_LOST);
+    ended = true;
+    refuseWaiting();
+    rememberSynced();
+    release();
+  }
+
+  private void tellReplica() {
+    Throwable cause = failure.get();
+    if (cause == null) {
+      replica.notLeading();
+      return;
+    }
+    LOG.error("Partition {} stops", partitionId, cause);
+    replica.failed(cause);
+  }
+
+  private void refuseWaiting() {
+    for (Entry entry; (entry = waiting.poll()) != null; ) end(entry, Failure.REFUSED);
+  }
+
+  private void end(Entry entry, Failure reason) {
+    attempt("tell of a proposal's end", () -> entry.proposal.failed(reason));
+  }
+
+  private void release() {
+    attempt("close snapshots", store::close);
+    attempt("close the mark", guard::close);
+    if (writer != null) attempt("close the log", writer::close);
+    attempt("unlock the log", files::close);
+  }
+
+  /// Something that has to be done at the end, whatever becomes of the rest.
+  @FunctionalInterface
+  private interface LastStep {
+    void run() throws Exception;
+  }
+
+  private void attempt(String what, LastStep step) {
+    try {
+      step.run();
+    } catch (Throwable e) {
+      LOG.warn("Partition {}: expected to {}, but it failed", partitionId, what, e);
+    }
+  }
+
+  // ---- from any thread
+
+  @Override
+  public void propose(byte[] content, Proposal proposal) {
+    checkSize(content);
+    if (!leading) {
+      proposal.failed(Failure.REFUSED);
+    } else if (waiting.offer(new Entry(content, proposal))) {
+      if (!Arrivals.whenOver(applyHere)) wake();
+      // Its thread may have looked for the last time before.
+      if (ended) refuseWaiting();
+    } else {
+      proposal.failed(Failure.OVERLOADED);
+    }
+  }
+
+  @Override
+  public boolean isWrittenAfterApplying() {
+    return true;
+  }
+
+  @Override
+  public int maxEntryBytes() {
+    return settings.maxEntryBytes();
+  }
+
+  @Override
+  public int leader() {
+    return leading && !isEnding() ? nodeId : -1;
+  }
+
+  @Override
+  public Progress progress() {
+    var snapshot = store.getLatestSnapshot();
+    Commits started = commits;
+    return new Progress(
+        term,
+        started == null ? applied : started.committed(),
+        applied,
+        snapshot == null ? -1 : snapshot.getIndex(),
+        leader() >= 0);
+  }
+
+  @Override
+  public PartitionCopy copy(long index, PartitionCopy.Addition records) throws IOException {
+    return CopiedPartition.make(directory, group, index, settings.segmentBytes(), records);
+  }
+
+  private void look() {
+    if (!leading || !snapshots.isDue(System.nanoTime())) return;
+    checkpointDue = true;
+    wake();
+  }
+
+  private void purge(long index) {
+    try {
+      if (index >= 0 && !isEnding()) writer.purge(index);
+    } catch (IOException e) {
+      fail(e);
+    }
+  }
+
+  private void rememberSynced() {
+    Commits started = commits;
+    if (started == null || started.committed() == before || failure.get() != null) return;
+    try {
+      guard.remember(TermIndex.valueOf(term, started.committed()));
+    } catch (IOException e) {
+      fail(e);
+    }
+  }
+
+  /// Stops the partition here, for good.
+  private void fail(Throwable cause) {
+    if (closed.get()) {
+      LOG.warn("Partition {}: something failed while it was closed", partitionId, cause);
+    } else if (failure.compareAndSet(null, FullDisk.explain(cause, directory))) {
+      leading = false;
+      wake();
+    }
+  }
+
+  @Override
+  public void close() {
+    if (!closed.compareAndSet(false, true)) return;
+    leading = false;
+    wake();
+    awaitEnd();
+    api.logs().remove(this);
+  }
+
+  /// A stop must end, whatever the thread waits for; what is on disk does not need it.
+  private void awaitEnd() {
+    try {
+      if (!thread.join(Duration.ofMillis(CLOSE_MS)))
+        LOG.warn(
+            "Partition {}: expected to stop within {} ms, but it goes on", partitionId, CLOSE_MS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package io.skep.adapter.rest;
+
+import dagger.Binds;
+import dagger.Module;
+import dagger.Provides;
+import dagger.multibindings.IntoSet;
+import io.skep.adapter.rest.command.ClockRoutes;
+import io.skep.adapter.rest.command.ClusterVariableRoutes;
+import io.skep.adapter.rest.command.DecisionRoutes;
+import io.skep.adapter.rest.command.DeploymentRoutes;
+import io.skep.adapter.rest.command.ElementRoutes;
+import io.skep.adapter.rest.command.GlobalListenerRoutes;
+import io.skep.adapter.rest.command.InstanceRoutes;
+import io.skep.adapter.rest.command.JobRoutes;
+import io.skep.adapter.rest.command.MessageRoutes;
+import io.skep.adapter.rest.command.UserTaskRoutes;
+import io.skep.adapter.rest.console.ConsoleRoutes;
+import io.skep.adapter.rest.document.DocumentRoutes;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.search.FirstSearch;
+import io.skep.adapter.rest.search.SearchModule;
+import jakarta.inject.Singleton;
+import java.util.Set;
+
+/// The REST API. Needs [RestSettings], the process's event loops and the gateway's use cases;
+/// offers [RestServer], whose constructor Dagger finds by itself.
+///
+/// Who adds calls writes a [RouteTable.Source] and puts it into the set below.
+@Module(includes = SearchModule.class)
+public interface RestModule {
+  @Binds
+  @IntoSet
+  RouteTable.Source description(ApiDescription description);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source cluster(ClusterRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source console(ConsoleRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source notBuilt(MissingRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source deployments(DeploymentRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source globalListeners(GlobalListenerRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source instances(InstanceRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source jobs(JobRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source messages(MessageRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source elements(ElementRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source userTasks(UserTaskRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source decisions(DecisionRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source clock(ClockRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source clusterVariables(ClusterVariableRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source documents(DocumentRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source user(UserRoutes routes);
+
+  @Provides
+  @Singleton
+  static RouteTable routes(Set<RouteTable.Source> sources, FirstSearch first) {
+    var table = new RouteTable();
+    sources.forEach(source -> source.addTo(table));
+    // The table is made when the first request comes.
+    first.send();
+    return table;
+  }
+}

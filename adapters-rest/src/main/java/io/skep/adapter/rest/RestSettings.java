@@ -1,0 +1,55 @@
+package io.skep.adapter.rest;
+
+import io.skep.adapter.rest.document.DocumentSettings;
+import io.skep.port.out.Credentials;
+import java.time.Duration;
+
+/// How the REST API listens.
+///
+/// @param enabled whether there is one at all
+/// @param host the address to bind, such as `0.0.0.0`
+/// @param port 0 to 65535; 0 takes any free one
+/// @param portIsChosen whether somebody asked for this very port. If not, and another program has
+///   it, there is no REST API, and the rest goes on.
+/// @param maxBodyBytes how large a request may be
+/// @param maxConnections how many clients may be connected
+/// @param maxBytes how much all requests that are in hand may take together
+/// @param stopGrace how long requests that are in hand may take to end when the server stops
+/// @param gatewayVersion the version of the API that we speak, such as `8.9.0`: clients parse it
+///   and branch on it
+/// @param credentials for TLS with clients, `null` without
+/// @param documents where files for processes are kept
+public record RestSettings(
+    boolean enabled,
+    String host,
+    int port,
+    boolean portIsChosen,
+    int maxBodyBytes,
+    int maxConnections,
+    long maxBytes,
+    Duration stopGrace,
+    String gatewayVersion,
+    Credentials credentials,
+    DocumentSettings documents) {
+
+  /// What sets the port.
+  public static final String PORT_KEY = "server.port";
+
+  /// What is kept free in an answer for all but its jobs.
+  private static final int ROOM_FOR_THE_REST = 8 * 1024;
+
+  /// What sets the largest request.
+  static final String BODY_KEY = "zeebe.gateway.network.maxMessageSize";
+
+  public RestSettings {
+    if (port < 0 || port > 65535) {
+      throw new IllegalArgumentException(
+          "Expected a port of 0 to 65535, but it is %d".formatted(port));
+    }
+  }
+
+  /// How large the jobs in an answer may get together.
+  public int maxJobBytes() {
+    return Math.max(maxBodyBytes / 2, maxBodyBytes - ROOM_FOR_THE_REST);
+  }
+}

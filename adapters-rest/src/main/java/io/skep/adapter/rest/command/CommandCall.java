@@ -1,0 +1,98 @@
+package io.skep.adapter.rest.command;
+
+import io.skep.adapter.rest.http.Client;
+import io.skep.adapter.rest.http.Handler;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.Response;
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Answer.Done;
+import io.skep.domain.engine.AttributedCommand;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Rejection;
+import io.skep.port.in.CommandGateway;
+import io.skep.port.out.Reply;
+import io.skep.port.out.Reply.Answered;
+import io.skep.port.out.Reply.Refused;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/// Calls for which one command is run.
+///
+/// @param <A> what the command is answered with
+final class CommandCall<A extends Answer> implements Handler {
+  private static final long CONFIGURED_TIMEOUT = 0;
+
+  private final CommandGateway commands;
+  private final Function<Request, Command> read;
+  private final ToLongFunction<Request> timeoutMs;
+  private final Class<A> answerType;
+  private final Function<A, Response> respond;
+
+  private CommandCall(
+      CommandGateway commands,
+      Function<Request, Command> read,
+      ToLongFunction<Request> timeoutMs,
+      Class<A> answerType,
+      Function<A, Response> respond) {
+    this.commands = commands;
+    this.read = read;
+    this.timeoutMs = timeoutMs;
+    this.answerType = answerType;
+    this.respond = respond;
+  }
+
+  /// @param read makes the command out of the request; may throw. What it does not read of the body
+  ///   is refused.
+  static <A extends Answer> Handler of(
+      CommandGateway commands,
+      Function<Request, Command> read,
+      Class<A> answerType,
+      Function<A, Response> respond) {
+    return new CommandCall<>(commands, read, _ -> CONFIGURED_TIMEOUT, answerType, respond);
+  }
+
+  /// The same for a call that says how long it may take.
+  ///
+  /// @param timeoutMs 0 and less for the configured time
+  static <A extends Answer> Handler of(
+      CommandGateway commands,
+      Function<Request, Command> read,
+      ToLongFunction<Request> timeoutMs,
+      Class<A> answerType,
+      Function<A, Response> respond) {
+    return new CommandCall<>(commands, read, timeoutMs, answerType, respond);
+  }
+
+  /// For what is answered with nothing but that it is done.
+  static Handler done(CommandGateway commands, Function<Request, Command> read) {
+    return of(commands, read, Done.class, _ -> Response.done());
+  }
+
+  @Override
+  public void handle(Request request, Client client) {
+    Command command = read.apply(request);
+    long ms = timeoutMs.applyAsLong(request);
+    if (!request.isForm()) request.body().refuseRest();
+    Command own = AttributedCommand.of(Tenants.restrict(command, request), request.caller().name());
+    commands.send(own, ms, reply -> reply(reply, command, client));
+  }
+
+  private void reply(Reply reply, Command command, Client client) {
+    switch (reply) {
+      case Answered(Rejection rejection) -> client.fail(Problems.of(rejection, command));
+      case Answered(Answer answer) -> respond(answer, client);
+      case Refused refused -> client.fail(Problems.of(refused));
+    }
+  }
+
+  private void respond(Answer answer, Client client) {
+    Response response;
+    try {
+      response = respond.apply(answerType.cast(answer));
+    } catch (RuntimeException e) {
+      client.fail(e);
+      return;
+    }
+    client.answer(response);
+  }
+}

@@ -1,0 +1,188 @@
+package io.skep.adapter.rest.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.adapter.rest.http.Client;
+import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Problem;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.Response;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.domain.engine.Answer.ConditionsEvaluated;
+import io.skep.domain.engine.Answer.DecisionEvaluated;
+import io.skep.domain.engine.Answer.ExpressionEvaluated;
+import io.skep.domain.engine.Answer.InstanceCreated;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.condition.ConditionCommand.EvaluateConditional;
+import io.skep.domain.engine.decision.DecisionCommand.EvaluateDecision;
+import io.skep.domain.engine.decision.DecisionResult;
+import io.skep.domain.engine.deployment.DeployedDecision;
+import io.skep.domain.engine.deployment.DeployedResource;
+import io.skep.domain.engine.evaluation.EvaluationCommand.EvaluateExpression;
+import io.skep.domain.expression.EvaluatedDecision;
+import io.skep.domain.expression.EvaluatedDecision.MatchedRule;
+import io.skep.domain.json.JsonObject;
+import io.skep.port.in.CommandGateway;
+import jakarta.inject.Inject;
+
+/// Evaluates decisions, expressions, and conditions that start processes.
+public final class DecisionRoutes implements RouteTable.Source {
+  /// Of a knowledge model, which is part of its file and has neither key nor version.
+  private static final int NONE = -1;
+
+  private final CommandGateway commands;
+
+  @Inject
+  DecisionRoutes(CommandGateway commands) {
+    this.commands = commands;
+  }
+
+  @Override
+  public void addTo(RouteTable table) {
+    table
+        .post(
+            "/v2/decision-definitions/evaluation",
+            CommandCall.of(
+                commands,
+                DecisionRoutes::evaluate,
+                DecisionEvaluated.class,
+                answer -> evaluated(answer.result())))
+        .post(
+            "/v2/conditionals/evaluation",
+            CommandCall.of(
+                commands,
+                DecisionRoutes::evaluateConditional,
+                ConditionsEvaluated.class,
+                DecisionRoutes::started))
+        .post("/v2/expression/evaluation", this::evaluateExpression);
+  }
+
+  private void evaluateExpression(Request request, Client client) {
+    String expression = request.body().neededText("expression");
+    JsonObject variables = request.body().object("variables");
+    String tenantId = Tenants.of(request);
+    CommandCall.of(
+            commands,
+            _ -> new EvaluateExpression(expression, variables, tenantId),
+            ExpressionEvaluated.class,
+            answer -> evaluated(expression, answer))
+        .handle(request, client);
+  }
+
+  private static Response evaluated(String expression, ExpressionEvaluated answer) {
+    var body =
+        new JsonWriter()
+            .open()
+            .text("expression", expression)
+            .json("result", answer.result())
+            .openArray("warnings");
+    for (String warning : answer.warnings()) body.open().text("message", warning).close();
+    return Response.json(body.closeArray().close());
+  }
+
+  private static Command evaluate(Request request) {
+    JsonBody body = request.body();
+    String id = body.text("decisionDefinitionId", "");
+    if (id.isEmpty() == !body.has("decisionDefinitionKey")) {
+      throw Problem.invalid(
+          "Expected either a decisionDefinitionId or a decisionDefinitionKey, but there is "
+              + (id.isEmpty() ? "neither" : "both"));
+    }
+    return new EvaluateDecision(
+        id, body.key("decisionDefinitionKey", 0), body.object("variables"), Tenants.of(request));
+  }
+
+  private static Response evaluated(DecisionResult result) {
+    DeployedResource requirements = result.requirements();
+    var body =
+        new JsonWriter()
+            .open()
+            .text("decisionDefinitionId", result.decision().id())
+            .key("decisionDefinitionKey", result.decision().key())
+            .text("decisionDefinitionName", result.decision().name())
+            .number("decisionDefinitionVersion", result.decision().version())
+            .key("decisionEvaluationKey", result.key())
+            .key("decisionInstanceKey", result.key())
+            .text("decisionRequirementsId", requirements.id())
+            .key("decisionRequirementsKey", requirements.key())
+            .textOrNull("failedDecisionDefinitionId", result.failedDecisionId())
+            .textOrNull("failureMessage", result.failureMessage())
+            .text("output", json(result.output()))
+            .text("tenantId", requirements.tenantId())
+            .openArray("evaluatedDecisions");
+    int number = 0;
+    for (EvaluatedDecision decision : result.evaluated())
+      write(decision, requirements, result.key() + "-" + ++number, body);
+    return Response.json(body.closeArray().close());
+  }
+
+  private static void write(
+      EvaluatedDecision decision, DeployedResource requirements, String key, JsonWriter body) {
+    DeployedDecision deployed = requirements.decision(decision.id());
+    body.open()
+        .text("decisionDefinitionId", decision.id())
+        .text("decisionDefinitionName", decision.name())
+        .number("decisionDefinitionVersion", deployed == null ? NONE : deployed.version())
+        .text("decisionDefinitionType", decision.type().name())
+        .text("output", json(decision.output()))
+        .text("tenantId", requirements.tenantId())
+        .key("decisionDefinitionKey", deployed == null ? NONE : deployed.key())
+        .text("decisionEvaluationInstanceKey", key)
+        .openArray("matchedRules");
+    for (MatchedRule rule : decision.matchedRules()) write(rule, body);
+    body.closeArray().openArray("evaluatedInputs");
+    for (EvaluatedDecision.Input input : decision.inputs()) {
+      body.open()
+          .text("inputId", input.id())
+          .text("inputName", input.name())
+          .text("inputValue", json(input.value()))
+          .close();
+    }
+    body.closeArray().close();
+  }
+
+  private static void write(MatchedRule rule, JsonWriter body) {
+    body.open()
+        .text("ruleId", rule.id())
+        .number("ruleIndex", rule.index())
+        .openArray("evaluatedOutputs");
+    for (EvaluatedDecision.Output output : rule.outputs()) {
+      body.open()
+          .text("outputId", output.id())
+          .text("outputName", output.name())
+          .text("outputValue", json(output.value()))
+          .text("ruleId", rule.id())
+          .number("ruleIndex", rule.index())
+          .close();
+    }
+    body.closeArray().close();
+  }
+
+  /// Values of decisions are texts that hold JSON.
+  private static String json(byte[] value) {
+    return new String(value, UTF_8);
+  }
+
+  private static Command evaluateConditional(Request request) {
+    JsonBody body = request.body();
+    return new EvaluateConditional(
+        body.object("variables"), body.key("processDefinitionKey", 0), Tenants.of(request));
+  }
+
+  private static Response started(ConditionsEvaluated answer) {
+    var body =
+        new JsonWriter()
+            .open()
+            .key("conditionalEvaluationKey", answer.key())
+            .text("tenantId", answer.tenantId())
+            .openArray("processInstances");
+    for (InstanceCreated instance : answer.instances()) {
+      body.open()
+          .key("processDefinitionKey", instance.processDefinitionKey())
+          .key("processInstanceKey", instance.processInstanceKey())
+          .close();
+    }
+    return Response.json(body.closeArray().close());
+  }
+}

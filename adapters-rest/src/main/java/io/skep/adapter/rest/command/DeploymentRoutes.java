@@ -1,0 +1,165 @@
+package io.skep.adapter.rest.command;
+
+import io.skep.adapter.rest.http.Client;
+import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Part;
+import io.skep.adapter.rest.http.Problem;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.Response;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.domain.engine.Answer.Done;
+import io.skep.domain.engine.Answer.ResourcesDeployed;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.deployment.DeployedDecision;
+import io.skep.domain.engine.deployment.DeployedProcess;
+import io.skep.domain.engine.deployment.DeployedResource;
+import io.skep.domain.engine.deployment.DeploymentCommand.DeleteResource;
+import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.deployment.Resource;
+import io.skep.port.in.CommandGateway;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Deploys files and deletes what was deployed.
+public final class DeploymentRoutes implements RouteTable.Source {
+  private static final List<String> KINDS =
+      List.of(
+          "processDefinition", "decisionDefinition", "decisionRequirements", "form", "resource");
+
+  private final CommandGateway commands;
+
+  @Inject
+  DeploymentRoutes(CommandGateway commands) {
+    this.commands = commands;
+  }
+
+  @Override
+  public void addTo(RouteTable table) {
+    table
+        .post(
+            "/v2/deployments",
+            CommandCall.of(
+                commands,
+                DeploymentRoutes::deploy,
+                ResourcesDeployed.class,
+                DeploymentRoutes::deployed))
+        .post("/v2/resources/{resourceKey}/deletion", this::delete);
+  }
+
+  private static Command deploy(Request request) {
+    var resources = new ArrayList<Resource>();
+    String tenantId = "";
+    for (Part part : request.parts()) {
+      if (part.isFile()) resources.add(new Resource(part.fileName(), part.content()));
+      else if (part.name().equals("tenantId")) tenantId = part.text();
+      else {
+        throw Problem.unreadable(
+            "Expected files and a tenantId, but part '%s' has no file name".formatted(part.name()));
+      }
+    }
+    return new DeployResources(resources, Tenants.of(request, tenantId));
+  }
+
+  private void delete(Request request, Client client) {
+    CommandCall.of(commands, DeploymentRoutes::deletion, Done.class, _ -> deleted(request))
+        .handle(request, client);
+  }
+
+  private static Command deletion(Request request) {
+    if (request.body().bool("deleteHistory", false)) {
+      throw new Problem(
+          501,
+          "NOT_IMPLEMENTED",
+          "To delete a resource together with its history is not supported yet");
+    }
+    return References.of(request.body(), new DeleteResource(request.key("resourceKey")));
+  }
+
+  private static Response deleted(Request request) {
+    return Response.json(
+        new JsonWriter()
+            .open()
+            .key("resourceKey", request.key("resourceKey"))
+            .nothing("batchOperation")
+            .close());
+  }
+
+  private static Response deployed(ResourcesDeployed answer) {
+    var body =
+        new JsonWriter()
+            .open()
+            .key("deploymentKey", answer.deploymentKey())
+            .text("tenantId", answer.tenantId())
+            .openArray("deployments");
+    for (DeployedProcess process : answer.processes())
+      entry(body, "processDefinition", () -> write(process, body));
+    for (DeployedResource resource : answer.resources()) {
+      for (DeployedDecision decision : resource.decisions())
+        entry(body, "decisionDefinition", () -> write(decision, resource, body));
+    }
+    for (DeployedResource resource : answer.resources()) write(resource, body);
+    return Response.json(body.closeArray().close());
+  }
+
+  /// An entry has a field for each kind of thing, one of which has a value.
+  private static void entry(JsonWriter body, String kind, Runnable fields) {
+    body.open();
+    for (String each : KINDS) {
+      if (each.equals(kind)) {
+        body.open(kind);
+        fields.run();
+        body.close();
+      } else {
+        body.nothing(each);
+      }
+    }
+    body.close();
+  }
+
+  private static void write(DeployedProcess process, JsonWriter body) {
+    body.text("processDefinitionId", process.bpmnProcessId())
+        .number("processDefinitionVersion", process.version())
+        .text("resourceName", process.resource().name())
+        .text("tenantId", process.tenantId())
+        .key("processDefinitionKey", process.key());
+  }
+
+  private static void write(
+      DeployedDecision decision, DeployedResource requirements, JsonWriter body) {
+    body.text("decisionDefinitionId", decision.id())
+        .number("version", decision.version())
+        .text("name", decision.name())
+        .text("tenantId", requirements.tenantId())
+        .text("decisionRequirementsId", requirements.id())
+        .key("decisionDefinitionKey", decision.key())
+        .key("decisionRequirementsKey", requirements.key());
+  }
+
+  private static void write(DeployedResource resource, JsonWriter body) {
+    switch (resource.kind()) {
+      case DECISION_REQUIREMENTS ->
+          entry(
+              body,
+              "decisionRequirements",
+              () ->
+                  body.text("decisionRequirementsId", resource.id())
+                      .text("decisionRequirementsName", resource.name())
+                      .number("version", resource.version())
+                      .text("resourceName", resource.resource().name())
+                      .text("tenantId", resource.tenantId())
+                      .key("decisionRequirementsKey", resource.key()));
+      case FORM -> entry(body, "form", () -> writeFile(resource, "form", body));
+      case FILE -> entry(body, "resource", () -> writeFile(resource, "resource", body));
+    }
+  }
+
+  /// @param prefix of the id's and the key's names
+  private static void writeFile(DeployedResource file, String prefix, JsonWriter body) {
+    body.text(prefix + "Id", file.id())
+        .number("version", file.version())
+        .text("resourceName", file.resource().name())
+        .text("tenantId", file.tenantId())
+        .key(prefix + "Key", file.key());
+  }
+}

@@ -1,0 +1,69 @@
+package io.skep.adapter.rest.command;
+
+import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.element.AdHocCommand.ActivateActivities;
+import io.skep.domain.engine.element.AdHocCommand.Activity;
+import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
+import io.skep.domain.engine.variable.VariableCommand.SetVariables;
+import io.skep.port.in.CommandGateway;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/// What can be done to a running element: variables, incidents, ad-hoc activities.
+public final class ElementRoutes implements RouteTable.Source {
+  private final CommandGateway commands;
+
+  @Inject
+  ElementRoutes(CommandGateway commands) {
+    this.commands = commands;
+  }
+
+  @Override
+  public void addTo(RouteTable table) {
+    table
+        .put(
+            "/v2/element-instances/{elementInstanceKey}/variables",
+            CommandCall.done(commands, ElementRoutes::setVariables))
+        .post(
+            "/v2/element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation",
+            CommandCall.done(commands, ElementRoutes::activate))
+        .post(
+            "/v2/incidents/{incidentKey}/resolution",
+            CommandCall.done(
+                commands,
+                request ->
+                    References.of(
+                        request.body(), new ResolveIncident(request.key("incidentKey")))));
+  }
+
+  private static Command setVariables(Request request) {
+    JsonBody body = request.body();
+    if (!body.has("variables")) throw body.missing("variables");
+    return References.of(
+        body,
+        new SetVariables(
+            request.key("elementInstanceKey"),
+            body.object("variables"),
+            body.bool("local", false)));
+  }
+
+  private static Command activate(Request request) {
+    JsonBody body = request.body();
+    List<Activity> activities = activities(body, "elements");
+    if (activities.isEmpty()) throw body.missing("elements");
+    return new ActivateActivities(
+        request.key("adHocSubProcessInstanceKey"),
+        activities,
+        body.bool("cancelRemainingInstances", false));
+  }
+
+  /// Elements of an ad-hoc sub-process, each with variables of its own.
+  static List<Activity> activities(JsonBody body, String name) {
+    return body.children(name).stream()
+        .map(each -> new Activity(each.neededText("elementId"), each.object("variables")))
+        .toList();
+  }
+}

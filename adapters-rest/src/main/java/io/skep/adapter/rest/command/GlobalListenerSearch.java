@@ -1,0 +1,123 @@
+package io.skep.adapter.rest.command;
+
+import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Response;
+import io.skep.domain.engine.listener.GlobalListener;
+import io.skep.domain.engine.listener.TaskStep;
+import io.skep.domain.json.Json;
+import io.skep.domain.search.Wildcards;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/// Finds global listeners. There are few, so they are looked at one by one.
+///
+/// @param order `null` for that in which they are asked
+record GlobalListenerSearch(
+    Predicate<GlobalListener> filter, Comparator<GlobalListener> order, int from, int limit) {
+  private static final int LIMIT = 100;
+
+  /// What can be asked for, as texts: of a list each item.
+  private static final Map<String, Function<GlobalListener, List<String>>> FIELDS =
+      new LinkedHashMap<>();
+
+  static {
+    FIELDS.put("id", listener -> List.of(listener.id()));
+    FIELDS.put("type", listener -> List.of(listener.type()));
+    FIELDS.put("source", listener -> List.of(listener.source().name()));
+    FIELDS.put("eventTypes", listener -> listener.steps().stream().map(TaskStep::text).toList());
+    FIELDS.put("afterNonGlobal", listener -> List.of(String.valueOf(listener.afterOthers())));
+    FIELDS.put("retries", listener -> List.of(String.valueOf(listener.retries())));
+    FIELDS.put("priority", listener -> List.of(String.valueOf(listener.priority())));
+  }
+
+  static GlobalListenerSearch read(JsonBody body) {
+    JsonBody filter = body.child("filter");
+    Predicate<GlobalListener> all = _ -> true;
+    for (String field : FIELDS.keySet()) all = all.and(condition(field, filter));
+    JsonBody page = body.child("page");
+    int from = page.smallNumber("from", 0);
+    int limit = page.smallNumber("limit", LIMIT);
+    if (from < 0) throw page.unreadable("from", "0 or more");
+    if (limit < 1) throw page.unreadable("limit", "1 or more");
+    return new GlobalListenerSearch(all, order(body), from, limit);
+  }
+
+  private static Predicate<GlobalListener> condition(String field, JsonBody filter) {
+    var values = FIELDS.get(field);
+    byte[] said = filter.value(field);
+    if (said == null) return _ -> true;
+    if (said[0] == '{') {
+      JsonBody operators = filter.child(field);
+      Predicate<GlobalListener> all = _ -> true;
+      for (String operator : operators.names()) all = all.and(compare(operator, operators, values));
+      return all;
+    }
+    List<String> wanted = said[0] == '[' ? texts(field, filter) : List.of(text(said));
+    return listener -> values.apply(listener).containsAll(wanted);
+  }
+
+  private static Predicate<GlobalListener> compare(
+      String operator, JsonBody operators, Function<GlobalListener, List<String>> values) {
+    byte[] said = operators.value(operator);
+    if (said == null) return _ -> true;
+    String one = text(said);
+    return switch (operator) {
+      case "$eq" -> listener -> values.apply(listener).contains(one);
+      case "$neq" -> listener -> !values.apply(listener).contains(one);
+      // Nothing is ever missing.
+      case "$exists" -> _ -> one.equals("true");
+      case "$in" -> {
+        List<String> any = texts(operator, operators);
+        yield listener -> any.isEmpty() || values.apply(listener).stream().anyMatch(any::contains);
+      }
+      case "$like" ->
+          listener ->
+              values.apply(listener).stream().anyMatch(value -> Wildcards.matches(one, value));
+      default -> throw operators.unreadable(operator, "$eq, $neq, $exists, $in or $like");
+    };
+  }
+
+  private static List<String> texts(String name, JsonBody body) {
+    return body.items(name).stream().map(GlobalListenerSearch::text).toList();
+  }
+
+  /// Of a text what it says, of anything else how it is written.
+  private static String text(byte[] json) {
+    return json[0] == '"' ? Json.unquote(json) : new String(json, StandardCharsets.UTF_8);
+  }
+
+  private static Comparator<GlobalListener> order(JsonBody body) {
+    Comparator<GlobalListener> order = null;
+    for (JsonBody each : body.children("sort")) {
+      String field = each.neededText("field");
+      var values = FIELDS.get(field);
+      if (values == null || field.equals("eventTypes"))
+        throw each.unreadable(
+            "field", "one of id, type, source, afterNonGlobal, retries and priority");
+      Comparator<GlobalListener> by =
+          switch (field) {
+            case "priority" -> Comparator.comparingInt(GlobalListener::priority);
+            case "retries" -> Comparator.comparingInt(GlobalListener::retries);
+            default -> Comparator.comparing(listener -> values.apply(listener).getFirst());
+          };
+      if (each.text("order", "ASC").equalsIgnoreCase("DESC")) by = by.reversed();
+      order = order == null ? by : order.thenComparing(by);
+    }
+    return order;
+  }
+
+  Response page(List<GlobalListener> listeners) {
+    var found = listeners.stream().filter(filter);
+    List<GlobalListener> all = (order == null ? found : found.sorted(order)).toList();
+    var out = new JsonWriter().open().openArray("items");
+    all.stream().skip(from).limit(limit).forEach(each -> GlobalListenerRoutes.write(each, out));
+    out.closeArray().open("page").number("totalItems", all.size()).bool("hasMoreTotalItems", false);
+    return Response.json(out.nothing("startCursor").nothing("endCursor").close().close());
+  }
+}

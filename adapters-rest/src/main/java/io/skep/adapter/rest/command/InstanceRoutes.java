@@ -1,0 +1,155 @@
+package io.skep.adapter.rest.command;
+
+import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Problem;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.Response;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Answer.InstanceCompleted;
+import io.skep.domain.engine.Answer.InstanceCreated;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.element.InstanceDetails;
+import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
+import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.engine.instance.InstanceCommand.CreateWithDetails;
+import io.skep.domain.engine.instance.InstanceCommand.ResultRequest;
+import io.skep.domain.engine.instance.ModificationCommand.CreateAtElements;
+import io.skep.domain.engine.instance.ModificationCommand.Mapping;
+import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
+import io.skep.domain.engine.instance.SuspensionCommand.ResumeProcessInstance;
+import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
+import io.skep.domain.json.JsonObject;
+import io.skep.port.in.CommandGateway;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.function.LongFunction;
+
+/// Creates process instances, and does what can be done to one of them.
+public final class InstanceRoutes implements RouteTable.Source {
+  private static final String ONE = "/v2/process-instances/{processInstanceKey}/";
+  private static final int LATEST = -1;
+
+  private final CommandGateway commands;
+
+  @Inject
+  InstanceRoutes(CommandGateway commands) {
+    this.commands = commands;
+  }
+
+  @Override
+  public void addTo(RouteTable table) {
+    table
+        .post(
+            "/v2/process-instances",
+            CommandCall.of(
+                commands,
+                InstanceRoutes::create,
+                request -> request.body().number("requestTimeout", 0),
+                Answer.class,
+                InstanceRoutes::created))
+        .post(ONE + "modification", CommandCall.done(commands, Modifications::read))
+        .post(ONE + "migration", CommandCall.done(commands, InstanceRoutes::migrate));
+    add(table, "cancellation", CancelProcessInstance::new);
+    add(table, "suspension", SuspendProcessInstance::new);
+    add(table, "resumption", ResumeProcessInstance::new);
+  }
+
+  /// A call that says nothing but which instance it is about.
+  private void add(RouteTable table, String call, LongFunction<Command> command) {
+    table.post(
+        ONE + call,
+        CommandCall.done(
+            commands, request -> References.of(request.body(), command.apply(key(request)))));
+  }
+
+  static long key(Request request) {
+    return request.key("processInstanceKey");
+  }
+
+  private static Command create(Request request) {
+    JsonBody body = request.body();
+    String id = body.text("processDefinitionId", "");
+    if (id.isEmpty() == !body.has("processDefinitionKey")) {
+      throw Problem.invalid(
+          "Expected either a processDefinitionId or a processDefinitionKey, but there is "
+              + (id.isEmpty() ? "neither" : "both"));
+    }
+    List<String> fetched = body.texts("fetchVariables");
+    var create =
+        new CreateProcessInstance(
+            id,
+            body.smallNumber("processDefinitionVersion", LATEST),
+            body.key("processDefinitionKey", 0),
+            body.object("variables"),
+            body.bool("awaitCompletion", false) ? new ResultRequest(fetched) : null,
+            Tenants.of(request));
+    return References.of(body, withDetails(create, body));
+  }
+
+  private static Command withDetails(CreateProcessInstance create, JsonBody body) {
+    List<String> elementIds =
+        body.children("startInstructions").stream()
+            .map(instruction -> instruction.neededText("elementId"))
+            .toList();
+    List<String> tags = body.texts("tags");
+    String businessId = body.text("businessId", "");
+    List<String> endAfter =
+        body.children("runtimeInstructions").stream().map(InstanceRoutes::endAfter).toList();
+    if (!tags.isEmpty() || !businessId.isEmpty() || !endAfter.isEmpty()) {
+      var details = new InstanceDetails(tags, businessId, endAfter);
+      return new CreateWithDetails(create, elementIds, details, false);
+    }
+    return elementIds.isEmpty() ? create : new CreateAtElements(create, elementIds);
+  }
+
+  /// After which element the instance is to end.
+  private static String endAfter(JsonBody instruction) {
+    String type = instruction.text("type", "TERMINATE_PROCESS_INSTANCE");
+    if (!type.equals("TERMINATE_PROCESS_INSTANCE"))
+      throw instruction.unreadable("type", "TERMINATE_PROCESS_INSTANCE");
+    return instruction.neededText("afterElementId");
+  }
+
+  private static Response created(Answer answer) {
+    return switch (answer) {
+      case InstanceCompleted(InstanceCreated instance, JsonObject variables) ->
+          created(instance, variables);
+      case InstanceCreated instance -> created(instance, JsonObject.empty());
+      default -> throw new IllegalStateException("Expected a process instance, but got " + answer);
+    };
+  }
+
+  private static Response created(InstanceCreated instance, JsonObject variables) {
+    return Response.json(
+        new JsonWriter()
+            .open()
+            .text("processDefinitionId", instance.bpmnProcessId())
+            .number("processDefinitionVersion", instance.version())
+            .text("tenantId", instance.tenantId())
+            .json("variables", variables)
+            .key("processDefinitionKey", instance.processDefinitionKey())
+            .key("processInstanceKey", instance.processInstanceKey())
+            .texts("tags", instance.tags())
+            .textOrNull("businessId", instance.businessId())
+            .close());
+  }
+
+  private static Command migrate(Request request) {
+    JsonBody body = request.body();
+    return References.of(
+        body,
+        new MigrateProcessInstance(
+            key(request), body.neededKey("targetProcessDefinitionKey"), mappings(body)));
+  }
+
+  /// The field `mappingInstructions`.
+  static List<Mapping> mappings(JsonBody plan) {
+    return plan.children("mappingInstructions").stream()
+        .map(
+            each ->
+                new Mapping(each.neededText("sourceElementId"), each.neededText("targetElementId")))
+        .toList();
+  }
+}

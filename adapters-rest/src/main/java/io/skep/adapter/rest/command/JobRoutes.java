@@ -1,0 +1,141 @@
+package io.skep.adapter.rest.command;
+
+import io.skep.adapter.rest.RestSettings;
+import io.skep.adapter.rest.http.Client;
+import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Problem;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.job.JobCommand.FailJob;
+import io.skep.domain.engine.job.JobCommand.ThrowError;
+import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
+import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
+import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
+import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
+import io.skep.domain.engine.job.JobResult;
+import io.skep.domain.json.JsonObject;
+import io.skep.port.in.CommandGateway;
+import io.skep.port.in.JobActivation;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/// What workers do.
+public final class JobRoutes implements RouteTable.Source {
+  private static final String JOB = "/v2/jobs/{jobKey}";
+  private static final List<String> CORRECTABLE =
+      List.of(
+          "assignee", "candidateGroups", "candidateUsers", "dueDate", "followUpDate", "priority");
+
+  private final CommandGateway commands;
+  private final JobActivation activation;
+  private final RestSettings settings;
+
+  @Inject
+  JobRoutes(CommandGateway commands, JobActivation activation, RestSettings settings) {
+    this.commands = commands;
+    this.activation = activation;
+    this.settings = settings;
+  }
+
+  @Override
+  public void addTo(RouteTable table) {
+    table
+        .post("/v2/jobs/activation", this::activate)
+        .post(JOB + "/completion", CommandCall.done(commands, JobRoutes::complete))
+        .post(JOB + "/failure", CommandCall.done(commands, JobRoutes::fail))
+        .post(JOB + "/error", CommandCall.done(commands, JobRoutes::throwError))
+        .patch(JOB, CommandCall.done(commands, JobRoutes::update));
+  }
+
+  private static long key(Request request) {
+    return request.key("jobKey");
+  }
+
+  private void activate(Request request, Client client) {
+    JsonBody body = request.body();
+    for (String needed : List.of("timeout", "maxJobsToActivate"))
+      if (!body.has(needed)) throw body.missing(needed);
+    var command =
+        new ActivateJobs(
+            body.neededText("type"),
+            body.text("worker", ""),
+            body.number("timeout", 0),
+            body.smallNumber("maxJobsToActivate", 0),
+            body.texts("fetchVariable"),
+            Tenants.ofMany(request),
+            settings.maxJobBytes());
+    long requestTimeoutMs = body.number("requestTimeout", 0);
+    body.refuseRest();
+    new JobsCall(command, commands, client, settings.maxBodyBytes())
+        .start(activation, requestTimeoutMs);
+  }
+
+  private static Command complete(Request request) {
+    JsonBody body = request.body();
+    JsonObject variables = body.object("variables");
+    if (!body.has("result")) return new CompleteJob(key(request), variables);
+    return new CompleteJobWithResult(key(request), variables, result(body.child("result")));
+  }
+
+  private static JobResult result(JsonBody result) {
+    String type = result.text("type", "userTask");
+    if (!type.equals("userTask") && !type.equals("adHocSubProcess"))
+      throw result.unreadable("type", "userTask or adHocSubProcess");
+    return new JobResult(
+        result.bool("denied", false),
+        result.text("deniedReason", ""),
+        corrections(result.child("corrections")),
+        ElementRoutes.activities(result, "activateElements"),
+        result.bool("isCompletionConditionFulfilled", false),
+        result.bool("isCancelRemainingInstances", false));
+  }
+
+  /// What is not given stays as it is, and an empty list says that there is to be none.
+  private static JsonObject corrections(JsonBody given) {
+    var corrections = new JsonObject.Builder();
+    for (String attribute : CORRECTABLE) {
+      byte[] value = given.value(attribute);
+      if (value != null) corrections.append(attribute, value);
+    }
+    return corrections.build();
+  }
+
+  private static Command fail(Request request) {
+    JsonBody body = request.body();
+    return new FailJob(
+        key(request),
+        body.smallNumber("retries", 0),
+        Math.max(0, body.number("retryBackOff", 0)),
+        body.text("errorMessage", ""),
+        body.object("variables"));
+  }
+
+  private static Command throwError(Request request) {
+    JsonBody body = request.body();
+    return new ThrowError(
+        key(request),
+        body.neededText("errorCode"),
+        body.text("errorMessage", ""),
+        body.object("variables"));
+  }
+
+  private static Command update(Request request) {
+    JsonBody body = request.body();
+    JsonBody changes = body.child("changeset");
+    boolean retries = changes.has("retries");
+    boolean timeout = changes.has("timeout");
+    if (!retries && !timeout)
+      throw Problem.invalid(
+          "Expected new retries or a new timeout in the changeset, but got neither");
+    int newRetries = changes.smallNumber("retries", 0);
+    long newTimeoutMs = changes.number("timeout", 0);
+    Command update;
+    if (!timeout) update = new UpdateJobRetries(key(request), newRetries);
+    else if (!retries) update = new UpdateJobTimeout(key(request), newTimeoutMs);
+    else update = new UpdateJob(key(request), newRetries, newTimeoutMs);
+    return References.of(body, update);
+  }
+}

@@ -1,0 +1,64 @@
+package io.skep.adapter.rest.command;
+
+import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.usertask.ListenedTask;
+
+/// A job as workers get it.
+final class JobText {
+  private JobText() {}
+
+  static byte[] of(ActivatedJob job) {
+    var body =
+        new JsonWriter()
+            .open()
+            .text("type", job.type())
+            .text("processDefinitionId", job.bpmnProcessId())
+            .number("processDefinitionVersion", job.processDefinitionVersion())
+            .text("elementId", job.elementId())
+            .json("customHeaders", job.customHeaders())
+            .text("worker", job.worker())
+            .number("retries", job.retries())
+            .number("deadline", job.deadlineMs())
+            .json("variables", job.variables())
+            .text("tenantId", job.tenantId())
+            .key("jobKey", job.key())
+            .key("processInstanceKey", job.processInstanceKey())
+            .key("processDefinitionKey", job.processDefinitionKey())
+            .key("elementInstanceKey", job.elementInstanceKey())
+            .text("kind", kind(job.kind()))
+            .text("listenerEventType", listenerEventType(job.kind()))
+            .texts("tags", job.tags())
+            .nothing("rootProcessInstanceKey");
+    if (job.kind().isTaskListener()) write(ListenedTask.of(job.customHeaders()), body);
+    else body.nothing("userTask");
+    return body.close().bytes();
+  }
+
+  private static void write(ListenedTask task, JsonWriter body) {
+    body.open("userTask")
+        .text("action", task.action())
+        .textOrNull("assignee", task.assignee())
+        .texts("candidateGroups", task.candidateGroups())
+        .texts("candidateUsers", task.candidateUsers())
+        .texts("changedAttributes", task.changedAttributes())
+        .textOrNull("dueDate", task.dueDate())
+        .textOrNull("followUpDate", task.followUpDate())
+        .keyOrNull("formKey", task.formKey())
+        .number("priority", task.priority())
+        .key("userTaskKey", task.userTaskKey())
+        .close();
+  }
+
+  private static String kind(JobKind kind) {
+    if (kind.isTaskListener()) return "TASK_LISTENER";
+    return kind.isListener() ? "EXECUTION_LISTENER" : kind.name();
+  }
+
+  private static String listenerEventType(JobKind kind) {
+    return kind.isListener() || kind.isTaskListener()
+        ? kind.name().substring(0, kind.name().indexOf("_LISTENER"))
+        : "UNSPECIFIED";
+  }
+}

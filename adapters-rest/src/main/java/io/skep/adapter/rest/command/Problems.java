@@ -1,0 +1,41 @@
+package io.skep.adapter.rest.command;
+
+import io.skep.adapter.rest.http.Problem;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.clustervariable.ClusterVariableCommand.CreateClusterVariable;
+import io.skep.port.out.Reply.Refused;
+
+/// From what went wrong to what clients are told.
+public final class Problems {
+  private Problems() {}
+
+  static Problem of(Rejection rejection, Command command) {
+    int status =
+        switch (rejection.reason()) {
+          case INVALID_ARGUMENT, EXCEEDED_BATCH_RECORD_SIZE -> 400;
+          case ALREADY_EXISTS -> command instanceof CreateClusterVariable ? 409 : 400;
+          case NOT_FOUND -> 404;
+          case INVALID_STATE -> 409;
+          case PROCESSING_ERROR -> 500;
+        };
+    // The others are Zeebe's, and so are the words around the message.
+    String detail = command.kind().isNamed() ? rejection.textFor(command) : rejection.message();
+    return new Problem(status, rejection.reason().name(), detail);
+  }
+
+  /// 503 is for what was certainly not run: client libraries repeat such calls by themselves.
+  public static Problem of(Refused refused) {
+    String message = refused.message();
+    return switch (refused.reason()) {
+      case NOT_LEADER, UNREACHABLE -> new Problem(503, "UNAVAILABLE", message);
+      // To ask again, as clients do after 503, would help nobody.
+      case NO_SUCH_PARTITION -> Problem.notFound(message);
+      case RESOURCE_EXHAUSTED -> new Problem(503, "RESOURCE_EXHAUSTED", message);
+      case INTERRUPTED, TIMEOUT -> new Problem(504, "DEADLINE_EXCEEDED", message);
+      case MALFORMED -> Problem.invalid(message);
+      case ANSWER_TOO_LARGE -> new Problem(500, "OUT_OF_RANGE", message);
+      case INTERNAL -> new Problem(500, "INTERNAL", message);
+    };
+  }
+}

@@ -1,0 +1,15 @@
+package io.skep.adapter.rest.command;
+
+import io.skep.adapter.rest.http.JsonBody;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.ReferencedCommand;
+
+/// The numbers that clients give to what they ask for.
+final class References {
+  private References() {}
+
+  /// The command with the field `operationReference`, if there is one.
+  static Command of(JsonBody body, Command command) {
+    return ReferencedCommand.of(command, body.number("operationReference", 0));
+  }
+}

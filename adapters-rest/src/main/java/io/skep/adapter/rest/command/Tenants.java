@@ -1,0 +1,65 @@
+package io.skep.adapter.rest.command;
+
+import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Problem;
+import io.skep.adapter.rest.http.Request;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.RestrictedCommand;
+import io.skep.port.in.TenantScope;
+import java.util.List;
+
+/// Whose things a request is about, and whose its caller may see.
+final class Tenants {
+  private static final String DEFAULT = io.skep.domain.engine.Tenants.DEFAULT;
+
+  private Tenants() {}
+
+  /// By the field `tenantId` of the body.
+  ///
+  /// @throws Problem if it is a tenant that the caller cannot use
+  static String of(Request request) {
+    return of(request, request.body().text("tenantId", ""));
+  }
+
+  /// @param tenantId blank if the request names none
+  /// @throws Problem if it is a tenant that the caller cannot use
+  static String of(Request request, String tenantId) {
+    check(tenantId, request.tenants().problemOf(tenantId));
+    return tenantId.isBlank() ? DEFAULT : tenantId;
+  }
+
+  /// By the fields `tenantIds` and `tenantFilter`: those given, or whatever tenants the client has.
+  static List<String> ofMany(Request request) {
+    JsonBody body = request.body();
+    List<String> tenantIds = body.texts("tenantIds");
+    if (body.text("tenantFilter", "PROVIDED").equals("ASSIGNED")) {
+      check("ASSIGNED", request.tenants().problemOfAssigned());
+      return request.tenants().assigned();
+    }
+    if (tenantIds.isEmpty()) return List.of(of(request, ""));
+    return tenantIds.stream().map(tenantId -> of(request, tenantId)).distinct().toList();
+  }
+
+  /// @throws Problem unless the caller may use all tenants
+  static void checkAll(Request request) {
+    if (request.tenants().tenantIds().isEmpty()) return;
+    throw new Problem(
+        403,
+        "FORBIDDEN",
+        "Expected somebody who may use all tenants, but the caller has %s"
+            .formatted(request.tenants().tenantIds()));
+  }
+
+  private static void check(String tenantId, TenantScope.Problem problem) {
+    if (problem == null) return;
+    String text =
+        "Expected to handle request with tenant identifier '%s', but %s"
+            .formatted(tenantId, problem.reason());
+    throw problem.isDenied() ? new Problem(403, "FORBIDDEN", text) : Problem.invalid(text);
+  }
+
+  /// Keeps a command from what its caller may not see.
+  static Command restrict(Command command, Request request) {
+    return RestrictedCommand.of(command, request.tenants().tenantIds());
+  }
+}

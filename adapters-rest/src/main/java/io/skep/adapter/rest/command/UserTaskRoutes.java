@@ -1,0 +1,72 @@
+package io.skep.adapter.rest.command;
+
+import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.usertask.UserTaskCommand;
+import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
+import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
+import io.skep.domain.json.JsonObject;
+import io.skep.port.in.CommandGateway;
+import jakarta.inject.Inject;
+
+/// What people do with their tasks.
+public final class UserTaskRoutes implements RouteTable.Source {
+  private static final String TASK = "/v2/user-tasks/{userTaskKey}";
+
+  private final CommandGateway commands;
+
+  @Inject
+  UserTaskRoutes(CommandGateway commands) {
+    this.commands = commands;
+  }
+
+  @Override
+  public void addTo(RouteTable table) {
+    table
+        .post(TASK + "/assignment", CommandCall.done(commands, UserTaskRoutes::assign))
+        .delete(
+            TASK + "/assignee",
+            CommandCall.done(
+                commands, request -> new AssignUserTask(key(request), "", true, "unassign")))
+        .post(TASK + "/completion", CommandCall.done(commands, UserTaskRoutes::complete))
+        .patch(TASK, CommandCall.done(commands, UserTaskRoutes::update));
+  }
+
+  private static long key(Request request) {
+    return request.key("userTaskKey");
+  }
+
+  private static Command assign(Request request) {
+    JsonBody body = request.body();
+    return new AssignUserTask(
+        key(request),
+        body.neededText("assignee"),
+        body.bool("allowOverride", true),
+        body.text("action", ""));
+  }
+
+  private static Command complete(Request request) {
+    JsonBody body = request.body();
+    return new CompleteUserTask(key(request), body.object("variables"), body.text("action", ""));
+  }
+
+  private static Command update(Request request) {
+    JsonBody body = request.body();
+    String action = body.text("action", "");
+    if (!body.has("changeset") && action.isEmpty()) throw body.missing("changeset");
+    return new UpdateUserTask(key(request), changes(body.child("changeset")), action);
+  }
+
+  /// Here an empty list says that there is to be none.
+  private static JsonObject changes(JsonBody changeset) {
+    var changes = new JsonObject.Builder();
+    for (String attribute : UserTaskCommand.ATTRIBUTES) {
+      byte[] value = changeset.value(attribute);
+      if (value != null) changes.append(attribute, value);
+    }
+    return changes.build();
+  }
+}

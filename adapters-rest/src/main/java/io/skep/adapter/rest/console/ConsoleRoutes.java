@@ -1,0 +1,103 @@
+package io.skep.adapter.rest.console;
+
+import static io.skep.adapter.rest.http.Handler.now;
+
+import io.skep.adapter.rest.http.Problem;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.Response;
+import io.skep.adapter.rest.http.RouteTable;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+
+/// Serves the console: `index.html` at `/`, all else below `/console/`. Files are read from the
+/// class path when they are first asked for.
+public final class ConsoleRoutes implements RouteTable.Source {
+  /// Nothing but the files that the console is made of: no path that leaves its folder.
+  private static final Pattern NAME =
+      Pattern.compile("([a-z0-9-]+/)*[a-z0-9-]+\\.(html|js|css|svg)");
+
+  private static final int LEAST_COMPRESSED_BYTES = 500;
+
+  /// Pages may load from here only, run no script that stands in the page, and be framed by nobody.
+  private static final Map<String, String> HEADERS =
+      Map.of(
+          "content-security-policy",
+          "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self';"
+              + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+          "x-content-type-options",
+          "nosniff",
+          "referrer-policy",
+          "no-referrer",
+          // Asked for again each time, and answered by 304: after an upgrade no page has files of
+          // two versions.
+          "cache-control",
+          "no-cache",
+          "vary",
+          "accept-encoding");
+
+  private final Map<String, ConsoleFile> files = new ConcurrentHashMap<>();
+
+  @Inject
+  public ConsoleRoutes() {}
+
+  @Override
+  public void addTo(RouteTable table) {
+    table
+        .get("/", now(request -> file("index.html", request)))
+        .get("/console/{file...}", now(request -> file(request.parameter("file"), request)))
+        .get("/operate", now(_ -> Response.redirect("/#/")))
+        .get("/operate/{page...}", now(_ -> Response.redirect("/#/")))
+        .get("/operate/processes/{processInstanceKey}", now(ConsoleRoutes::instance))
+        .get("/tasklist", now(_ -> Response.redirect("/#/tasks")))
+        .get("/tasklist/{userTaskKey}", now(ConsoleRoutes::task));
+  }
+
+  /// Where other tools link to an instance.
+  private static Response instance(Request request) {
+    return Response.redirect("/#/instance/" + request.key("processInstanceKey"));
+  }
+
+  private static Response task(Request request) {
+    return Response.redirect("/#/tasks?who=all&task=" + request.key("userTaskKey"));
+  }
+
+  private Response file(String name, Request request) {
+    ConsoleFile file =
+        NAME.matcher(name).matches() ? files.computeIfAbsent(name, ConsoleRoutes::read) : null;
+    if (file == null)
+      throw Problem.notFound("Expected a file of the console, but there is no " + name);
+    String known = request.header("if-none-match");
+    boolean isKnown = known != null && known.contains(file.tag());
+    boolean isCompressed =
+        accepts(request, "gzip") && file.bytes().length >= LEAST_COMPRESSED_BYTES;
+    Response response =
+        isKnown
+            ? new Response(304, null, new byte[0])
+            : new Response(
+                200, file.contentType(), isCompressed ? file.compressed() : file.bytes());
+    if (isCompressed && !isKnown) response = response.with("content-encoding", "gzip");
+    response = response.with("etag", file.tag());
+    for (var header : HEADERS.entrySet())
+      response = response.with(header.getKey(), header.getValue());
+    return response;
+  }
+
+  private static boolean accepts(Request request, String encoding) {
+    String accepted = request.header("accept-encoding");
+    return accepted != null && accepted.contains(encoding);
+  }
+
+  /// `null` if there is no such file, which is then not remembered.
+  private static ConsoleFile read(String name) {
+    try (InputStream in = ConsoleRoutes.class.getResourceAsStream("/console/" + name)) {
+      return in == null ? null : ConsoleFile.of(name, in.readAllBytes());
+    } catch (IOException e) {
+      throw new UncheckedIOException("Expected to read the console's file " + name, e);
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/// The console's files, and addresses that lead to it.
+package io.skep.adapter.rest.console;

@@ -1,0 +1,2 @@
+/// Files that processes refer to.
+package io.skep.adapter.rest.document;

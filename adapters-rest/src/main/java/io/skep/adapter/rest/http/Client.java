@@ -1,0 +1,24 @@
+package io.skep.adapter.rest.http;
+
+/// The way back to whoever sent a request. It is answered once, from any thread; what comes later
+/// is dropped.
+public interface Client {
+
+  void answer(Response response);
+
+  /// Answers with a [Problem]; any other exception is logged and answered with 500.
+  void fail(RuntimeException failure);
+
+  /// Answers piece by piece, for as long as the client listens.
+  ///
+  /// @param contentType such as `text/event-stream`
+  ResponseStream stream(String contentType);
+
+  /// Runs an action if the client closes its connection before it has the whole answer; at once if
+  /// it has done so already. One for each request.
+  void onGone(Runnable action);
+
+  /// Runs an action if this process is about to stop, which then waits a few seconds for the
+  /// answer; at once if it is already. For what would take longer. One for each request.
+  void onStop(Runnable action);
+}

@@ -1,0 +1,235 @@
+package io.skep.adapter.rest.http;
+
+import io.skep.domain.json.Json;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.json.JsonReader;
+import io.skep.domain.json.JsonSyntaxException;
+import java.time.DateTimeException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// An object in a request's body. What is `null` counts as not given, and so does an empty array
+/// where a list is asked for: some clients send one for everything that was not set.
+///
+/// Who reads it says by that which fields there are: [#refuseRest] refuses the others.
+public final class JsonBody {
+  private final JsonObject fields;
+
+  /// Of this object in the whole, with a dot at its end; empty for the whole.
+  private final String path;
+
+  private final Set<String> known = new HashSet<>();
+  private final List<JsonBody> children = new ArrayList<>();
+
+  private JsonBody(JsonObject fields, String path) {
+    this.fields = fields;
+    this.path = path;
+  }
+
+  /// Splits the body of a request.
+  ///
+  /// @param bytes may be empty, which is an object without fields
+  /// @throws Problem if it is no JSON object
+  public static JsonBody parse(byte[] bytes) {
+    for (byte first : bytes) {
+      if (first <= ' ' && first >= 0) continue;
+      if (first != '{')
+        throw Problem.unreadable("Expected the request's body to be a JSON object, but it is not");
+      break;
+    }
+    try {
+      return new JsonBody(JsonObject.parse(bytes), "");
+    } catch (JsonSyntaxException e) {
+      throw Problem.unreadable("Request body cannot be parsed: " + e.getMessage());
+    }
+  }
+
+  /// Whether there is a value.
+  public boolean has(String name) {
+    return value(name) != null;
+  }
+
+  /// Names of all fields, in their order.
+  public List<String> names() {
+    var names = new ArrayList<String>();
+    for (int i = 0; i < fields.size(); i++) names.add(fields.name(i));
+    return names;
+  }
+
+  /// The value as canonical JSON text, `null` if there is none.
+  public byte[] value(String name) {
+    known.add(name);
+    int at = fields.indexOf(name);
+    if (at < 0) return null;
+    byte[] value = fields.value(at);
+    return value[0] == 'n' ? null : value;
+  }
+
+  /// A text, `null` if there is none.
+  public String text(String name) {
+    byte[] value = value(name);
+    if (value == null) return null;
+    if (value[0] != '"') throw unreadable(name, "a string");
+    return Json.unquote(value);
+  }
+
+  public String text(String name, String otherwise) {
+    String text = text(name);
+    return text == null ? otherwise : text;
+  }
+
+  /// A text that must be there.
+  ///
+  /// @throws Problem if there is none, or an empty one
+  public String neededText(String name) {
+    String text = text(name);
+    if (text == null || text.isBlank()) throw missing(name);
+    return text;
+  }
+
+  /// A whole number, or the fallback if there is none.
+  public long number(String name, long otherwise) {
+    byte[] value = value(name);
+    if (value == null) return otherwise;
+    String digits = isNumber(value) ? Json.wholeNumber(value) : null;
+    if (digits == null) throw unreadable(name, "a whole number of 64 bits");
+    return Long.parseLong(digits);
+  }
+
+  /// A whole number of 32 bits, or the fallback if there is none.
+  public int smallNumber(String name, int otherwise) {
+    long number = number(name, otherwise);
+    if (number != (int) number) throw unreadable(name, "a whole number of 32 bits");
+    return (int) number;
+  }
+
+  /// A key, which may come as a text or a number, or the fallback if there is none.
+  public long key(String name, long otherwise) {
+    byte[] value = value(name);
+    if (value == null) return otherwise;
+    if (value[0] != '"') return number(name, otherwise);
+    try {
+      return Long.parseLong(Json.unquote(value));
+    } catch (NumberFormatException e) {
+      throw unreadable(name, "a key, which is a whole number");
+    }
+  }
+
+  /// A key that must be there.
+  ///
+  /// @throws Problem if there is none
+  public long neededKey(String name) {
+    if (!has(name)) throw missing(name);
+    return key(name, 0);
+  }
+
+  public boolean bool(String name, boolean otherwise) {
+    byte[] value = value(name);
+    if (value == null) return otherwise;
+    if (value[0] != 't' && value[0] != 'f') throw unreadable(name, "true or false");
+    return value[0] == 't';
+  }
+
+  /// Epoch milliseconds.
+  public long time(String name, long otherwise) {
+    String text = text(name);
+    if (text == null) return otherwise;
+    try {
+      return IsoTime.parse(text);
+    } catch (DateTimeException e) {
+      throw unreadable(name, "a date and time such as 2026-01-01T09:00:00Z");
+    }
+  }
+
+  /// An object whose names are the user's own, such as variables; empty if there is none.
+  public JsonObject object(String name) {
+    byte[] value = value(name);
+    if (value == null) return JsonObject.empty();
+    if (value[0] != '{') throw unreadable(name, "an object");
+    // Values keep what counts once at the top: a name that comes twice.
+    return JsonObject.parse(value);
+  }
+
+  /// An object with fields of the API; without fields if there is none.
+  public JsonBody child(String name) {
+    byte[] value = value(name);
+    if (value != null && value[0] != '{') throw unreadable(name, "an object");
+    return child(value == null ? JsonObject.empty() : JsonObject.parse(value), name + ".");
+  }
+
+  /// Objects with fields of the API.
+  public List<JsonBody> children(String name) {
+    var all = new ArrayList<JsonBody>();
+    for (byte[] item : items(name)) {
+      String place = "%s[%d]".formatted(name, all.size());
+      if (item[0] != '{') throw unreadable(place, "an object");
+      all.add(child(JsonObject.parse(item), place + "."));
+    }
+    return all;
+  }
+
+  private JsonBody child(JsonObject fields, String place) {
+    var child = new JsonBody(fields, path + place);
+    children.add(child);
+    return child;
+  }
+
+  public List<String> texts(String name) {
+    var texts = new ArrayList<String>();
+    for (byte[] item : items(name)) {
+      if (item[0] != '"') throw unreadable("%s[%d]".formatted(name, texts.size()), "a string");
+      texts.add(Json.unquote(item));
+    }
+    return texts;
+  }
+
+  /// The items of an array as canonical JSON text; none if there is no array.
+  public List<byte[]> items(String name) {
+    byte[] value = value(name);
+    if (value == null) return List.of();
+    if (value[0] != '[') throw unreadable(name, "an array");
+    var items = new ArrayList<byte[]>();
+    var reader = new JsonReader(value);
+    reader.enter();
+    while (reader.next()) {
+      int from = reader.position();
+      reader.skip();
+      items.add(Arrays.copyOfRange(value, from, reader.position()));
+    }
+    return items;
+  }
+
+  /// Refuses fields that nobody has asked for: whoever misspells one should hear of it.
+  ///
+  /// @throws Problem if there is any
+  public void refuseRest() {
+    for (int i = 0; i < fields.size(); i++) {
+      if (!known.contains(fields.name(i))) {
+        throw Problem.unreadable(
+            "Request property [%s%s] cannot be parsed: there is no such property here"
+                .formatted(path, fields.name(i)));
+      }
+    }
+    children.forEach(JsonBody::refuseRest);
+  }
+
+  /// What to tell whoever sent another kind of value.
+  ///
+  /// @param expected such as `a string`
+  public Problem unreadable(String name, String expected) {
+    return Problem.unreadable(
+        "Request property [%s%s] cannot be parsed: expected %s".formatted(path, name, expected));
+  }
+
+  /// What to tell whoever left out what is needed.
+  public Problem missing(String name) {
+    return Problem.invalid("No %s%s provided".formatted(path, name));
+  }
+
+  private static boolean isNumber(byte[] value) {
+    return value[0] == '-' || (value[0] >= '0' && value[0] <= '9');
+  }
+}

@@ -1,0 +1,129 @@
+package io.skep.adapter.rest.http;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamWriteConstraints;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Zeebe's Java client 8.6 or 8.7, which refuses an answer with a field that it does not know. It
+/// is answered without those that came later.
+final class OldClient implements Client {
+  private static final Pattern AGENT = Pattern.compile("zeebe-client-java/8\\.([67])\\b.*");
+
+  /// Numbers stay as they are written, and values of users may be as long and as deep as they like.
+  private static final ObjectMapper JSON =
+      JsonMapper.builder(
+              JsonFactory.builder()
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder()
+                          .maxNestingDepth(Integer.MAX_VALUE)
+                          .maxStringLength(Integer.MAX_VALUE)
+                          .build())
+                  .streamWriteConstraints(
+                      StreamWriteConstraints.builder().maxNestingDepth(Integer.MAX_VALUE).build())
+                  .build())
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+          .build();
+
+  private static final List<String> LATER =
+      List.of(
+          "clusterId",
+          "lastCompletedChangeId",
+          "tags",
+          "businessId",
+          "kind",
+          "listenerEventType",
+          "userTask",
+          "rootProcessInstanceKey",
+          "decisionEvaluationKey",
+          "decisionEvaluationInstanceKey");
+
+  /// What users have put in, whose names are their own.
+  private static final Set<String> OF_USERS =
+      Set.of("variables", "customHeaders", "customProperties");
+
+  private final Client client;
+  private final boolean isOldest;
+
+  private OldClient(Client client, boolean isOldest) {
+    this.client = client;
+    this.isOldest = isOldest;
+  }
+
+  /// The client as it is to be answered.
+  ///
+  /// @param agent its header `User-Agent`, `null` if there is none
+  static Client of(Client client, String agent) {
+    if (agent == null || !agent.startsWith("zeebe-")) return client;
+    Matcher old = AGENT.matcher(agent);
+    return old.matches() ? new OldClient(client, old.group(1).equals("6")) : client;
+  }
+
+  @Override
+  public void answer(Response response) {
+    // A document may be JSON as well, and is to come back as it was.
+    boolean isFile = response.headers().containsKey("content-disposition");
+    boolean isReduced = !isFile && "application/json".equals(response.contentType());
+    client.answer(isReduced ? reduced(response) : response);
+  }
+
+  private Response reduced(Response response) {
+    try {
+      JsonNode body = JSON.readTree(response.body());
+      reduce(body);
+      return new Response(
+          response.status(),
+          response.contentType(),
+          JSON.writeValueAsBytes(body),
+          response.headers());
+    } catch (IOException e) {
+      throw new IllegalStateException("Expected an answer to be JSON", e);
+    }
+  }
+
+  private void reduce(JsonNode node) {
+    if (node instanceof ObjectNode object) {
+      object.remove(LATER);
+      if (object.has("outputValue")) object.remove(List.of("ruleId", "ruleIndex"));
+      if (isOldest) {
+        object.remove("resource");
+        if (object.has("jobKey")) object.set("key", object.remove("jobKey"));
+      }
+      for (var field : object.properties())
+        if (!OF_USERS.contains(field.getKey())) reduce(field.getValue());
+    } else {
+      node.forEach(this::reduce);
+    }
+  }
+
+  @Override
+  public void fail(RuntimeException failure) {
+    client.fail(failure);
+  }
+
+  @Override
+  public ResponseStream stream(String contentType) {
+    return client.stream(contentType);
+  }
+
+  @Override
+  public void onGone(Runnable action) {
+    client.onGone(action);
+  }
+
+  @Override
+  public void onStop(Runnable action) {
+    client.onStop(action);
+  }
+}

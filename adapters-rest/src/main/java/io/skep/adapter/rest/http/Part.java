@@ -1,0 +1,94 @@
+package io.skep.adapter.rest.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.multipart.Attribute;
+import io.netty.handler.codec.http.multipart.DefaultHttpDataFactory;
+import io.netty.handler.codec.http.multipart.FileUpload;
+import io.netty.handler.codec.http.multipart.HttpPostMultipartRequestDecoder;
+import io.netty.handler.codec.http.multipart.HttpPostRequestDecoder;
+import io.netty.handler.codec.http.multipart.InterfaceHttpData;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// A part of a form: a file or a text.
+///
+/// @param fileName `null` if it is no file
+/// @param contentType of a file, `null` if it was not said
+/// @param metadata what a client says of a document among its headers, `null` if nothing
+@SuppressWarnings("ArrayRecordComponent") // nobody compares them
+public record Part(
+    String name, String fileName, byte[] content, String contentType, String metadata) {
+  private static final String METADATA = "x-document-metadata";
+
+  public String text() {
+    return new String(content, UTF_8);
+  }
+
+  public boolean isFile() {
+    return fileName != null;
+  }
+
+  /// @param contentType of the whole, which says what separates the parts; `null` if it was not
+  ///   said
+  static List<Part> read(String contentType, byte[] body) {
+    if (contentType == null
+        || !contentType.toLowerCase(Locale.ROOT).startsWith("multipart/form-data")) {
+      throw Problem.unreadable(
+          "Expected a body of type multipart/form-data, but it is %s".formatted(contentType));
+    }
+    var form =
+        new DefaultFullHttpRequest(
+            HttpVersion.HTTP_1_1, HttpMethod.POST, "/", Unpooled.wrappedBuffer(body));
+    form.headers().set(HttpHeaderNames.CONTENT_TYPE, contentType);
+    HttpPostMultipartRequestDecoder decoder = null;
+    try {
+      // All in memory: the body is there already.
+      decoder = new HttpPostMultipartRequestDecoder(new DefaultHttpDataFactory(false), form, UTF_8);
+      var parts = new ArrayList<Part>();
+      List<String> metadata = PartHeaders.of(contentType, body, METADATA);
+      for (InterfaceHttpData data : decoder.getBodyHttpDatas()) {
+        int i = parts.size();
+        parts.add(part(data, i < metadata.size() ? metadata.get(i) : null));
+      }
+      return parts;
+    } catch (HttpPostRequestDecoder.ErrorDataDecoderException
+        | HttpPostRequestDecoder.NotEnoughDataDecoderException
+        | HttpPostRequestDecoder.TooLongFormFieldException
+        | HttpPostRequestDecoder.TooManyFormFieldsException e) {
+      throw Problem.unreadable(
+          "Expected a body of type multipart/form-data, but it cannot be read: " + e.getMessage());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } finally {
+      if (decoder != null) decoder.destroy();
+    }
+  }
+
+  private static Part part(InterfaceHttpData data, String metadata) throws IOException {
+    return switch (data) {
+      case FileUpload file ->
+          new Part(
+              file.getName(),
+              file.getFilename(),
+              bytes(file.get()),
+              file.getContentType(),
+              metadata);
+      case Attribute text -> new Part(text.getName(), null, bytes(text.get()), null, null);
+      default -> new Part(data.getName(), null, new byte[0], null, null);
+    };
+  }
+
+  /// `null` stands for nothing.
+  private static byte[] bytes(byte[] content) {
+    return content == null ? new byte[0] : content;
+  }
+}

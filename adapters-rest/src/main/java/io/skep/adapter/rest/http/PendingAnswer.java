@@ -1,0 +1,187 @@
+package io.skep.adapter.rest.http;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The one answer to a request, from when the request is in hand.
+final class PendingAnswer implements Client {
+  private static final Logger LOG = LoggerFactory.getLogger(PendingAnswer.class);
+
+  private final Channel channel;
+  private final String path;
+  private final boolean headOnly;
+  private final Runnable onSent;
+
+  /// `null` if nobody wants to know, or once it does not matter.
+  private Runnable onGone;
+
+  private Runnable onStop;
+  private boolean begun;
+  private boolean gone;
+  private boolean stopping;
+  private boolean closes;
+  private volatile boolean isStream;
+
+  /// @param path what the client asked for
+  /// @param headOnly whether it wants no body
+  /// @param onSent run on the event loop when the client has the answer
+  PendingAnswer(Channel channel, String path, boolean headOnly, Runnable onSent) {
+    this.channel = channel;
+    this.path = path;
+    this.headOnly = headOnly;
+    this.onSent = onSent;
+  }
+
+  /// Nothing more is read from this client.
+  PendingAnswer closing() {
+    closes = true;
+    return this;
+  }
+
+  @Override
+  public void answer(Response response) {
+    if (!begin()) return;
+    var message =
+        new DefaultFullHttpResponse(
+            HttpVersion.HTTP_1_1,
+            HttpResponseStatus.valueOf(response.status()),
+            headOnly ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(response.body()));
+    var headers = message.headers();
+    if (response.contentType() != null)
+      headers.set(HttpHeaderNames.CONTENT_TYPE, response.contentType());
+    if (response.status() != 204 && response.status() != 304)
+      headers.set(HttpHeaderNames.CONTENT_LENGTH, response.body().length);
+    response.headers().forEach(headers::set);
+    if (closes) headers.set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+    send(message);
+  }
+
+  @Override
+  public void fail(RuntimeException failure) {
+    answer(problem(failure).response(path));
+  }
+
+  private Problem problem(RuntimeException failure) {
+    if (failure instanceof Problem problem) return problem;
+    LOG.error("Expected to answer a request for {}, but it failed", path, failure);
+    return new Problem(
+        500, "INTERNAL", "Expected to handle the request, but it failed: " + failure);
+  }
+
+  @Override
+  public ResponseStream stream(String contentType) {
+    if (begin()) {
+      isStream = true;
+      var head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
+      head.headers()
+          .set(HttpHeaderNames.CONTENT_TYPE, contentType)
+          .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_CACHE)
+          .set(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
+      var _ = channel.writeAndFlush(head);
+    }
+    return new ResponseStream() {
+      @Override
+      public boolean write(byte[] piece) {
+        if (!channel.isActive()) return false;
+        var _ = channel.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(piece)));
+        return channel.isWritable();
+      }
+
+      @Override
+      public boolean isReady() {
+        return channel.isWritable();
+      }
+
+      @Override
+      public void end() {
+        send(LastHttpContent.EMPTY_LAST_CONTENT);
+      }
+    };
+  }
+
+  private void send(Object message) {
+    // Heard of before a connection that closes after this answer does so: what is sent is not lost.
+    ChannelPromise sent = channel.newPromise();
+    sent.addListener(
+        (ChannelFutureListener)
+            _ -> {
+              if (sent.isSuccess()) {
+                onSent.run();
+              } else {
+                var _ = channel.close();
+              }
+            });
+    var _ = channel.writeAndFlush(message, sent);
+  }
+
+  /// Whether the answer is on its way, rather than still to be found.
+  synchronized boolean isBegun() {
+    return begun;
+  }
+
+  boolean isStream() {
+    return isStream;
+  }
+
+  private synchronized boolean begin() {
+    if (begun || gone) return false;
+    begun = true;
+    return true;
+  }
+
+  @Override
+  public void onGone(Runnable action) {
+    synchronized (this) {
+      if (!gone) {
+        onGone = action;
+        return;
+      }
+    }
+    action.run();
+  }
+
+  @Override
+  public void onStop(Runnable action) {
+    synchronized (this) {
+      if (!stopping) {
+        onStop = action;
+        return;
+      }
+    }
+    action.run();
+  }
+
+  /// The connection is closed.
+  void gone() {
+    Runnable action;
+    synchronized (this) {
+      gone = true;
+      action = onGone;
+      onGone = null;
+    }
+    if (action != null) action.run();
+  }
+
+  /// The server stops soon.
+  void stop() {
+    Runnable action;
+    synchronized (this) {
+      stopping = true;
+      action = onStop;
+      onStop = null;
+    }
+    if (action != null) action.run();
+  }
+}

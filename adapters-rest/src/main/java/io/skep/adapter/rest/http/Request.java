@@ -1,0 +1,137 @@
+package io.skep.adapter.rest.http;
+
+import io.skep.port.in.Caller;
+import io.skep.port.in.TenantScope;
+import java.util.List;
+import java.util.Map;
+
+/// A request that has come in whole.
+public final class Request {
+  private final String method;
+  private final String path;
+  private final Map<String, String> parameters;
+  private final Map<String, String> query;
+  private final Headers headers;
+  private final byte[] bytes;
+  private final Caller caller;
+  private final TenantScope tenants;
+  private JsonBody body;
+
+  /// What came before the body.
+  @FunctionalInterface
+  public interface Headers {
+    /// A header's value, `null` if there is none of this name.
+    String get(String name);
+  }
+
+  /// Of somebody who may do everything.
+  public Request(
+      String method,
+      String path,
+      Map<String, String> parameters,
+      Map<String, String> query,
+      Headers headers,
+      byte[] bytes) {
+    this(method, path, parameters, query, headers, bytes, Caller.ANYBODY, TenantScope.OFF);
+  }
+
+  /// @param parameters what stands in the path for the names of its route
+  /// @param bytes the body as it came, maybe empty
+  /// @param tenants of the caller
+  public Request(
+      String method,
+      String path,
+      Map<String, String> parameters,
+      Map<String, String> query,
+      Headers headers,
+      byte[] bytes,
+      Caller caller,
+      TenantScope tenants) {
+    this.method = method;
+    this.path = path;
+    this.parameters = parameters;
+    this.query = query;
+    this.headers = headers;
+    this.bytes = bytes;
+    this.caller = caller;
+    this.tenants = tenants;
+  }
+
+  /// Who asks.
+  public Caller caller() {
+    return caller;
+  }
+
+  /// Whose things the caller may use.
+  public TenantScope tenants() {
+    return tenants;
+  }
+
+  public String method() {
+    return method;
+  }
+
+  /// Without the query.
+  public String path() {
+    return path;
+  }
+
+  /// What stands in the path for `{name}`; for `{name...}` all of the rest, without a slash at its
+  /// beginning.
+  public String parameter(String name) {
+    String value = parameters.get(name);
+    if (value == null) throw new IllegalArgumentException("No {%s} in this path".formatted(name));
+    return value;
+  }
+
+  /// A key in the path.
+  ///
+  /// @throws Problem if it is no number
+  public long key(String name) {
+    try {
+      return Long.parseLong(parameter(name));
+    } catch (NumberFormatException e) {
+      throw Problem.unreadable(
+          "Expected %s to be a key, which is a whole number, but it is '%s'"
+              .formatted(name, parameter(name)));
+    }
+  }
+
+  /// A value behind the question mark, `null` if there is none.
+  public String query(String name) {
+    return query.get(name);
+  }
+
+  /// A header's value, `null` if there is none of this name.
+  ///
+  /// @param name in any case
+  public String header(String name) {
+    return headers.get(name);
+  }
+
+  /// The body as it came. Not to be written to.
+  public byte[] bytes() {
+    return bytes;
+  }
+
+  /// The body as JSON; no body is an object without fields.
+  ///
+  /// @throws Problem if it is no JSON object
+  public JsonBody body() {
+    if (body == null) body = JsonBody.parse(bytes);
+    return body;
+  }
+
+  /// Whether the body is a form, and no JSON.
+  public boolean isForm() {
+    String type = header("content-type");
+    return type != null && type.startsWith("multipart/");
+  }
+
+  /// The parts of a body of type `multipart/form-data`.
+  ///
+  /// @throws Problem if it is of another type or malformed
+  public List<Part> parts() {
+    return Part.read(header("content-type"), bytes);
+  }
+}

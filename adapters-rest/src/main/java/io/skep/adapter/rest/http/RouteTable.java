@@ -1,0 +1,164 @@
+package io.skep.adapter.rest.http;
+
+import io.skep.port.in.Role;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Which handler answers which request. A path such as `/v2/jobs/{jobKey}` has names for what may
+/// stand there; `{rest...}` at its end takes all that follows. What is written out goes before what
+/// has a name, however they were added.
+public final class RouteTable {
+  private final List<Route> routes = new ArrayList<>();
+  private final Node root = new Node();
+
+  /// Adds routes when the first request comes.
+  @FunctionalInterface
+  public interface Source {
+    void addTo(RouteTable table);
+  }
+
+  /// One call.
+  ///
+  /// @param method such as `GET`
+  /// @param isBuilt whether it does more than to say that it is not there
+  public record Route(String method, String path, Handler handler, boolean isBuilt) {
+
+    /// What whoever calls it must be allowed to do; `null` if everybody may.
+    public Role role() {
+      return Rights.needed(method, path);
+    }
+  }
+
+  /// A route and what stands in the path for its names.
+  record Match(Route route, Map<String, String> parameters) {}
+
+  /// What a path leads to, by one piece after the other.
+  private static final class Node {
+    final Map<String, Node> written = new LinkedHashMap<>();
+    final Map<String, Route> byMethod = new LinkedHashMap<>();
+    Node named;
+    Node rest;
+  }
+
+  public RouteTable get(String path, Handler handler) {
+    return add(new Route("GET", path, handler, true));
+  }
+
+  public RouteTable post(String path, Handler handler) {
+    return add(new Route("POST", path, handler, true));
+  }
+
+  public RouteTable put(String path, Handler handler) {
+    return add(new Route("PUT", path, handler, true));
+  }
+
+  public RouteTable patch(String path, Handler handler) {
+    return add(new Route("PATCH", path, handler, true));
+  }
+
+  public RouteTable delete(String path, Handler handler) {
+    return add(new Route("DELETE", path, handler, true));
+  }
+
+  /// A call of the API that is not here: it says so by its name. What is added in earnest, before
+  /// or after, takes its place.
+  public RouteTable notBuilt(String method, String path) {
+    Handler handler =
+        (request, _) -> {
+          throw Problem.notBuilt(method, request.path());
+        };
+    return add(new Route(method, path, handler, false));
+  }
+
+  private RouteTable add(Route route) {
+    Node node = root;
+    for (String piece : pieces(route.path())) {
+      if (piece.endsWith("...}")) {
+        if (node.rest == null) node.rest = new Node();
+        node = node.rest;
+      } else if (piece.startsWith("{")) {
+        if (node.named == null) node.named = new Node();
+        node = node.named;
+      } else {
+        node = node.written.computeIfAbsent(piece, _ -> new Node());
+      }
+    }
+    Route other = node.byMethod.get(route.method());
+    if (other != null) {
+      if (other.isBuilt() && !route.isBuilt()) return this;
+      if (other.isBuilt()) {
+        throw new IllegalStateException(
+            "Expected one handler for %s %s, but there are two"
+                .formatted(route.method(), route.path()));
+      }
+      routes.remove(other);
+    }
+    node.byMethod.put(route.method(), route);
+    routes.add(route);
+    return this;
+  }
+
+  /// All of them.
+  public List<Route> routes() {
+    return List.copyOf(routes);
+  }
+
+  /// @param path decoded, without a query
+  /// @throws Problem if there is nothing there, or nothing for this method
+  Match find(String method, String path) {
+    String[] pieces = pieces(path);
+    var allowed = new ArrayList<String>();
+    Route route = find(root, pieces, 0, method, allowed);
+    if (route != null) return new Match(route, parameters(route, pieces));
+    if (allowed.isEmpty()) {
+      throw Problem.notFound("Expected a call of this API, but there is none at " + path);
+    }
+    throw new Problem(
+        405,
+        "METHOD_NOT_ALLOWED",
+        "Expected %s at %s, but it is %s".formatted(String.join(" or ", allowed), path, method));
+  }
+
+  /// @param allowed takes the methods of routes with this path
+  private static Route find(
+      Node node, String[] pieces, int at, String method, List<String> allowed) {
+    Route found = null;
+    if (at == pieces.length) {
+      found = node.byMethod.get(method);
+      if (found == null) allowed.addAll(node.byMethod.keySet());
+    } else {
+      Node next = node.written.get(pieces[at]);
+      if (next != null) found = find(next, pieces, at + 1, method, allowed);
+      if (found == null && node.named != null)
+        found = find(node.named, pieces, at + 1, method, allowed);
+    }
+    // A path that is there for another method is not somebody else's.
+    if (found == null && node.rest != null && allowed.isEmpty())
+      found = find(node.rest, pieces, pieces.length, method, new ArrayList<>());
+    return found;
+  }
+
+  private static Map<String, String> parameters(Route route, String[] pieces) {
+    var parameters = new LinkedHashMap<String, String>();
+    String[] names = pieces(route.path());
+    for (int i = 0; i < names.length; i++) {
+      String name = names[i];
+      if (name.endsWith("...}")) {
+        var rest = List.of(pieces).subList(i, pieces.length);
+        parameters.put(name.substring(1, name.length() - 4), String.join("/", rest));
+      } else if (name.startsWith("{")) {
+        parameters.put(name.substring(1, name.length() - 1), pieces[i]);
+      }
+    }
+    return parameters;
+  }
+
+  /// Without the slash at the beginning, nor one at the end.
+  private static String[] pieces(String path) {
+    int from = path.startsWith("/") ? 1 : 0;
+    int to = path.length() > from && path.endsWith("/") ? path.length() - 1 : path.length();
+    return from >= to ? new String[0] : path.substring(from, to).split("/", -1);
+  }
+}

@@ -1,0 +1,2 @@
+/// The REST API `/v2` and the console.
+package io.skep.adapter.rest;

@@ -1,0 +1,40 @@
+package io.skep.adapter.rest.search;
+
+import io.skep.adapter.rest.http.Client;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.port.in.ChangeWatch;
+import io.skep.port.out.Scheduler;
+import jakarta.inject.Inject;
+
+/// Tells clients what changes, as server-sent events, so that they need not ask again and again.
+final class ChangeRoutes implements RouteTable.Source {
+  private final ChangeWatch watch;
+  private final Scheduler scheduler;
+
+  @Inject
+  ChangeRoutes(ChangeWatch watch, Scheduler scheduler) {
+    this.watch = watch;
+    this.scheduler = scheduler;
+  }
+
+  @Override
+  public void addTo(RouteTable table) {
+    table.get("/v2/changes", this::tell);
+  }
+
+  private void tell(Request request, Client client) {
+    var stream = new ChangeStream(client.stream("text/event-stream"), request.tenants(), scheduler);
+    Runnable end = watch.watch(stream::take);
+    client.onGone(
+        () -> {
+          end.run();
+          stream.gone();
+        });
+    client.onStop(
+        () -> {
+          end.run();
+          stream.end();
+        });
+  }
+}

@@ -1,0 +1,110 @@
+package io.skep.adapter.rest.search;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.ResponseStream;
+import io.skep.domain.search.Changes;
+import io.skep.domain.search.Changes.Change;
+import io.skep.port.in.TenantScope;
+import io.skep.port.out.Scheduler;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/// What one client is told of changes. What comes while the client does not read is gathered, and
+/// told as one event once it does: so nothing queues up.
+final class ChangeStream {
+  /// With more, anything may have changed.
+  private static final int MOST_INSTANCES = 500;
+
+  /// Shorter than proxies and clients wait for a sign of life.
+  private static final long SIGN_OF_LIFE_MS = 15_000;
+
+  /// How long after an event the next one comes at the earliest.
+  private static final long PAUSE_MS = 200;
+
+  private static final byte[] NOTHING_NEW = ":\n\n".getBytes(UTF_8);
+
+  private final ResponseStream out;
+  private final TenantScope tenants;
+  private final Scheduler scheduler;
+  private final Set<Long> instances = new LinkedHashSet<>();
+  private final Set<String> entities = new LinkedHashSet<>();
+  private boolean isEverything;
+  private boolean isPausing;
+  private boolean ended;
+  private Scheduler.Cancellable signOfLife;
+
+  ChangeStream(ResponseStream out, TenantScope tenants, Scheduler scheduler) {
+    this.out = out;
+    this.tenants = tenants;
+    this.scheduler = scheduler;
+    live();
+  }
+
+  private synchronized void live() {
+    if (ended) return;
+    out.write(NOTHING_NEW);
+    signOfLife = scheduler.schedule(SIGN_OF_LIFE_MS, this::live);
+  }
+
+  synchronized void take(Changes changes) {
+    if (ended) return;
+    isEverything |= !changes.isWhole();
+    for (Change change : changes.changes()) {
+      // Of what is nobody's in particular everybody hears, but not of which instance it is.
+      boolean isOwn = tenants.sees(change.tenantId());
+      if (!isOwn && !change.tenantId().isEmpty()) continue;
+      if (isOwn && change.processInstanceKey() != 0) instances.add(change.processInstanceKey());
+      entities.addAll(change.entities());
+    }
+    if (instances.size() > MOST_INSTANCES) isEverything = true;
+    if (isEverything) instances.clear();
+    tell();
+  }
+
+  private synchronized void tell() {
+    if (ended || isPausing || (!isEverything && entities.isEmpty())) return;
+    isPausing = true;
+    scheduler.schedule(PAUSE_MS, this::goOn);
+    if (!out.isReady()) return;
+    out.write(event());
+    instances.clear();
+    entities.clear();
+    isEverything = false;
+  }
+
+  private synchronized void goOn() {
+    isPausing = false;
+    tell();
+  }
+
+  private byte[] event() {
+    List<String> keys = instances.stream().map(String::valueOf).toList();
+    byte[] data =
+        new JsonWriter()
+            .open()
+            .bool("isEverything", isEverything)
+            .texts("processInstanceKeys", keys)
+            .texts("entities", List.copyOf(entities))
+            .close()
+            .bytes();
+    return ("event: change\ndata: " + new String(data, UTF_8) + "\n\n").getBytes(UTF_8);
+  }
+
+  /// The client has closed its connection.
+  synchronized void gone() {
+    ended = true;
+    signOfLife.cancel();
+  }
+
+  /// Ends the answer in order: the client asks again, perhaps somebody else.
+  void end() {
+    synchronized (this) {
+      if (ended) return;
+      gone();
+    }
+    out.end();
+  }
+}

@@ -1,0 +1,133 @@
+package io.skep.adapter.rest.search;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.rest.http.Problem;
+import io.skep.domain.search.Condition;
+import io.skep.domain.search.Field;
+import io.skep.domain.search.FieldType;
+import io.skep.domain.search.Operator;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// Takes what a filter says of one field: a plain value, or an object of operators, all of which
+/// must hold. An empty array means that nothing was said.
+final class ComparisonReader {
+  private static final Map<String, Operator> OPERATORS = new LinkedHashMap<>();
+
+  static {
+    OPERATORS.put("$eq", Operator.EQUAL);
+    OPERATORS.put("$neq", Operator.NOT_EQUAL);
+    OPERATORS.put("$exists", Operator.EXISTS);
+    OPERATORS.put("$in", Operator.IN);
+    OPERATORS.put("$notIn", Operator.NOT_IN);
+    OPERATORS.put("$like", Operator.LIKE);
+    OPERATORS.put("$gt", Operator.GREATER);
+    OPERATORS.put("$gte", Operator.GREATER_OR_EQUAL);
+    OPERATORS.put("$lt", Operator.LESS);
+    OPERATORS.put("$lte", Operator.LESS_OR_EQUAL);
+  }
+
+  private final Field field;
+  private final boolean isVariable;
+
+  /// @param isVariable whether the field has the values of variables, see [VariableTexts]
+  ComparisonReader(Field field, boolean isVariable) {
+    this.field = field;
+    this.isVariable = isVariable;
+  }
+
+  /// @param at the property, for errors
+  /// @return [Condition#ALWAYS] if nothing was said
+  /// @throws Problem if the field cannot be compared so
+  Condition read(JsonNode said, String at) {
+    if (isNothing(said)) return Condition.ALWAYS;
+    if (said.isObject()) return operators(said, at);
+    if (!said.isArray()) return compare(Operator.EQUAL, said, at);
+    if (field.type() != FieldType.TEXTS)
+      throw Unreadable.property(at, "a value, or operators such as $in", said);
+    return all(said.valueStream().map(each -> compare(Operator.EQUAL, each, at)).toList());
+  }
+
+  /// Clients send an empty array for what was not set.
+  static boolean isNothing(JsonNode said) {
+    return said.isNull() || (said.isArray() && said.isEmpty());
+  }
+
+  private Condition operators(JsonNode said, String at) {
+    List<Condition> conditions = new ArrayList<>();
+    for (var each : said.properties()) {
+      Operator operator = OPERATORS.get(each.getKey());
+      if (operator == null || !fits(operator)) {
+        throw Unreadable.because(
+            at + "." + each.getKey(), "expected one of the operators " + fitting());
+      }
+      JsonNode value = each.getValue();
+      if (isNothing(value)) continue;
+      conditions.add(compare(operator, value, at + "." + each.getKey()));
+    }
+    return all(conditions);
+  }
+
+  private static Condition all(List<Condition> conditions) {
+    return conditions.size() == 1 ? conditions.getFirst() : new Condition.All(conditions);
+  }
+
+  private boolean fits(Operator operator) {
+    return switch (operator) {
+      case EQUAL, NOT_EQUAL, EXISTS, IN, NOT_IN -> true;
+      case LIKE ->
+          switch (field.type()) {
+            case TEXT, TEXTS, CHOICE -> true;
+            default -> false;
+          };
+      case GREATER, GREATER_OR_EQUAL, LESS, LESS_OR_EQUAL -> ValueReader.isOrdered(field);
+    };
+  }
+
+  private String fitting() {
+    return OPERATORS.entrySet().stream()
+        .filter(each -> fits(each.getValue()))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.joining(", "));
+  }
+
+  private Condition compare(Operator operator, JsonNode value, String at) {
+    return switch (operator) {
+      case EXISTS -> Condition.compare(field, operator, ValueReader.flag(value, at));
+      case LIKE -> like(ValueReader.text(value, "a pattern such as order*", at));
+      case IN, NOT_IN -> {
+        if (!value.isArray()) throw Unreadable.property(at, "an array of values", value);
+        var values = new ArrayList<Object>();
+        for (JsonNode each : value) values.addAll(values(each, at));
+        yield new Condition.Compare(field, operator, values);
+      }
+      case EQUAL, NOT_EQUAL -> {
+        List<Object> values = values(value, at);
+        if (values.size() == 1) yield new Condition.Compare(field, operator, values);
+        Operator several = operator == Operator.EQUAL ? Operator.IN : Operator.NOT_IN;
+        yield new Condition.Compare(field, several, values);
+      }
+      default -> new Condition.Compare(field, operator, values(value, at));
+    };
+  }
+
+  /// What one given value may stand for.
+  private List<Object> values(JsonNode value, String at) {
+    if (!isVariable) return List.of(ValueReader.read(field, value, at));
+    boolean isJson = value.isNumber() || value.isBoolean();
+    return VariableTexts.of(
+        isJson ? value.toString() : ValueReader.text(value, "the value as JSON text", at));
+  }
+
+  private Condition like(String pattern) {
+    if (!isVariable) return Condition.compare(field, Operator.LIKE, pattern);
+    return new Condition.Any(
+        Arrays.stream(VariableTexts.patternsOf(pattern))
+            .map(each -> Condition.compare(field, Operator.LIKE, each))
+            .toList());
+  }
+}

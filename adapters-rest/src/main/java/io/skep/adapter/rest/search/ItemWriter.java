@@ -1,0 +1,95 @@
+package io.skep.adapter.rest.search;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Field;
+import io.skep.domain.search.Hit;
+import io.skep.domain.search.Use;
+import java.util.List;
+
+/// Writes items as the API has them: every field is there, keys are texts, times are ISO 8601.
+final class ItemWriter {
+  private static final long NO_KEY = -1;
+
+  private final List<Field> fields;
+  private final boolean hasNumbersForKeys;
+
+  private ItemWriter(List<Field> fields, boolean hasNumbersForKeys) {
+    this.fields = fields;
+    this.hasNumbersForKeys = hasNumbersForKeys;
+  }
+
+  /// @param withDetails whether fields that a search does not give are there, see [Use#DETAIL]
+  static ItemWriter of(Entity entity, boolean withDetails) {
+    var fields =
+        entity.fields().stream()
+            .filter(field -> field.is(Use.SHOW) && (withDetails || !field.is(Use.DETAIL)))
+            .toList();
+    return new ItemWriter(fields, entity == Entity.DECISION_INSTANCE);
+  }
+
+  static ItemWriter of(List<Field> fields) {
+    return new ItemWriter(fields, false);
+  }
+
+  void write(Hit hit, JsonWriter out) {
+    out.open();
+    for (Field field : fields) {
+      Object value = hit.value(field);
+      // Clients expect a name; an element without one goes by its id.
+      if (value == null && field.name().equals("elementName"))
+        value = hit.value(Entity.ELEMENT_INSTANCE.field("elementId"));
+      if (field.name().equals("isTruncated") && hasLongText(hit)) value = false;
+      if (value == null) writeAbsent(field, out);
+      else write(field, value, out);
+    }
+    out.close();
+  }
+
+  /// Whether a value is there in whole that other searches would cut.
+  private boolean hasLongText(Hit hit) {
+    return fields.stream()
+        .anyMatch(
+            field ->
+                field.is(Use.CUT)
+                    && hit.value(field) instanceof String text
+                    && text.length() > Field.CUT_CHARS);
+  }
+
+  private static void write(Field field, Object value, JsonWriter out) {
+    String name = field.name();
+    switch (field.type()) {
+      case TEXT, CHOICE -> out.text(name, (String) value);
+      case KEY -> out.key(name, (long) value);
+      case INTEGER -> out.number(name, (long) value);
+      case DATE -> out.time(name, (long) value);
+      case BOOLEAN -> out.bool(name, (boolean) value);
+      case JSON -> out.json(name, ((String) value).getBytes(UTF_8));
+      case TEXTS -> {
+        out.openArray(name);
+        for (Object text : (List<?>) value) out.item((String) text);
+        out.closeArray();
+      }
+    }
+  }
+
+  private void writeAbsent(Field field, JsonWriter out) {
+    String name = field.name();
+    switch (field.type()) {
+      case JSON -> {
+        if (name.equals("customHeaders")) out.open(name).close();
+        else out.openArray(name).closeArray();
+      }
+      case TEXTS -> out.openArray(name).closeArray();
+      case KEY -> {
+        // The Java client takes these for numbers without a look, also of decisions that were
+        // evaluated without a process.
+        if (hasNumbersForKeys && !name.equals("rootProcessInstanceKey")) out.key(name, NO_KEY);
+        else out.nothing(name);
+      }
+      default -> out.nothing(name);
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package io.skep.adapter.rest.search;
+
+import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.domain.search.Cursor;
+import io.skep.domain.search.CursorText;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Hit;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.Order;
+import io.skep.domain.search.Search;
+import java.util.List;
+
+/// Writes what was found as JSON.
+public final class PageWriter {
+  private PageWriter() {}
+
+  /// A page with its items, the number of all hits, and the cursors to go on from.
+  public static byte[] page(Search search, Hits hits) {
+    return page(ItemWriter.of(search.entity(), false), search.orders(), hits);
+  }
+
+  static byte[] page(ItemWriter items, List<Order> orders, Hits hits) {
+    var out = new JsonWriter().open().openArray("items");
+    for (Hit hit : hits.hits()) items.write(hit, out);
+    out.closeArray().open("page");
+    out.number("totalItems", hits.total()).bool("hasMoreTotalItems", hits.isTotalOpen());
+    boolean isEmpty = hits.hits().isEmpty();
+    out.text("startCursor", isEmpty ? null : cursor(hits.hits().getFirst(), orders));
+    out.text("endCursor", isEmpty ? null : cursor(hits.hits().getLast(), orders));
+    return out.close().close().bytes();
+  }
+
+  private static String cursor(Hit hit, List<Order> orders) {
+    return CursorText.write(Cursor.of(hit, orders));
+  }
+
+  /// All items, without pages.
+  static byte[] items(Entity entity, List<Hit> hits) {
+    var out = new JsonWriter().open().openArray("items");
+    ItemWriter items = ItemWriter.of(entity, false);
+    for (Hit hit : hits) items.write(hit, out);
+    return out.closeArray().close().bytes();
+  }
+
+  /// One item with all its fields.
+  public static byte[] item(Entity entity, Hit hit) {
+    var out = new JsonWriter();
+    ItemWriter.of(entity, true).write(hit, out);
+    return out.bytes();
+  }
+}

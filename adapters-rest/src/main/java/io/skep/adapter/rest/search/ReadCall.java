@@ -1,0 +1,77 @@
+package io.skep.adapter.rest.search;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.skep.adapter.rest.command.Problems;
+import io.skep.adapter.rest.http.Handler;
+import io.skep.adapter.rest.http.Problem;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.Response;
+import io.skep.domain.engine.Rejection;
+import io.skep.port.in.ReadingException;
+import io.skep.port.out.Reply;
+import java.io.IOException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/// Calls that are answered out of what the history knows.
+final class ReadCall {
+  private static final ObjectMapper JSON =
+      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+  private ReadCall() {}
+
+  /// @param read may throw a [Problem], or give a stage that fails with one
+  static Handler of(Function<Request, CompletionStage<Response>> read) {
+    return (request, client) ->
+        read.apply(request)
+            .whenComplete(
+                (response, failure) -> {
+                  if (failure == null) client.answer(response);
+                  else client.fail(problem(failure));
+                });
+  }
+
+  private static RuntimeException problem(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (!(cause instanceof ReadingException refused))
+      return cause instanceof RuntimeException told ? told : new IllegalStateException(cause);
+    return switch (refused.reply()) {
+      case Reply.Refused reply -> Problems.of(reply);
+      case Reply.Answered(Rejection(Rejection.Reason reason, String message))
+          when reason == Rejection.Reason.INVALID_STATE ->
+          new Problem(501, "NOT_IMPLEMENTED", message);
+      case Reply.Answered(Rejection(Rejection.Reason reason, String message))
+          when reason == Rejection.Reason.NOT_FOUND ->
+          Problem.notFound(message);
+      default -> new Problem(500, "INTERNAL", refused.getMessage());
+    };
+  }
+
+  /// The body, `null` if there is none.
+  ///
+  /// @throws Problem if it is no JSON
+  static JsonNode body(Request request) {
+    try {
+      JsonNode body = JSON.readTree(request.bytes());
+      return body.isMissingNode() ? null : body;
+    } catch (JsonProcessingException e) {
+      throw Problem.unreadable("Request body cannot be parsed: " + e.getOriginalMessage());
+    } catch (IOException e) {
+      throw Problem.unreadable("Request body cannot be parsed: " + e.getMessage());
+    }
+  }
+
+  /// Whether the client wants long values as they are.
+  static boolean wantsWhole(Request request) {
+    String truncate = request.query("truncateValues");
+    return truncate != null && truncate.equalsIgnoreCase("false");
+  }
+
+  static Problem notFound(String what, Object key) {
+    return Problem.notFound("Expected a %s with key '%s', but there is none".formatted(what, key));
+  }
+}

@@ -1,0 +1,74 @@
+package io.skep.adapter.rest.search;
+
+import dagger.Binds;
+import dagger.Module;
+import dagger.multibindings.IntoSet;
+import io.skep.adapter.rest.http.RouteTable;
+
+/// Calls that read what happened.
+@Module
+public interface SearchModule {
+  @Binds
+  @IntoSet
+  RouteTable.Source searches(SearchRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source definitions(DefinitionRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source instances(InstanceParts routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source changes(ChangeRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source tasks(TaskRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source batchReads(BatchReads routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source batches(BatchRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source elementCounts(ElementCounts routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source definitionCounts(DefinitionCounts routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source clusterVariables(ClusterVariableReads reads);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source incidentCounts(IncidentCounts routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source deletions(DeletionRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source jobCounts(JobCounts routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source subscriptionCounts(SubscriptionCounts routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source usageCounts(UsageCounts routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source identity(IdentityRoutes routes);
+}

@@ -1,0 +1,68 @@
+package io.skep.adapter.rest.search;
+
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.Response;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.FieldType;
+import io.skep.domain.search.Search;
+import jakarta.inject.Inject;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
+/// The search and the look at one by its key, the same for all entities.
+final class SearchRoutes implements RouteTable.Source {
+
+  /// Those that are a part of other answers only, or have calls of their own.
+  private static final Set<Entity> NOT_SEARCHED =
+      EnumSet.of(
+          Entity.FORM, Entity.SEQUENCE_FLOW, Entity.BATCH_OPERATION, Entity.EVENT_SUBSCRIPTION);
+
+  /// Those that the API has no look at one for.
+  private static final Set<Entity> SEARCHED_ONLY =
+      EnumSet.of(
+          Entity.JOB,
+          Entity.MESSAGE_SUBSCRIPTION,
+          Entity.CORRELATED_MESSAGE_SUBSCRIPTION,
+          Entity.BATCH_OPERATION_ITEM,
+          Entity.CLUSTER_VARIABLE,
+          Entity.WAIT_STATE);
+
+  private final Lookups lookups;
+
+  @Inject
+  SearchRoutes(Lookups lookups) {
+    this.lookups = lookups;
+  }
+
+  @Override
+  public void addTo(RouteTable table) {
+    for (Entity entity : Entity.values()) {
+      if (NOT_SEARCHED.contains(entity)) continue;
+      String path = "/v2/" + entity.path();
+      table.post(path + "/search", ReadCall.of(request -> search(entity, request)));
+      if (!SEARCHED_ONLY.contains(entity))
+        table.get(path + "/{key}", ReadCall.of(request -> get(entity, request)));
+    }
+  }
+
+  private CompletionStage<Response> search(Entity entity, Request request) {
+    Search search = SearchReader.read(entity, ReadCall.body(request), ReadCall.wantsWhole(request));
+    return lookups
+        .of(request)
+        .search(search)
+        .thenApply(hits -> Response.json(PageWriter.page(search, hits)));
+  }
+
+  private CompletionStage<Response> get(Entity entity, Request request) {
+    boolean isNumber = entity.key().type() == FieldType.KEY;
+    Object key = isNumber ? (Object) request.key("key") : request.parameter("key");
+    String path = entity.path();
+    String what = path.substring(0, path.length() - 1).replace('-', ' ');
+    return lookups
+        .of(request)
+        .one(entity, what, key)
+        .thenApply(hit -> Response.json(PageWriter.item(entity, hit)));
+  }
+}

@@ -1,0 +1,18 @@
+package io.skep.adapter.rest.search;
+
+import io.skep.adapter.rest.http.Problem;
+
+/// What clients are told of properties that make no search.
+final class Unreadable {
+  private Unreadable() {}
+
+  /// @param at the property, such as `filter.state`
+  /// @param expected what it should have been
+  static Problem property(String at, String expected, Object found) {
+    return because(at, "expected %s, but it is %s".formatted(expected, found));
+  }
+
+  static Problem because(String at, String reason) {
+    return Problem.unreadable("Request property [%s] cannot be parsed: %s".formatted(at, reason));
+  }
+}

@@ -1,0 +1,79 @@
+package io.skep.adapter.rest.search;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.rest.http.IsoTime;
+import io.skep.adapter.rest.http.Problem;
+import io.skep.domain.search.Field;
+import io.skep.domain.search.FieldType;
+import java.time.DateTimeException;
+
+/// Takes a value that a client compares a field with.
+final class ValueReader {
+  private ValueReader() {}
+
+  /// @param at the property, for errors
+  /// @return of the field's type; a text for a list of texts
+  /// @throws Problem if it is of another type
+  static Object read(Field field, JsonNode value, String at) {
+    return switch (field.type()) {
+      case TEXT, TEXTS -> text(value, "a text", at);
+      case CHOICE -> choice(field, value, at);
+      case KEY -> key(value, at);
+      case INTEGER -> integer(value, at);
+      case DATE -> date(value, at);
+      case BOOLEAN -> flag(value, at);
+      case JSON -> throw new IllegalArgumentException("No filter takes " + field);
+    };
+  }
+
+  static String text(JsonNode value, String expected, String at) {
+    if (!value.isTextual()) throw Unreadable.property(at, expected, value);
+    return value.textValue();
+  }
+
+  private static String choice(Field field, JsonNode value, String at) {
+    String expected = "one of " + String.join(", ", field.choices());
+    String text = text(value, expected, at);
+    if (!field.choices().contains(text)) throw Unreadable.property(at, expected, value);
+    return text;
+  }
+
+  /// Keys come as texts, and from some clients as numbers.
+  private static Long key(JsonNode value, String at) {
+    if (value.isIntegralNumber() && value.canConvertToLong()) return value.longValue();
+    if (value.isTextual()) {
+      try {
+        return Long.valueOf(value.textValue());
+      } catch (NumberFormatException e) {
+        // Told below.
+      }
+    }
+    throw Unreadable.property(at, "a key, which is a whole number as text", value);
+  }
+
+  static Long integer(JsonNode value, String at) {
+    if (value.isIntegralNumber() && value.canConvertToLong()) return value.longValue();
+    throw Unreadable.property(at, "a whole number", value);
+  }
+
+  private static Long date(JsonNode value, String at) {
+    String expected = "a time such as 2026-12-20T11:12:13.456Z";
+    try {
+      return IsoTime.parse(text(value, expected, at));
+    } catch (DateTimeException e) {
+      throw Unreadable.property(at, expected, value);
+    }
+  }
+
+  static Boolean flag(JsonNode value, String at) {
+    if (!value.isBoolean()) throw Unreadable.property(at, "true or false", value);
+    return value.booleanValue();
+  }
+
+  /// Whether the comparison of greater and less makes sense.
+  static boolean isOrdered(Field field) {
+    return field.type() == FieldType.INTEGER
+        || field.type() == FieldType.DATE
+        || field.type() == FieldType.KEY;
+  }
+}

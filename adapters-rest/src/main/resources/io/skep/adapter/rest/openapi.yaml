@@ -1,0 +1,2120 @@
+openapi: 3.1.0
+info:
+  title: Skep REST API
+  version: "2"
+  license: {name: Apache-2.0, identifier: Apache-2.0}
+  description: >-
+    Deploys processes, starts instances, hands out work and finds what happened.
+    Keys are texts, times are ISO 8601 in UTC, and fields without a value are null.
+    In requests an empty list counts as not given, and a field that does not exist is refused.
+servers:
+  - url: /
+paths:
+  /v2/changes:
+    get:
+      tags: [search]
+      operationId: changes
+      summary: Hear what changes, as server-sent events
+      description: >-
+        An event `change` comes some times a second at most, and a comment when there is nothing to tell. Its data are
+        the process instances that have changed and the kinds of things that searches may find other than before.
+      responses:
+        '200':
+          description: Events, for as long as the client listens.
+          content:
+            text/event-stream:
+              schema:
+                type: object
+                required: [isEverything, processInstanceKeys, entities]
+                properties:
+                  isEverything: {type: boolean, description: Anything may have changed.}
+                  processInstanceKeys: {type: array, items: {type: string}}
+                  entities: {type: array, items: {type: string}, example: [process-instances, jobs]}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/topology:
+    get:
+      tags: [cluster]
+      operationId: topology
+      summary: Which broker leads and follows which partition
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [brokers, clusterId, clusterSize, partitionsCount, replicationFactor, gatewayVersion, lastCompletedChangeId]
+                properties:
+                  brokers: {type: array, items: {$ref: '#/components/schemas/Broker'}}
+                  clusterId: {type: [string, 'null']}
+                  clusterSize: {type: integer, format: int32}
+                  partitionsCount: {type: integer, format: int32}
+                  replicationFactor: {type: integer, format: int32}
+                  gatewayVersion: {type: string, description: "The version of the API, such as 8.9.0"}
+                  lastCompletedChangeId: {type: string, description: "A number that grows when tests empty the cluster"}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/status:
+    get:
+      tags: [cluster]
+      operationId: status
+      summary: Whether any partition can work
+      responses:
+        '204': {description: It is done.}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/license:
+    get:
+      tags: [cluster]
+      operationId: license
+      summary: Under which licence the server runs
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [validLicense, licenseType, isCommercial, expiresAt]
+                properties:
+                  validLicense: {type: boolean}
+                  licenseType: {type: string}
+                  isCommercial: {type: boolean}
+                  expiresAt: {type: [string, 'null'], format: date-time}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/authentication/me:
+    get:
+      tags: [cluster]
+      operationId: whoAmI
+      summary: Whom the server takes you for
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [username, displayName, email, authorizedComponents, tenants, groups, roles, salesPlanType, c8Links, canLogout]
+                properties:
+                  username: {type: string}
+                  displayName: {type: [string, 'null']}
+                  email: {type: [string, 'null']}
+                  authorizedComponents: {type: array, items: {type: string}}
+                  tenants: {type: array, items: {type: object, additionalProperties: true}}
+                  groups: {type: array, items: {type: string}}
+                  roles: {type: array, items: {type: string}}
+                  salesPlanType: {type: [string, 'null']}
+                  c8Links: {type: object, additionalProperties: true}
+                  canLogout: {type: boolean}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/clock:
+    put:
+      tags: [cluster]
+      operationId: pinClock
+      summary: Have the time of processes stand still, for tests
+      description: >-
+        Only with zeebe.clock.controlled=true.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [timestamp]
+              properties:
+                timestamp: {type: integer, format: int64, description: "Milliseconds since 1970 in UTC"}
+      responses:
+        '204': {description: It is done.}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/clock/reset:
+    post:
+      tags: [cluster]
+      operationId: resetClock
+      summary: Have processes go by the machines' clocks again
+      responses:
+        '204': {description: It is done.}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/deployments:
+    post:
+      tags: [definitions]
+      operationId: deploy
+      summary: Deploy files, all of them or none
+      requestBody:
+        required: true
+        content:
+          multipart/form-data:
+            schema:
+              type: object
+              properties:
+                resources: {type: array, items: {type: string, format: binary}, description: "Files; their names tell what they are: .bpmn, .dmn, .form or any other"}
+                tenantId: {type: string}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [deploymentKey, tenantId, deployments]
+                properties:
+                  deploymentKey: {$ref: '#/components/schemas/Key'}
+                  tenantId: {type: string}
+                  deployments: {type: array, items: {$ref: '#/components/schemas/Deployed'}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/resources/{resourceKey}/deletion:
+    parameters:
+      - {name: resourceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [definitions]
+      operationId: deleteResource
+      summary: Delete a version of a process, of decisions, of a form or of another file
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                operationReference: {type: integer, format: int64, description: "A number of yours that records carry"}
+                deleteHistory: {type: boolean, description: "Not supported yet"}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [resourceKey, batchOperation]
+                properties:
+                  resourceKey: {$ref: '#/components/schemas/Key'}
+                  batchOperation: {type: [object, 'null'], additionalProperties: true}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances:
+    post:
+      tags: [instances]
+      operationId: createProcessInstance
+      summary: Start a process
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                processDefinitionId: {type: string, description: "The id in the model; either this or the key"}
+                processDefinitionKey: {$ref: '#/components/schemas/Key', description: "A certain version"}
+                processDefinitionVersion: {type: integer, format: int32, description: "With the id; without it the newest"}
+                variables: {type: object, additionalProperties: true}
+                tenantId: {type: string}
+                awaitCompletion: {type: boolean, description: "Whether to answer when the instance completes, with its variables"}
+                requestTimeout: {type: integer, format: int64, description: "How long to wait for that, in milliseconds"}
+                fetchVariables: {type: array, items: {type: string}, description: "Which variables to answer with; all if there are none here"}
+                startInstructions: {type: array, items: {$ref: '#/components/schemas/StartInstruction'}, description: "Where to begin instead of the start event"}
+                runtimeInstructions: {type: array, items: {$ref: '#/components/schemas/RuntimeInstruction'}, description: "Where to end early"}
+                tags: {type: array, items: {type: string}, description: "Up to 10 words that jobs and searches show"}
+                businessId: {type: string, description: "What the instance is about, in your words"}
+                operationReference: {type: integer, format: int64}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [processDefinitionId, processDefinitionVersion, tenantId, variables, processDefinitionKey, processInstanceKey, tags, businessId]
+                properties:
+                  processDefinitionId: {type: string}
+                  processDefinitionVersion: {type: integer, format: int32}
+                  tenantId: {type: string}
+                  variables: {type: object, additionalProperties: true, description: "Of an instance that was waited for, else empty"}
+                  processDefinitionKey: {$ref: '#/components/schemas/Key'}
+                  processInstanceKey: {$ref: '#/components/schemas/Key'}
+                  tags: {type: array, items: {type: string}}
+                  businessId: {type: [string, 'null']}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        '504': {$ref: '#/components/responses/TooLate'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{processInstanceKey}/cancellation:
+    parameters:
+      - {name: processInstanceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [instances]
+      operationId: cancelProcessInstance
+      summary: End an instance with all that is active in it
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                operationReference: {type: integer, format: int64}
+      responses:
+        '204': {description: It is done.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{processInstanceKey}/suspension:
+    parameters:
+      - {name: processInstanceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [instances]
+      operationId: suspendProcessInstance
+      summary: Have an instance stand still
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                operationReference: {type: integer, format: int64}
+      responses:
+        '204': {description: It is done.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{processInstanceKey}/resumption:
+    parameters:
+      - {name: processInstanceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [instances]
+      operationId: resumeProcessInstance
+      summary: Have a suspended instance go on
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                operationReference: {type: integer, format: int64}
+      responses:
+        '204': {description: It is done.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{processInstanceKey}/modification:
+    parameters:
+      - {name: processInstanceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [instances]
+      operationId: modifyProcessInstance
+      summary: Begin and end elements of an instance, all or nothing
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                activateInstructions: {type: array, items: {$ref: '#/components/schemas/Activation'}}
+                terminateInstructions: {type: array, items: {$ref: '#/components/schemas/Termination'}}
+                moveInstructions: {type: array, items: {$ref: '#/components/schemas/Move'}}
+                operationReference: {type: integer, format: int64}
+      responses:
+        '204': {description: It is done.}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{processInstanceKey}/migration:
+    parameters:
+      - {name: processInstanceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [instances]
+      operationId: migrateProcessInstance
+      summary: Have an instance go on by another version or process
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [targetProcessDefinitionKey, mappingInstructions]
+              properties:
+                targetProcessDefinitionKey: {$ref: '#/components/schemas/Key'}
+                mappingInstructions: {type: array, items: {$ref: '#/components/schemas/Mapping'}}
+                operationReference: {type: integer, format: int64}
+      responses:
+        '204': {description: It is done.}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/element-instances/{elementInstanceKey}/variables:
+    parameters:
+      - {name: elementInstanceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    put:
+      tags: [instances]
+      operationId: setVariables
+      summary: Set variables of an element or a process instance
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [variables]
+              properties:
+                variables: {type: object, additionalProperties: true}
+                local: {type: boolean, description: "Whether to set them in this very scope; else each where it is already, or in the process instance"}
+                operationReference: {type: integer, format: int64}
+      responses:
+        '204': {description: It is done.}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation:
+    parameters:
+      - {name: adHocSubProcessInstanceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [instances]
+      operationId: activateAdHocActivities
+      summary: Begin activities of an ad-hoc sub-process
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [elements]
+              properties:
+                elements: {type: array, items: {$ref: '#/components/schemas/ElementWithVariables'}}
+                cancelRemainingInstances: {type: boolean, description: "Whether what is active in it ends"}
+      responses:
+        '204': {description: It is done.}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/incidents/{incidentKey}/resolution:
+    parameters:
+      - {name: incidentKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [instances]
+      operationId: resolveIncident
+      summary: Try the step again that an incident has stopped
+      description: >-
+        A job without retries needs some first.
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                operationReference: {type: integer, format: int64}
+      responses:
+        '204': {description: It is done.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/jobs/activation:
+    post:
+      tags: [jobs]
+      operationId: activateJobs
+      summary: Get work of one type, or wait for some
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [type, timeout, maxJobsToActivate]
+              properties:
+                type: {type: string}
+                timeout: {type: integer, format: int64, description: "How long the jobs are yours, in milliseconds"}
+                maxJobsToActivate: {type: integer, format: int32}
+                worker: {type: string, description: "Your name, for people who look"}
+                fetchVariable: {type: array, items: {type: string}, description: "Which variables to hand out; all if there are none here"}
+                requestTimeout: {type: integer, format: int64, description: "How long to wait for the first job, in milliseconds; 0 for the server's default, below 0 for not at all"}
+                tenantIds: {type: array, items: {type: string}}
+                tenantFilter: {type: string, enum: [PROVIDED, ASSIGNED]}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [jobs]
+                properties:
+                  jobs: {type: array, items: {$ref: '#/components/schemas/ActivatedJob'}, description: "None if there was no work in time"}
+        '400': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/jobs/{jobKey}:
+    parameters:
+      - {name: jobKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    patch:
+      tags: [jobs]
+      operationId: updateJob
+      summary: Change how often a job may be tried or how long its worker has it
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [changeset]
+              properties:
+                changeset: {$ref: '#/components/schemas/JobChanges'}
+                operationReference: {type: integer, format: int64}
+      responses:
+        '204': {description: It is done.}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/jobs/{jobKey}/completion:
+    parameters:
+      - {name: jobKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [jobs]
+      operationId: completeJob
+      summary: Say that a job is done
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                variables: {type: object, additionalProperties: true}
+                result: {$ref: '#/components/schemas/JobResult', description: "What the worker decides, if it listens to a user task or fills an ad-hoc sub-process"}
+      responses:
+        '204': {description: It is done.}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/jobs/{jobKey}/failure:
+    parameters:
+      - {name: jobKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [jobs]
+      operationId: failJob
+      summary: Say that a job could not be done
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                retries: {type: integer, format: int32, description: "How often it may be tried again; without any there is an incident"}
+                errorMessage: {type: string}
+                retryBackOff: {type: integer, format: int64, description: "How long nobody gets it, in milliseconds"}
+                variables: {type: object, additionalProperties: true}
+      responses:
+        '204': {description: It is done.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/jobs/{jobKey}/error:
+    parameters:
+      - {name: jobKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [jobs]
+      operationId: throwJobError
+      summary: Have the process handle an error
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [errorCode]
+              properties:
+                errorCode: {type: string}
+                errorMessage: {type: string}
+                variables: {type: object, additionalProperties: true}
+      responses:
+        '204': {description: It is done.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/messages/publication:
+    post:
+      tags: [messages]
+      operationId: publishMessage
+      summary: Send a message, which is kept for a while if nobody waits for it
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name]
+              properties:
+                name: {type: string}
+                correlationKey: {type: string, description: "Whom it is for; empty for a message that starts processes"}
+                timeToLive: {type: integer, format: int64, description: "How long it is kept, in milliseconds"}
+                messageId: {type: string, description: "Refuses the same message again while the first is kept"}
+                variables: {type: object, additionalProperties: true}
+                tenantId: {type: string}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [tenantId, messageKey]
+                properties:
+                  tenantId: {type: string}
+                  messageKey: {$ref: '#/components/schemas/Key'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/messages/correlation:
+    post:
+      tags: [messages]
+      operationId: correlateMessage
+      summary: Send a message to somebody who waits already, and learn who that is
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name]
+              properties:
+                name: {type: string}
+                correlationKey: {type: string}
+                variables: {type: object, additionalProperties: true}
+                tenantId: {type: string}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [tenantId, messageKey, processInstanceKey]
+                properties:
+                  tenantId: {type: string}
+                  messageKey: {$ref: '#/components/schemas/Key'}
+                  processInstanceKey: {$ref: '#/components/schemas/Key', description: "The first that has taken it"}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        '504': {$ref: '#/components/responses/TooLate'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/signals/broadcast:
+    post:
+      tags: [messages]
+      operationId: broadcastSignal
+      summary: Tell everybody who listens
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [signalName]
+              properties:
+                signalName: {type: string}
+                variables: {type: object, additionalProperties: true}
+                tenantId: {type: string}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [tenantId, signalKey]
+                properties:
+                  tenantId: {type: string}
+                  signalKey: {$ref: '#/components/schemas/Key'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/conditionals/evaluation:
+    post:
+      tags: [messages]
+      operationId: evaluateConditionals
+      summary: Start processes whose condition is true for some variables
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                variables: {type: object, additionalProperties: true}
+                processDefinitionKey: {$ref: '#/components/schemas/Key', description: "The only process to look at"}
+                tenantId: {type: string}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [conditionalEvaluationKey, tenantId, processInstances]
+                properties:
+                  conditionalEvaluationKey: {$ref: '#/components/schemas/Key'}
+                  tenantId: {type: string}
+                  processInstances: {type: array, items: {$ref: '#/components/schemas/StartedInstance'}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/decision-definitions/evaluation:
+    post:
+      tags: [definitions]
+      operationId: evaluateDecision
+      summary: Evaluate a decision without a process
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                decisionDefinitionId: {type: string, description: "The newest version; either this or the key"}
+                decisionDefinitionKey: {$ref: '#/components/schemas/Key'}
+                variables: {type: object, additionalProperties: true}
+                tenantId: {type: string}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [decisionDefinitionId, decisionDefinitionKey, decisionDefinitionName, decisionDefinitionVersion, decisionEvaluationKey, decisionInstanceKey, decisionRequirementsId, decisionRequirementsKey, failedDecisionDefinitionId, failureMessage, output, tenantId, evaluatedDecisions]
+                properties:
+                  decisionDefinitionId: {type: string}
+                  decisionDefinitionKey: {$ref: '#/components/schemas/Key'}
+                  decisionDefinitionName: {type: string}
+                  decisionDefinitionVersion: {type: integer, format: int32}
+                  decisionEvaluationKey: {$ref: '#/components/schemas/Key'}
+                  decisionInstanceKey: {$ref: '#/components/schemas/Key'}
+                  decisionRequirementsId: {type: string}
+                  decisionRequirementsKey: {$ref: '#/components/schemas/Key'}
+                  failedDecisionDefinitionId: {type: [string, 'null']}
+                  failureMessage: {type: [string, 'null']}
+                  output: {type: string, description: "As JSON text"}
+                  tenantId: {type: string}
+                  evaluatedDecisions: {type: array, items: {$ref: '#/components/schemas/EvaluatedDecision'}}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/user-tasks/{userTaskKey}/assignment:
+    parameters:
+      - {name: userTaskKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [tasks]
+      operationId: assignTask
+      summary: Give a task to somebody
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [assignee]
+              properties:
+                assignee: {type: string}
+                allowOverride: {type: boolean, description: "Whether it may be taken from somebody else; true if it is not said"}
+                action: {type: string, description: "What listeners are told that it is"}
+      responses:
+        '204': {description: It is done.}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/user-tasks/{userTaskKey}/assignee:
+    parameters:
+      - {name: userTaskKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    delete:
+      tags: [tasks]
+      operationId: unassignTask
+      summary: Take a task from whoever has it
+      responses:
+        '204': {description: It is done.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/user-tasks/{userTaskKey}/completion:
+    parameters:
+      - {name: userTaskKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [tasks]
+      operationId: completeTask
+      summary: Say that a task is done
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                variables: {type: object, additionalProperties: true}
+                action: {type: string}
+      responses:
+        '204': {description: It is done.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/user-tasks/{userTaskKey}:
+    parameters:
+      - {name: userTaskKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    patch:
+      tags: [tasks]
+      operationId: updateTask
+      summary: Change dates, candidates or priority of a task
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                changeset: {$ref: '#/components/schemas/TaskChanges'}
+                action: {type: string}
+      responses:
+        '204': {description: It is done.}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{key}/sequence-flows:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: flowsOfInstance
+      summary: Which flows an instance has taken
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{key}/call-hierarchy:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: callersOfInstance
+      summary: Through which instances an instance was called
+      responses:
+        '200': {description: From the outermost on., content: {application/json: {schema: {type: array, items: {type: object}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{key}/statistics/element-instances:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: countElementsOfInstance
+      summary: How many instances each element has in a process instance
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{key}/incidents/search:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [search]
+      operationId: incidentsOfInstance
+      summary: Find incidents of an instance and of those that it has called
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of the same things"}
+                sort: {type: array, items: {type: object, additionalProperties: true}}
+                page: {$ref: '#/components/schemas/Page'}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/element-instances/{key}/incidents/search:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [search]
+      operationId: incidentsOfElement
+      summary: Find incidents of an element and of what lies in it
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of the same things"}
+                sort: {type: array, items: {type: object, additionalProperties: true}}
+                page: {$ref: '#/components/schemas/Page'}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-definitions/{key}/statistics/element-instances:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [search]
+      operationId: countElementsOfDefinition
+      summary: How many instances each element of a process has
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of the same things"}
+                sort: {type: array, items: {type: object, additionalProperties: true}}
+                page: {$ref: '#/components/schemas/Page'}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-definitions/statistics/process-instances:
+    post:
+      tags: [search]
+      operationId: countInstancesByProcess
+      summary: How many instances each process has, and how many of them have incidents
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of the same things"}
+                sort: {type: array, items: {type: object, additionalProperties: true}}
+                page: {$ref: '#/components/schemas/Page'}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-definitions/statistics/process-instances-by-version:
+    post:
+      tags: [search]
+      operationId: countInstancesByVersion
+      summary: The same for each version of a process
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of the same things"}
+                sort: {type: array, items: {type: object, additionalProperties: true}}
+                page: {$ref: '#/components/schemas/Page'}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/incidents/statistics/process-instances-by-error:
+    post:
+      tags: [search]
+      operationId: countInstancesByError
+      summary: How many instances have which error
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of the same things"}
+                sort: {type: array, items: {type: object, additionalProperties: true}}
+                page: {$ref: '#/components/schemas/Page'}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/incidents/statistics/process-instances-by-definition:
+    post:
+      tags: [search]
+      operationId: countInstancesWithErrorByDefinition
+      summary: How many instances of which version have an error
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of the same things"}
+                sort: {type: array, items: {type: object, additionalProperties: true}}
+                page: {$ref: '#/components/schemas/Page'}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/user-tasks/{key}/variables/search:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [search]
+      operationId: variablesOfTask
+      summary: Find variables that a task sees, hidden ones as well
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of the same things"}
+                sort: {type: array, items: {type: object, additionalProperties: true}}
+                page: {$ref: '#/components/schemas/Page'}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/user-tasks/{key}/effective-variables/search:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [search]
+      operationId: effectiveVariablesOfTask
+      summary: Find variables that a task sees, each name once
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of the same things"}
+                sort: {type: array, items: {type: object, additionalProperties: true}}
+                page: {$ref: '#/components/schemas/Page'}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-definitions/{key}/xml:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: xml-process-definitions
+      summary: The model of a process
+      responses:
+        '200': {description: The file as it was deployed, content: {text/xml: {schema: {type: string}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/decision-definitions/{key}/xml:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: xml-decision-definitions
+      summary: The model of a decision
+      responses:
+        '200': {description: The file as it was deployed, content: {text/xml: {schema: {type: string}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/decision-requirements/{key}/xml:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: xml-decision-requirements
+      summary: The model of decisions
+      responses:
+        '200': {description: The file as it was deployed, content: {text/xml: {schema: {type: string}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-definitions/{key}/form:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: startForm
+      summary: The form that starts a process; 204 if there is none
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Form'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/user-tasks/{key}/form:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: taskForm
+      summary: The form of a task; 204 if there is none
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Form'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/cancellation:
+    post:
+      tags: [batches]
+      operationId: cancelMany
+      summary: End all running instances that a filter finds
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of process instances"}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [batchOperationKey, batchOperationType]
+                properties:
+                  batchOperationKey: {$ref: '#/components/schemas/Key'}
+                  batchOperationType: {type: string}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/deletion:
+    post:
+      tags: [batches]
+      operationId: deleteMany
+      summary: Forget all ended instances that a filter finds
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of process instances"}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [batchOperationKey, batchOperationType]
+                properties:
+                  batchOperationKey: {$ref: '#/components/schemas/Key'}
+                  batchOperationType: {type: string}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/incident-resolution:
+    post:
+      tags: [batches]
+      operationId: resolveMany
+      summary: Resolve the incidents of all instances that a filter finds
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of process instances"}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [batchOperationKey, batchOperationType]
+                properties:
+                  batchOperationKey: {$ref: '#/components/schemas/Key'}
+                  batchOperationType: {type: string}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/migration:
+    post:
+      tags: [batches]
+      operationId: migrateMany
+      summary: Have all instances that a filter finds go on by another version
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [migrationPlan]
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of process instances"}
+                migrationPlan: {type: object, additionalProperties: true, description: "With targetProcessDefinitionKey and mappingInstructions"}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [batchOperationKey, batchOperationType]
+                properties:
+                  batchOperationKey: {$ref: '#/components/schemas/Key'}
+                  batchOperationType: {type: string}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/modification:
+    post:
+      tags: [batches]
+      operationId: modifyMany
+      summary: Move all instances that a filter finds from one element to another
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [moveInstructions]
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of process instances"}
+                moveInstructions: {type: array, items: {$ref: '#/components/schemas/Mapping'}}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [batchOperationKey, batchOperationType]
+                properties:
+                  batchOperationKey: {$ref: '#/components/schemas/Key'}
+                  batchOperationType: {type: string}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{key}/incident-resolution:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [batches]
+      operationId: resolveAllOfInstance
+      summary: Resolve all incidents of an instance
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [batchOperationKey, batchOperationType]
+                properties:
+                  batchOperationKey: {$ref: '#/components/schemas/Key'}
+                  batchOperationType: {type: string}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/batch-operations/{key}/cancellation:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [batches]
+      operationId: cancellationOfBatch
+      summary: End a batch early
+      responses:
+        '204': {description: It is done.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/batch-operations/{key}/suspension:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [batches]
+      operationId: suspensionOfBatch
+      summary: Have a batch stand still
+      responses:
+        '204': {description: It is done.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/batch-operations/{key}/resumption:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [batches]
+      operationId: resumptionOfBatch
+      summary: Have a batch go on
+      responses:
+        '204': {description: It is done.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/expression/evaluation:
+    post:
+      tags: [definitions]
+      operationId: evaluateExpression
+      summary: Evaluate an expression without a process
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                expression: {type: string, description: "With a leading =, as in a model; without one it is a text"}
+                variables: {type: object, additionalProperties: true}
+                tenantId: {type: string, description: "Whose cluster variables it sees"}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [expression, result, warnings]
+                properties:
+                  expression: {type: string}
+                  result: {}
+                  warnings: {type: array, items: {type: object, properties: {message: {type: string}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/cluster-variables/global:
+    post:
+      tags: [definitions]
+      operationId: createGlobalClusterVariable
+      summary: Give all processes a value, which expressions see as camunda.vars.env.NAME
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                name: {type: string}
+                value: {description: "Any JSON"}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [name, value, scope, tenantId]
+                properties:
+                  name: {type: string}
+                  value: {type: string, description: "JSON as text"}
+                  scope: {type: string, enum: [GLOBAL, TENANT]}
+                  tenantId: {type: [string, 'null']}
+        '409': {description: There is one with this name., content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/cluster-variables/global/{name}:
+    parameters:
+      - {name: name, in: path, required: true, schema: {type: string}}
+    get:
+      tags: [definitions]
+      operationId: getGlobalClusterVariable
+      summary: A value that all processes see
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [name, value, scope, tenantId]
+                properties:
+                  name: {type: string}
+                  value: {type: string, description: "JSON as text"}
+                  scope: {type: string, enum: [GLOBAL, TENANT]}
+                  tenantId: {type: [string, 'null']}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      tags: [definitions]
+      operationId: updateGlobalClusterVariable
+      summary: Change a value that all processes see
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                value: {description: "Any JSON"}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [name, value, scope, tenantId]
+                properties:
+                  name: {type: string}
+                  value: {type: string, description: "JSON as text"}
+                  scope: {type: string, enum: [GLOBAL, TENANT]}
+                  tenantId: {type: [string, 'null']}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [definitions]
+      operationId: deleteGlobalClusterVariable
+      summary: Take a value away from all processes
+      responses:
+        '204': {description: It is done.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/cluster-variables/tenants/{tenantId}:
+    parameters:
+      - {name: tenantId, in: path, required: true, schema: {type: string}}
+    post:
+      tags: [definitions]
+      operationId: createTenantClusterVariable
+      summary: Give the processes of a tenant a value, which expressions see as camunda.vars.env.NAME
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                name: {type: string}
+                value: {description: "Any JSON"}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [name, value, scope, tenantId]
+                properties:
+                  name: {type: string}
+                  value: {type: string, description: "JSON as text"}
+                  scope: {type: string, enum: [GLOBAL, TENANT]}
+                  tenantId: {type: [string, 'null']}
+        '409': {description: There is one with this name., content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/cluster-variables/tenants/{tenantId}/{name}:
+    parameters:
+      - {name: tenantId, in: path, required: true, schema: {type: string}}
+      - {name: name, in: path, required: true, schema: {type: string}}
+    get:
+      tags: [definitions]
+      operationId: getTenantClusterVariable
+      summary: A value that the processes of a tenant see
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [name, value, scope, tenantId]
+                properties:
+                  name: {type: string}
+                  value: {type: string, description: "JSON as text"}
+                  scope: {type: string, enum: [GLOBAL, TENANT]}
+                  tenantId: {type: [string, 'null']}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      tags: [definitions]
+      operationId: updateTenantClusterVariable
+      summary: Change a value that the processes of a tenant see
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                value: {description: "Any JSON"}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [name, value, scope, tenantId]
+                properties:
+                  name: {type: string}
+                  value: {type: string, description: "JSON as text"}
+                  scope: {type: string, enum: [GLOBAL, TENANT]}
+                  tenantId: {type: [string, 'null']}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [definitions]
+      operationId: deleteTenantClusterVariable
+      summary: Take a value away from the processes of a tenant
+      responses:
+        '204': {description: It is done.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/documents:
+    post:
+      tags: [documents]
+      operationId: createDocument
+      summary: Keep a file, to which processes refer
+      parameters:
+        - {name: documentId, in: query, schema: {type: string}, description: "Letters, digits, dots, dashes and underscores; made up if it is left out"}
+        - {name: storeId, in: query, schema: {type: string, enum: [local]}}
+      requestBody:
+        required: true
+        content:
+          multipart/form-data:
+            schema:
+              type: object
+              required: [file]
+              properties:
+                file: {type: string, format: binary}
+                metadata: {$ref: '#/components/schemas/DocumentMetadata'}
+      responses:
+        '201': {description: It is kept., content: {application/json: {schema: {$ref: '#/components/schemas/DocumentReference'}}}}
+        '409': {description: There is one with this id., content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/documents/batch:
+    post:
+      tags: [documents]
+      operationId: createDocuments
+      summary: Keep files, each by itself
+      requestBody:
+        required: true
+        content:
+          multipart/form-data:
+            schema:
+              type: object
+              required: [files]
+              properties:
+                files: {type: array, items: {type: string, format: binary}}
+                metadataList: {type: array, items: {$ref: '#/components/schemas/DocumentMetadata'}, description: "One for each file"}
+      responses:
+        '201':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [createdDocuments, failedDocuments]
+                properties:
+                  createdDocuments: {type: array, items: {$ref: '#/components/schemas/DocumentReference'}}
+                  failedDocuments: {type: array, items: {type: object, additionalProperties: true}}
+        '207':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [createdDocuments, failedDocuments]
+                properties:
+                  createdDocuments: {type: array, items: {$ref: '#/components/schemas/DocumentReference'}}
+                  failedDocuments: {type: array, items: {type: object, additionalProperties: true}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/documents/{documentId}:
+    parameters:
+      - {name: documentId, in: path, required: true, schema: {type: string}}
+    get:
+      tags: [documents]
+      operationId: getDocument
+      summary: The content of a document
+      parameters:
+        - {name: contentHash, in: query, schema: {type: string}, description: "Refused if the content has another"}
+      responses:
+        '200': {description: The file., content: {'*/*': {schema: {type: string, format: binary}}}}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [documents]
+      operationId: deleteDocument
+      summary: Delete a document
+      responses:
+        '204': {description: It is done.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/documents/{documentId}/links:
+    parameters:
+      - {name: documentId, in: path, required: true, schema: {type: string}}
+    post:
+      tags: [documents]
+      operationId: linkDocument
+      summary: An address by which anybody can read the document for a while
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                timeToLive: {type: integer, format: int64, default: 3600000, description: "Milliseconds"}
+      responses:
+        '201':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [url, expiresAt]
+                properties:
+                  url: {type: string, format: uri}
+                  expiresAt: {type: string, format: date-time}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{key}/statistics/wait-states:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: waitStateStatistics
+      summary: How many instances of each element wait
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items]
+                properties:
+                  items: {type: array, items: {type: object, properties: {elementId: {type: string}, waitingCount: {type: integer, format: int64}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/global-task-listeners:
+    post:
+      tags: [definitions]
+      operationId: createGlobalTaskListener
+      summary: Have a worker hear of the tasks for people of all processes
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/GlobalListener'}}}}
+      responses:
+        '201': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/GlobalListener'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/global-task-listeners/{id}:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string}}
+    get:
+      tags: [definitions]
+      operationId: getGlobalTaskListener
+      summary: Who hears of the tasks for people of all processes
+      responses:
+        '200': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/GlobalListener'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      tags: [definitions]
+      operationId: updateGlobalTaskListener
+      summary: Change what a global listener hears of
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/GlobalListener'}}}}
+      responses:
+        '200': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/GlobalListener'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [definitions]
+      operationId: deleteGlobalTaskListener
+      summary: End a global listener
+      responses:
+        '204': {description: It is gone.}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/global-task-listeners/search:
+    post:
+      tags: [definitions]
+      operationId: searchGlobalTaskListeners
+      summary: Find global listeners
+      requestBody: {content: {application/json: {schema: {type: object}}}}
+      responses:
+        '200':
+          description: A page of what was found.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items, page]
+                properties:
+                  items: {type: array, items: {$ref: '#/components/schemas/GlobalListener'}}
+                  page: {$ref: '#/components/schemas/FoundPage'}
+        default: {$ref: '#/components/responses/Problem'}
+  # Searches follow, by what can be searched for.
+  /v2/process-instances/{key}/deletion:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [instances]
+      operationId: deleteProcessInstance
+      summary: Forget an instance that has ended
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                operationReference: {type: integer, format: int64, description: "A number of yours that records carry"}
+      responses:
+        '204': {description: It is done.}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/decision-instances/{key}/deletion:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [definitions]
+      operationId: deleteDecisionEvaluation
+      summary: Forget decisions that were evaluated together
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                operationReference: {type: integer, format: int64, description: "A number of yours that records carry"}
+      responses:
+        '204': {description: It is done.}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/decision-instances/deletion:
+    post:
+      tags: [batches]
+      operationId: deleteDecisionInstances
+      summary: Forget all evaluated decisions that a filter finds
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true}
+                operationReference: {type: integer, format: int64, description: "A number of yours that records carry"}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {type: object}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/resources/{key}/content:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: resourceContent
+      summary: A deployed file that is neither a process nor a decision nor a form
+      responses:
+        '200': {description: 'The file as text in UTF-8; in place of bytes that are none there is U+FFFD.', content: {text/plain: {schema: {type: string}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/jobs/statistics/global:
+    get:
+      tags: [search]
+      operationId: countJobs
+      summary: How many jobs were created, completed and failed within some time
+      parameters:
+        - {name: from, in: query, required: true, schema: {type: string, format: date-time}}
+        - {name: to, in: query, required: true, schema: {type: string, format: date-time}}
+        - {name: jobType, in: query, required: false, schema: {type: string}}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {type: object}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/jobs/statistics/by-types:
+    post:
+      tags: [search]
+      operationId: countJobsByType
+      summary: The same for each type of job
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true}
+                page: {$ref: '#/components/schemas/Page'}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/jobs/statistics/by-workers:
+    post:
+      tags: [search]
+      operationId: countJobsByWorker
+      summary: The same for each worker of a type of job
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true}
+                page: {$ref: '#/components/schemas/Page'}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/jobs/statistics/errors:
+    post:
+      tags: [search]
+      operationId: countJobErrors
+      summary: How many workers had which error
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true}
+                page: {$ref: '#/components/schemas/Page'}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-definitions/statistics/message-subscriptions:
+    post:
+      tags: [search]
+      operationId: countSubscriptionsByProcess
+      summary: How many instances of each process version wait for messages
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true}
+                sort: {type: array, items: {type: object, additionalProperties: true}}
+                page: {$ref: '#/components/schemas/Page'}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/system/usage-metrics:
+    get:
+      tags: [search]
+      operationId: usageMetrics
+      summary: How much was done within some time
+      parameters:
+        - {name: startTime, in: query, required: true, schema: {type: string, format: date-time}}
+        - {name: endTime, in: query, required: true, schema: {type: string, format: date-time}}
+        - {name: tenantId, in: query, required: false, schema: {type: string}}
+        - {name: withTenants, in: query, required: false, schema: {type: boolean}}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {type: object}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/users/search:
+    post:
+      tags: [search]
+      operationId: search-users
+      summary: Find users
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true}
+                sort: {type: array, items: {type: object, additionalProperties: true}}
+                page: {$ref: '#/components/schemas/Page'}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/users/{username}:
+    parameters:
+      - {name: username, in: path, required: true, schema: {type: string}}
+    get:
+      tags: [search]
+      operationId: get-user
+      summary: One of the users
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {type: object}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/roles/search:
+    post:
+      tags: [search]
+      operationId: search-roles
+      summary: Find roles
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true}
+                sort: {type: array, items: {type: object, additionalProperties: true}}
+                page: {$ref: '#/components/schemas/Page'}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/roles/{roleId}:
+    parameters:
+      - {name: roleId, in: path, required: true, schema: {type: string}}
+    get:
+      tags: [search]
+      operationId: get-role
+      summary: One of the roles
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {type: object}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/tenants/search:
+    post:
+      tags: [search]
+      operationId: search-tenants
+      summary: Find tenants
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true}
+                sort: {type: array, items: {type: object, additionalProperties: true}}
+                page: {$ref: '#/components/schemas/Page'}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/tenants/{tenantId}:
+    parameters:
+      - {name: tenantId, in: path, required: true, schema: {type: string}}
+    get:
+      tags: [search]
+      operationId: get-tenant
+      summary: One of the tenants
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {type: object}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/roles/{roleId}/users/search:
+    parameters:
+      - {name: roleId, in: path, required: true, schema: {type: string}}
+    post:
+      tags: [search]
+      operationId: search-users-of-role
+      summary: Find users who have a role
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true}
+                sort: {type: array, items: {type: object, additionalProperties: true}}
+                page: {$ref: '#/components/schemas/Page'}
+      responses:
+        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+components:
+  responses:
+    Problem:
+      description: It was not done, or nobody knows; the title tells programs why and the detail people.
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    Refused:
+      description: The request cannot be read or makes no sense.
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    Forbidden:
+      description: Whoever asks may not do this.
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    Unknown:
+      description: There is nothing with this key or name.
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    OtherState:
+      description: It is there, but not in a state in which this can be done.
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    NotNow:
+      description: There is too much to do, or a partition has no leader. It was not done and can be sent again.
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    TooLate:
+      description: There was no answer in time. It may have been done.
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+  schemas:
+    GlobalListener:
+      type: object
+      required: [eventTypes, type]
+      properties:
+        id: {type: string}
+        eventTypes: {type: array, items: {type: string, enum: [all, creating, assigning, updating, completing, canceling]}}
+        type: {type: string, description: Of the jobs that its worker takes.}
+        retries: {type: integer}
+        afterNonGlobal: {type: boolean, description: Whether it hears after the listeners of the process.}
+        priority: {type: integer}
+        source: {type: string, readOnly: true}
+    DocumentMetadata:
+      type: object
+      properties:
+        contentType: {type: string}
+        fileName: {type: string}
+        expiresAt: {type: [string, 'null'], format: date-time}
+        size: {type: integer, format: int64}
+        processDefinitionId: {type: [string, 'null']}
+        processInstanceKey: {type: [string, 'null']}
+        customProperties: {type: object, additionalProperties: true}
+    DocumentReference:
+      type: object
+      required: [camunda.document.type, storeId, documentId, contentHash, metadata]
+      properties:
+        camunda.document.type: {type: string, enum: [camunda]}
+        storeId: {type: string}
+        documentId: {type: string}
+        contentHash: {type: string}
+        metadata: {$ref: '#/components/schemas/DocumentMetadata'}
+    Key:
+      type: string
+      pattern: '^-?[0-9]+$'
+      description: Names one thing in the whole cluster. Requests may have it as a number.
+    Page:
+      type: object
+      description: Which part of what was found. Either an offset or a cursor of an earlier answer.
+      properties:
+        limit: {type: integer, minimum: 1, maximum: 10000, default: 100}
+        from: {type: integer, minimum: 0}
+        after: {type: string, description: The endCursor of the page before}
+        before: {type: string, description: The startCursor of the page behind}
+    FoundPage:
+      type: object
+      required: [totalItems, hasMoreTotalItems, startCursor, endCursor]
+      properties:
+        totalItems: {type: integer, format: int64, description: How many there are on all pages}
+        hasMoreTotalItems: {type: boolean, description: Whether there are even more than that}
+        startCursor: {type: [string, 'null']}
+        endCursor: {type: [string, 'null']}
+    Comparison:
+      description: A value that has to be equal, or an object of operators that all have to hold.
+      oneOf:
+        - {type: [string, number, boolean]}
+        - type: object
+          properties:
+            $eq: {}
+            $neq: {}
+            $exists: {type: boolean}
+            $gt: {}
+            $gte: {}
+            $lt: {}
+            $lte: {}
+            $in: {type: array, items: {}}
+            $notIn: {type: array, items: {}}
+            $like: {type: string, description: '* stands for any text, ? for any character'}
+    Problem:
+      type: object
+      required: [type, title, status, detail, instance]
+      properties:
+        type: {type: string}
+        title: {type: string, description: "A word for programs"}
+        status: {type: integer, format: int32}
+        detail: {type: string, description: "What was expected and what came"}
+        instance: {type: string, description: "Which request"}
+    Broker:
+      type: object
+      required: [nodeId, host, port, partitions, version]
+      properties:
+        nodeId: {type: integer, format: int32}
+        host: {type: string}
+        port: {type: integer, format: int32}
+        partitions: {type: array, items: {$ref: '#/components/schemas/Partition'}}
+        version: {type: string}
+    Partition:
+      type: object
+      required: [partitionId, role, health]
+      properties:
+        partitionId: {type: integer, format: int32}
+        role: {type: string, enum: [leader, follower, inactive]}
+        health: {type: string, enum: [healthy, unhealthy, dead]}
+    Deployed:
+      description: What became of a file. One of the fields has a value.
+      type: object
+      required: [processDefinition, decisionDefinition, decisionRequirements, form, resource]
+      properties:
+        processDefinition: {type: [object, 'null'], additionalProperties: true}
+        decisionDefinition: {type: [object, 'null'], additionalProperties: true}
+        decisionRequirements: {type: [object, 'null'], additionalProperties: true}
+        form: {type: [object, 'null'], additionalProperties: true}
+        resource: {type: [object, 'null'], additionalProperties: true}
+    StartInstruction:
+      type: object
+      properties:
+        elementId: {type: string}
+    RuntimeInstruction:
+      type: object
+      properties:
+        type: {$ref: '#/components/schemas/TERMINATE_PROCESS_INSTANCE'}
+        afterElementId: {type: string}
+    ElementWithVariables:
+      type: object
+      properties:
+        elementId: {type: string}
+        variables: {type: object, additionalProperties: true}
+    ScopeVariables:
+      type: object
+      properties:
+        variables: {type: object, additionalProperties: true}
+        scopeId: {type: string, description: "The element whose instance gets them; none for the process instance"}
+    Activation:
+      type: object
+      properties:
+        elementId: {type: string}
+        ancestorElementInstanceKey: {$ref: '#/components/schemas/Key', description: "In which instance, if there are several"}
+        variableInstructions: {type: array, items: {$ref: '#/components/schemas/ScopeVariables'}}
+    Termination:
+      type: object
+      properties:
+        elementInstanceKey: {$ref: '#/components/schemas/Key'}
+        elementId: {type: string, description: "Ends all instances of the element"}
+    Move:
+      type: object
+      properties:
+        sourceElementInstruction: {type: object, additionalProperties: true, description: "What ends: sourceType byId with sourceElementId, or byKey with sourceElementInstanceKey"}
+        targetElementId: {type: string, description: "What begins for each"}
+        ancestorScopeInstruction: {type: object, additionalProperties: true, description: "Where: ancestorScopeType direct with ancestorElementInstanceKey, inferred or sourceParent"}
+        variableInstructions: {type: array, items: {$ref: '#/components/schemas/ScopeVariables'}}
+    Mapping:
+      type: object
+      properties:
+        sourceElementId: {type: string}
+        targetElementId: {type: string}
+    StartedInstance:
+      type: object
+      required: [processDefinitionKey, processInstanceKey]
+      properties:
+        processDefinitionKey: {$ref: '#/components/schemas/Key'}
+        processInstanceKey: {$ref: '#/components/schemas/Key'}
+    JobChanges:
+      type: object
+      properties:
+        retries: {type: integer, format: int32}
+        timeout: {type: integer, format: int64, description: "From now on, in milliseconds"}
+    TaskChanges:
+      type: object
+      properties:
+        dueDate: {type: string, description: "Empty for none"}
+        followUpDate: {type: string}
+        candidateUsers: {type: array, items: {type: string}, description: "An empty list for none"}
+        candidateGroups: {type: array, items: {type: string}}
+        priority: {type: integer, format: int32, description: "0 to 100"}
+    JobResult:
+      type: object
+      properties:
+        type: {type: string, enum: [userTask, adHocSubProcess]}
+        denied: {type: boolean, description: "Whether the task must not take its step"}
+        deniedReason: {type: string}
+        corrections: {type: object, additionalProperties: true, description: "What the task is to be like instead; assignee and what TaskChanges has"}
+        activateElements: {type: array, items: {$ref: '#/components/schemas/ElementWithVariables'}, description: "What begins in the ad-hoc sub-process"}
+        isCompletionConditionFulfilled: {type: boolean}
+        isCancelRemainingInstances: {type: boolean}
+    ActivatedJob:
+      type: object
+      required: [type, processDefinitionId, processDefinitionVersion, elementId, customHeaders, worker, retries, deadline, variables, tenantId, jobKey, processInstanceKey, processDefinitionKey, elementInstanceKey, kind, listenerEventType, userTask, tags, rootProcessInstanceKey]
+      properties:
+        type: {type: string}
+        processDefinitionId: {type: string}
+        processDefinitionVersion: {type: integer, format: int32}
+        elementId: {type: string}
+        customHeaders: {type: object, additionalProperties: true}
+        worker: {type: string}
+        retries: {type: integer, format: int32}
+        deadline: {type: integer, format: int64, description: "Until when it is yours, milliseconds since 1970 in UTC"}
+        variables: {type: object, additionalProperties: true}
+        tenantId: {type: string}
+        jobKey: {$ref: '#/components/schemas/Key'}
+        processInstanceKey: {$ref: '#/components/schemas/Key'}
+        processDefinitionKey: {$ref: '#/components/schemas/Key'}
+        elementInstanceKey: {$ref: '#/components/schemas/Key'}
+        kind: {type: string, enum: [BPMN_ELEMENT, EXECUTION_LISTENER, TASK_LISTENER, AD_HOC_SUB_PROCESS]}
+        listenerEventType: {type: string}
+        userTask: {type: [object, 'null'], additionalProperties: true, description: "The task that a listener is asked about"}
+        tags: {type: array, items: {type: string}}
+        rootProcessInstanceKey: {oneOf: [{$ref: '#/components/schemas/Key'}, {type: 'null'}]}
+    EvaluatedDecision:
+      type: object
+      required: [decisionDefinitionId, decisionDefinitionName, decisionDefinitionVersion, decisionDefinitionType, output, tenantId, matchedRules, evaluatedInputs, decisionDefinitionKey, decisionEvaluationInstanceKey]
+      properties:
+        decisionDefinitionId: {type: string}
+        decisionDefinitionName: {type: string}
+        decisionDefinitionVersion: {type: integer, format: int32}
+        decisionDefinitionType: {type: string}
+        output: {type: string, description: "As JSON text"}
+        tenantId: {type: string}
+        matchedRules: {type: array, items: {type: object, additionalProperties: true}}
+        evaluatedInputs: {type: array, items: {type: object, additionalProperties: true}}
+        decisionDefinitionKey: {$ref: '#/components/schemas/Key'}
+        decisionEvaluationInstanceKey: {type: string}
+    Items:
+      type: object
+      properties:
+        items: {type: array, items: {type: object, additionalProperties: true}}
+        page: {$ref: '#/components/schemas/FoundPage'}
+    Form:
+      type: object
+      properties:
+        tenantId: {type: string}
+        formId: {type: string}
+        schema: {type: string, description: "The form as JSON text"}
+        version: {type: integer, format: int64}
+        formKey: {$ref: '#/components/schemas/Key'}

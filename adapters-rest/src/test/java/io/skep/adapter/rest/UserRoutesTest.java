@@ -1,0 +1,62 @@
+package io.skep.adapter.rest;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.http.TestClient;
+import io.skep.port.in.Caller;
+import io.skep.port.in.Role;
+import io.skep.port.in.TenantScope;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class UserRoutesTest {
+  private static String me(Caller caller) {
+    return me(caller, TenantScope.OFF);
+  }
+
+  private static String me(Caller caller, TenantScope tenants) {
+    var table = new RouteTable();
+    new UserRoutes().addTo(table);
+    var client = new TestClient();
+    var request =
+        new Request(
+            "GET",
+            "/v2/authentication/me",
+            Map.of(),
+            Map.of(),
+            _ -> null,
+            new byte[0],
+            caller,
+            tenants);
+    table.routes().getFirst().handler().handle(request, client);
+    return client.answer();
+  }
+
+  @Test
+  void shouldTellCallersWhoTheyAre() {
+    String answer = me(new Caller("ada", Set.of(Role.OPERATE, Role.LOOK), List.of()));
+
+    assertTrue(answer.contains("\"username\":\"ada\""), answer);
+    assertTrue(answer.contains("\"roles\":[\"look\",\"operate\"]"), answer);
+  }
+
+  @Test
+  void shouldHaveANameForThoseWhoNeedNone() {
+    String answer = me(Caller.ANYBODY);
+
+    assertTrue(answer.contains("\"username\":\"anonymous\""), answer);
+    assertTrue(answer.contains("\"roles\":[]"), answer);
+  }
+
+  @Test
+  void shouldNameTheTenantsOfTheCaller() {
+    String answer = me(Caller.ANYBODY, new TenantScope(true, List.of("blue", "<default>")));
+
+    assertTrue(answer.contains("{\"tenantId\":\"blue\",\"name\":\"blue\""), answer);
+    assertTrue(answer.contains("{\"tenantId\":\"<default>\",\"name\":\"Default\""), answer);
+  }
+}

@@ -1,0 +1,80 @@
+package io.skep.adapter.rest.command;
+
+import io.skep.adapter.rest.RestSettings;
+import io.skep.adapter.rest.document.DocumentSettings;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.http.TestClient;
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.job.JobCommand.ActivateJobs;
+import io.skep.port.in.CommandGateway;
+import io.skep.port.in.JobActivation;
+import io.skep.port.out.Reply;
+import io.skep.port.out.Reply.Answered;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Takes commands and answers as the test wants it.
+final class FakeEngine implements CommandGateway, JobActivation {
+  final List<Command> commands = new ArrayList<>();
+  final RouteTable table = new RouteTable();
+
+  Reply reply = new Answered(new Answer.Done(7));
+  long timeoutMs;
+  ActivateJobs activation;
+  long requestTimeoutMs;
+  Receiver worker;
+  boolean cancelled;
+
+  FakeEngine() {
+    var settings =
+        new RestSettings(
+            true,
+            "",
+            0,
+            false,
+            4 << 20,
+            9,
+            1 << 20,
+            Duration.ZERO,
+            "8.9.0",
+            null,
+            new DocumentSettings(null, 0));
+    new DeploymentRoutes(this).addTo(table);
+    new InstanceRoutes(this).addTo(table);
+    new JobRoutes(this, this, settings).addTo(table);
+    new MessageRoutes(this).addTo(table);
+    new ElementRoutes(this).addTo(table);
+    new UserTaskRoutes(this).addTo(table);
+    new DecisionRoutes(this).addTo(table);
+    new GlobalListenerRoutes(this).addTo(table);
+  }
+
+  /// Sends a request and gives status and body of the answer.
+  String call(String call, String body) {
+    return TestClient.send(table, call, body).answer();
+  }
+
+  /// The one command that was sent.
+  Command command() {
+    if (commands.size() != 1) throw new AssertionError("Expected one command, but got " + commands);
+    return commands.removeFirst();
+  }
+
+  @Override
+  public void send(Command command, long timeoutMs, long patienceMs, Reply.Listener listener) {
+    commands.add(command);
+    this.timeoutMs = timeoutMs;
+    listener.onReply(reply);
+  }
+
+  @Override
+  public Request activate(
+      ActivateJobs command, long requestTimeoutMs, long patienceMs, Receiver receiver) {
+    activation = command;
+    this.requestTimeoutMs = requestTimeoutMs;
+    worker = receiver;
+    return () -> cancelled = true;
+  }
+}

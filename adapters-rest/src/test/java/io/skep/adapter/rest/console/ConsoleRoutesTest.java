@@ -1,0 +1,131 @@
+package io.skep.adapter.rest.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.adapter.rest.http.Client;
+import io.skep.adapter.rest.http.Problem;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.Response;
+import io.skep.adapter.rest.http.ResponseStream;
+import io.skep.adapter.rest.http.RouteTable;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.Map;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ConsoleRoutesTest {
+  private final RouteTable table = new RouteTable();
+
+  ConsoleRoutesTest() {
+    new ConsoleRoutes().addTo(table);
+  }
+
+  /// What the route with this path answers.
+  private Response get(String route, Map<String, String> parameters, Map<String, String> headers) {
+    var answered = new Response[1];
+    var client =
+        new Client() {
+          @Override
+          public void answer(Response response) {
+            answered[0] = response;
+          }
+
+          @Override
+          public void fail(RuntimeException failure) {
+            throw failure;
+          }
+
+          @Override
+          public ResponseStream stream(String contentType) {
+            throw new UnsupportedOperationException();
+          }
+
+          @Override
+          public void onGone(Runnable action) {}
+
+          @Override
+          public void onStop(Runnable action) {}
+        };
+    table.routes().stream()
+        .filter(one -> one.path().equals(route))
+        .findFirst()
+        .orElseThrow()
+        .handler()
+        .handle(new Request("GET", route, parameters, Map.of(), headers::get, new byte[0]), client);
+    return answered[0];
+  }
+
+  private Response file(String name, Map<String, String> headers) {
+    return get("/console/{file...}", Map.of("file", name), headers);
+  }
+
+  @Test
+  void shouldServeThePageWithAStrictSecurityPolicy() {
+    Response page = get("/", Map.of(), Map.of());
+
+    assertEquals("text/html; charset=utf-8", page.contentType());
+    assertTrue(new String(page.body(), UTF_8).startsWith("<!doctype html>"));
+    String policy = page.headers().get("content-security-policy");
+    assertTrue(
+        policy.contains("default-src 'none'") && policy.contains("frame-ancestors 'none'"), policy);
+    assertFalse(policy.contains("unsafe"), policy);
+  }
+
+  @Test
+  void shouldCompressWhatIsLongForThoseWhoTakeIt() throws IOException {
+    Response plain = file("js/page.js", Map.of());
+    Response compressed = file("js/page.js", Map.of("accept-encoding", "br, gzip"));
+
+    assertEquals("gzip", compressed.headers().get("content-encoding"));
+    assertTrue(compressed.body().length < plain.body().length / 2);
+    try (var unpacked = new GZIPInputStream(new ByteArrayInputStream(compressed.body()))) {
+      assertEquals(new String(plain.body(), UTF_8), new String(unpacked.readAllBytes(), UTF_8));
+    }
+  }
+
+  @Test
+  void shouldSendNothingAgainThatTheBrowserHas() {
+    String tag = file("js/page.js", Map.of()).headers().get("etag");
+
+    Response same = file("js/page.js", Map.of("if-none-match", "\"other\", " + tag));
+    Response changed = file("js/page.js", Map.of("if-none-match", "W/\"old\""));
+
+    assertEquals(304, same.status());
+    assertEquals(0, same.body().length);
+    assertEquals(200, changed.status());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "../io/skep/adapter/rest/console/ConsoleRoutes.class",
+        "js/../index.html",
+        "js/missing.js",
+        "js",
+        "",
+        "/index.html",
+        "js//page.js"
+      })
+  void shouldServeNothingButTheConsolesFiles(String name) {
+    var problem = assertThrows(Problem.class, () -> file(name, Map.of()));
+
+    assertEquals(404, problem.status());
+  }
+
+  @Test
+  void shouldLeadLinksOfOtherToolsToTheSameThing() {
+    Response instance =
+        get("/operate/processes/{processInstanceKey}", Map.of("processInstanceKey", "7"), Map.of());
+    Response task = get("/tasklist/{userTaskKey}", Map.of("userTaskKey", "8"), Map.of());
+
+    assertEquals("/#/instance/7", instance.headers().get("location"));
+    assertEquals("/#/tasks?who=all&task=8", task.headers().get("location"));
+  }
+}

@@ -1,0 +1,64 @@
+package io.skep.adapter.rest.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.skep.port.in.Access;
+import io.skep.port.in.Caller;
+import io.skep.port.in.Role;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class GateTest {
+  /// Knows whoever names a role.
+  private static final Access ROLES =
+      new Access() {
+        @Override
+        public boolean isOpen() {
+          return false;
+        }
+
+        @Override
+        public void identify(String authorization, Listener listener) {
+          if (authorization == null) listener.unknown("Say who you are");
+          else
+            listener.identified(new Caller("ada", Set.of(Role.valueOf(authorization)), List.of()));
+        }
+      };
+
+  private static final Handler DONE = Handler.now(_ -> Response.done());
+
+  private final Dispatcher dispatcher =
+      new Dispatcher(
+          () -> new RouteTable().post("/v2/deployments", DONE).get("/v2/topology", DONE), ROLES);
+
+  private String answer(String method, String target, Map<String, String> headers) {
+    var client = new TestClient();
+    dispatcher.dispatch(method, target, headers::get, new byte[0], client);
+    return client.answer().substring(0, 3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/v2/deployments",
+        "v2/deployments",
+        "/v2/deployments/",
+        "/v2%2Fdeployments",
+        "/%762/deployments?a=b"
+      })
+  void shouldAskWhoItIsHoweverThePathIsWritten(String target) {
+    assertEquals("401", answer("POST", target, Map.of()));
+    assertEquals("403", answer("POST", target, Map.of("authorization", "WORK")));
+    assertEquals("204", answer("POST", target, Map.of("authorization", "OPERATE")));
+  }
+
+  @Test
+  void shouldLetEverybodySeeTheTopology() {
+    assertEquals("204", answer("GET", "/v2/topology", Map.of()));
+    assertEquals("204", answer("HEAD", "/v2/topology", Map.of()));
+  }
+}

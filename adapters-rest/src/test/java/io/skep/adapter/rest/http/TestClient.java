@@ -1,0 +1,79 @@
+package io.skep.adapter.rest.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.port.in.Access;
+import java.util.Map;
+
+/// Somebody who sends a request, without a connection.
+public final class TestClient implements Client {
+  private Response response;
+  private Runnable onGone;
+  private Runnable onStop;
+
+  /// Sends a request.
+  ///
+  /// @param call such as `POST /v2/jobs/activation`
+  public static TestClient send(RouteTable table, String call, String body) {
+    return send(table, call, "application/json", body.getBytes(UTF_8));
+  }
+
+  /// The same with a body of any type.
+  public static TestClient send(RouteTable table, String call, String contentType, byte[] body) {
+    return send(table, call, contentType, body, Access.OPEN);
+  }
+
+  /// The same where clients may have to say who they are.
+  public static TestClient send(
+      RouteTable table, String call, String contentType, byte[] body, Access access) {
+    var client = new TestClient();
+    String[] methodAndPath = call.split(" ", -1);
+    var headers = Map.of("content-type", contentType);
+    new Dispatcher(() -> table, access)
+        .dispatch(methodAndPath[0], methodAndPath[1], headers::get, body, client);
+    return client;
+  }
+
+  /// Status and body, or `nothing yet`.
+  public String answer() {
+    return response == null
+        ? "nothing yet"
+        : response.status() + " " + new String(response.body(), UTF_8);
+  }
+
+  /// Closes the connection.
+  public void leave() {
+    onGone.run();
+  }
+
+  /// Has the server stop.
+  public void stopServer() {
+    onStop.run();
+  }
+
+  @Override
+  public void answer(Response response) {
+    if (this.response == null) this.response = response;
+  }
+
+  @Override
+  public void fail(RuntimeException failure) {
+    if (!(failure instanceof Problem problem)) throw failure;
+    answer(problem.response(""));
+  }
+
+  @Override
+  public ResponseStream stream(String contentType) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void onGone(Runnable action) {
+    onGone = action;
+  }
+
+  @Override
+  public void onStop(Runnable action) {
+    onStop = action;
+  }
+}

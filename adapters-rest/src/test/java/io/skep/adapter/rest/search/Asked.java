@@ -1,0 +1,170 @@
+package io.skep.adapter.rest.search;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.skep.adapter.rest.http.Client;
+import io.skep.adapter.rest.http.Problem;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.Response;
+import io.skep.adapter.rest.http.ResponseStream;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Hit;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.Search;
+import io.skep.domain.search.Tally;
+import io.skep.port.in.Caller;
+import io.skep.port.in.Reading;
+import io.skep.port.in.TenantScope;
+import io.skep.port.out.MemoryHistory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/// Asks calls of the API without HTTP, over a history in memory.
+final class Asked {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  final MemoryHistory history = new MemoryHistory();
+  final RouteTable table = new RouteTable();
+  final Lookups lookups = new Lookups(new OfMemory(history));
+  private TenantScope tenants = TenantScope.OFF;
+
+  Asked() {
+    for (RouteTable.Source source :
+        List.of(
+            new SearchRoutes(lookups),
+            new DefinitionRoutes(lookups),
+            new InstanceParts(lookups),
+            new TaskRoutes(lookups),
+            new ElementCounts(lookups),
+            new DefinitionCounts(lookups),
+            new IncidentCounts(lookups),
+            new JobCounts(lookups),
+            new SubscriptionCounts(lookups),
+            new UsageCounts(lookups))) source.addTo(table);
+  }
+
+  /// From now on as somebody who may use these tenants.
+  Asked by(String... tenantIds) {
+    tenants = new TenantScope(true, List.of(tenantIds));
+    return this;
+  }
+
+  /// Adds an item under its key.
+  Asked with(Entity entity, long id, Object... namesAndValues) {
+    var values = new HashMap<String, Object>();
+    if (entity.key().type().has(id)) values.put(entity.key().name(), id);
+    for (int i = 0; i < namesAndValues.length; i += 2)
+      values.put((String) namesAndValues[i], namesAndValues[i + 1]);
+    history.put(1, entity, id, values);
+    return this;
+  }
+
+  /// @param call method and path
+  /// @param body with ' for "
+  Response response(String call, String body) {
+    String method = call.substring(0, call.indexOf(' '));
+    String path = call.substring(call.indexOf(' ') + 1);
+    var query = new HashMap<String, String>();
+    int question = path.indexOf('?');
+    if (question >= 0) {
+      for (String each : path.substring(question + 1).split("&", -1)) {
+        String[] parameter = each.split("=", 2);
+        query.put(parameter[0], parameter[1]);
+      }
+      path = path.substring(0, question);
+    }
+    for (RouteTable.Route route : table.routes()) {
+      int at = route.path().indexOf("{key}");
+      if (!route.method().equals(method)) continue;
+      Map<String, String> parameters = Map.of();
+      if (at >= 0) {
+        String end = route.path().substring(at + 5);
+        if (!path.startsWith(route.path().substring(0, at)) || !path.endsWith(end)) continue;
+        String key = path.substring(at, path.length() - end.length());
+        if (key.isEmpty() || key.contains("/")) continue;
+        parameters = Map.of("key", key);
+      } else if (!route.path().equals(path)) {
+        continue;
+      }
+      var answer = new Answer();
+      byte[] bytes = body.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+      route
+          .handler()
+          .handle(
+              new Request(
+                  method, path, parameters, query, _ -> null, bytes, Caller.ANYBODY, tenants),
+              answer);
+      if (answer.problem != null) throw answer.problem;
+      return answer.response;
+    }
+    throw new AssertionError("No call " + call);
+  }
+
+  JsonNode json(String call, String body) {
+    try {
+      return JSON.readTree(response(call, body).body());
+    } catch (JsonProcessingException e) {
+      throw new AssertionError(e);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  JsonNode json(String call) {
+    return json(call, "");
+  }
+
+  /// Takes the answer, which must come at once.
+  private static final class Answer implements Client {
+    private Response response;
+    private Problem problem;
+
+    @Override
+    public void answer(Response response) {
+      this.response = response;
+    }
+
+    @Override
+    public void fail(RuntimeException failure) {
+      problem = failure instanceof Problem told ? told : null;
+      if (problem == null) throw new AssertionError(failure);
+    }
+
+    @Override
+    public ResponseStream stream(String contentType) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void onGone(Runnable action) {}
+
+    @Override
+    public void onStop(Runnable action) {}
+  }
+
+  private record OfMemory(MemoryHistory history) implements Reading {
+    @Override
+    public CompletionStage<Hits> search(Search search, long patienceMs) {
+      return history.search(1, 0, search);
+    }
+
+    @Override
+    public CompletionStage<Optional<Hit>> get(Entity entity, Object key, long patienceMs) {
+      return search(Search.one(entity, key), patienceMs)
+          .thenApply(hits -> hits.hits().stream().findFirst());
+    }
+
+    @Override
+    public CompletionStage<List<Tally.Group>> count(Tally tally, long patienceMs) {
+      return history.count(1, 0, tally);
+    }
+  }
+}

@@ -1,0 +1,183 @@
+package io.skep.bootstrap;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.bootstrap.config.BrokerConfig;
+import io.skep.bootstrap.config.Configuration;
+import io.skep.bootstrap.config.Inputs;
+import io.skep.bootstrap.config.Role;
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.deployment.Resource;
+import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.engine.message.MessageCommand.PublishMessage;
+import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
+import io.skep.domain.json.JsonObject;
+import io.skep.port.out.Reply;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/// A broker in another program's JVM, such as that of a test. Speaks in types of the JDK alone, so
+/// that it can be called out of another class loader; variables are texts in JSON. What is refused
+/// ends in an [IllegalStateException] with the broker's words.
+public final class EmbeddedBroker implements AutoCloseable {
+  private static final String TENANT = "<default>";
+
+  private final BrokerComponent broker;
+  private final EmbeddedProcess process;
+
+  private EmbeddedBroker(BrokerComponent broker, EmbeddedProcess process) {
+    this.broker = broker;
+    this.process = process;
+  }
+
+  /// Starts one.
+  ///
+  /// @param directory for its data
+  /// @param settings by key, as on the command line; nothing else is read
+  /// @throws RuntimeException if it cannot start; the message says why
+  public static EmbeddedBroker start(Path directory, Map<String, String> settings) {
+    LoadAhead.start();
+    var arguments = new ArrayList<String>();
+    settings.forEach((key, value) -> arguments.add(key + "=" + value));
+    var inputs = new Inputs(arguments, Map.of(), Map.of(), null, directory, directory);
+    Configuration configuration = Configuration.load(Role.BROKER, inputs);
+    BrokerConfig config = BrokerConfig.ofEmbedded(configuration);
+    BrokerComponent broker = DaggerBrokerComponent.factory().create(config);
+    broker.watch().open();
+    var process = new EmbeddedProcess(broker);
+    process.start();
+    // Tests begin with a model, and the first one is read slowly. The memory is theirs to care for.
+    new WarmUp(broker.reader(), false).start();
+    return new EmbeddedBroker(broker, process);
+  }
+
+  /// Where clients find the gateway, by gRPC. Begins to listen, like the next two.
+  public int gatewayPort() {
+    return process.gatewayPort();
+  }
+
+  /// Where clients find it by REST.
+  public int restPort() {
+    return process.restPort();
+  }
+
+  /// Where probes find the broker, and tests its clock.
+  public int monitoringPort() {
+    return process.monitoringPort();
+  }
+
+  /// Deploys files together.
+  ///
+  /// @param files contents by name
+  /// @return the deployment's key
+  public long deploy(Map<String, byte[]> files) {
+    var resources = new ArrayList<Resource>();
+    files.forEach((name, content) -> resources.add(new Resource(name, content)));
+    return ((Answer.ResourcesDeployed) run(new DeployResources(resources, TENANT))).deploymentKey();
+  }
+
+  /// Starts an instance of the latest version.
+  ///
+  /// @return its key
+  public long create(String processId, String variables) {
+    var command = new CreateProcessInstance(processId, -1, -1, json(variables), null, TENANT);
+    return ((Answer.InstanceCreated) run(command)).processInstanceKey();
+  }
+
+  public void publish(String name, String correlationKey, long timeToLiveMs, String variables) {
+    run(new PublishMessage(name, correlationKey, timeToLiveMs, "", json(variables), TENANT));
+  }
+
+  public void broadcast(String signal, String variables) {
+    run(new BroadcastSignal(signal, json(variables), TENANT));
+  }
+
+  private static JsonObject json(String text) {
+    return JsonObject.parse(text.getBytes(UTF_8));
+  }
+
+  private Answer run(Command command) {
+    var answered = new CompletableFuture<Reply>();
+    broker.gateway().send(command, 0, answered::complete);
+    return switch (answered.join()) {
+      case Reply.Answered(Rejection rejection) ->
+          throw new IllegalStateException(rejection.message());
+      case Reply.Answered(Answer answer) -> answer;
+      case Reply.Refused refused -> throw new IllegalStateException(refused.message());
+    };
+  }
+
+  /// Does jobs of a type until what is returned is closed.
+  ///
+  /// @param handler is given `key`, `type`, `elementId`, `processInstanceKey`, `retries`, `headers`
+  ///   and `variables`, the last two as JSON. It gives `variables` to complete the job, and with
+  ///   them `retries` (an [Integer]) to fail it or `errorCode` to throw a BPMN error, each with a
+  ///   `message` if there is one
+  public AutoCloseable work(
+      String type, Function<Map<String, Object>, Map<String, Object>> handler) {
+    var worker = new EmbeddedWorker(type, handler, broker.jobs(), broker.gateway());
+    worker.ask();
+    return worker;
+  }
+
+  /// The time of processes, epoch milliseconds.
+  public long nowMs() {
+    return join(broker.clock().nowMs());
+  }
+
+  /// Moves the time of processes on.
+  public void addTime(long spanMs) {
+    join(broker.clock().add(spanMs));
+  }
+
+  /// Has the time of processes stand still.
+  public void pinTime(long epochMs) {
+    join(broker.clock().pin(epochMs));
+  }
+
+  /// Has processes go by the machine's clock again.
+  public void resetTime() {
+    join(broker.clock().reset());
+  }
+
+  /// Deletes everything.
+  public void purge() {
+    join(broker.purge().purge());
+  }
+
+  private static <T> T join(CompletionStage<T> stage) {
+    try {
+      return stage.toCompletableFuture().join();
+    } catch (CompletionException e) {
+      throw new IllegalStateException(e.getCause().getMessage(), e);
+    }
+  }
+
+  /// What a process instance has done and what it waits for: `process` and `state`; `passed`,
+  /// `terminated` and `active` with ids of elements; `waiting` with sentences and `waitingKeys`
+  /// with keys by element; `variables` and `localVariables` as JSON by name. Empty if it is not
+  /// known.
+  public Map<String, Object> instance(long processInstanceKey) {
+    return broker.watch().describe(processInstanceKey);
+  }
+
+  /// Waits until something happens.
+  ///
+  /// @param seen what this returned last, -1 to know at once
+  public long awaitChange(long seen, long atMostMs) throws InterruptedException {
+    return broker.watch().awaitChange(seen, atMostMs);
+  }
+
+  @Override
+  public void close() {
+    process.stop();
+  }
+}

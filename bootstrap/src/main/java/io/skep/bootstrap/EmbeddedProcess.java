@@ -1,0 +1,68 @@
+package io.skep.bootstrap;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// What runs of a broker in another program's JVM. What listens takes most of a broker's start, and
+/// many tests need none of it: so each begins when somebody wants its port.
+final class EmbeddedProcess {
+  private final BrokerComponent broker;
+  private final Steps steps;
+
+  /// How those that listen are stopped, in the order in which they began.
+  private final Map<Object, Runnable> listening = new LinkedHashMap<>();
+
+  EmbeddedProcess(BrokerComponent broker) {
+    this.broker = broker;
+    // As in [Process], which says why in this order.
+    steps =
+        new Steps(broker.progress())
+            .then("scheduler", () -> {}, broker.scheduler()::stop)
+            .then("eventLoops", () -> {}, broker.eventLoops()::stop)
+            .then("history", () -> {}, () -> broker.history().stop())
+            .then("recordLog", broker.records()::start, broker.records()::stop)
+            .then("internalApi", broker.internalApi()::start, broker.internalApi()::stop)
+            .then("commandApiClient", () -> {}, broker.commandApiClient()::stop)
+            .then("partitions", broker.node()::start, broker.node()::stop)
+            .then("exporters", () -> {}, broker.records()::stopExporters)
+            .then("listeners", () -> {}, this::stopListening);
+  }
+
+  void start() {
+    steps.start();
+  }
+
+  void stop() {
+    steps.stop();
+  }
+
+  int gatewayPort() {
+    var api = broker.gatewayApi().get();
+    listen(api, api::start, api::stop);
+    return api.port();
+  }
+
+  int restPort() {
+    var api = broker.rest().get();
+    listen(api, api::start, api::stop);
+    return api.port();
+  }
+
+  int monitoringPort() {
+    var api = broker.monitoring();
+    listen(api, api::start, api::stop);
+    return api.port();
+  }
+
+  private synchronized void listen(Object api, Runnable start, Runnable stop) {
+    if (listening.containsKey(api)) return;
+    start.run();
+    listening.put(api, stop);
+  }
+
+  private synchronized void stopListening() {
+    for (Runnable stop : List.copyOf(listening.values()).reversed()) stop.run();
+    listening.clear();
+  }
+}

@@ -1,0 +1,108 @@
+package io.skep.bootstrap.config;
+
+import static io.skep.bootstrap.config.ValueType.path;
+import static io.skep.bootstrap.config.ValueType.text;
+
+import io.skep.adapter.access.AccessSettings;
+import io.skep.adapter.access.AccessSettings.IdentityProvider;
+import io.skep.port.in.Role;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+
+/// Who may do what. The same for a gateway and for a broker with one in it.
+final class AccessKeys {
+  private static final String OIDC = "skep.access.oidc.";
+
+  static final Key<Path> USERS =
+      Key.optional(
+          "skep.access.users",
+          path(),
+          "nobody has to say who they are",
+          "File of users with their passwords, a line each, as `skep user` writes them");
+
+  static final Key<String> ISSUER =
+      Key.optional(
+          OIDC + "issuer",
+          text(),
+          "no tokens are taken",
+          "Identity provider whose tokens are taken, as its tokens name it");
+
+  static final Key<String> KEYS =
+      Key.optional(
+          OIDC + "keys",
+          text(),
+          "the provider is asked",
+          "Where the provider's keys are (its `jwks_uri`)");
+
+  static final Key<String> AUDIENCE =
+      Key.of(OIDC + "audience", text(), "zeebe-api", "For whom a token has to be made out");
+
+  static final Key<String> NAME_CLAIM =
+      Key.of(OIDC + "nameClaim", text(), "sub", "Where a token says who it is");
+
+  static final Key<String> ROLES_CLAIM =
+      Key.of(
+          OIDC + "rolesClaim",
+          text(),
+          "roles",
+          "Where a token names roles: `look`, `work`, `operate`, `administer`; such as `realm_access.roles`");
+
+  static final Key<String> TENANTS_CLAIM =
+      Key.of(
+          OIDC + "tenantsClaim",
+          text(),
+          "tenants",
+          "Where a token names tenants; one that names none has `<default>`");
+
+  static final Key<String> ROLES =
+      Key.of(OIDC + "roles", text(), "work", "Roles of every token, beside those it names");
+
+  static final List<Key<?>> ALL =
+      List.of(USERS, ISSUER, KEYS, AUDIENCE, NAME_CLAIM, ROLES_CLAIM, TENANTS_CLAIM, ROLES);
+
+  private AccessKeys() {}
+
+  /// @throws IllegalArgumentException if a value makes no sense; the message names the key
+  static AccessSettings settings(Configuration configuration, GatewayKeys gateway) {
+    String issuer = configuration.of(ISSUER, "");
+    Path users = configuration.file(USERS);
+    boolean isMultiTenant = configuration.of(gateway.multiTenancy);
+    if (issuer.isEmpty()) return new AccessSettings(users, null, isMultiTenant);
+    String keys = configuration.of(KEYS, "");
+    return new AccessSettings(
+        users,
+        new IdentityProvider(
+            address(ISSUER, issuer),
+            keys.isEmpty() ? null : address(KEYS, keys),
+            configuration.of(AUDIENCE),
+            configuration.of(NAME_CLAIM),
+            configuration.of(ROLES_CLAIM),
+            configuration.of(TENANTS_CLAIM),
+            roles(configuration.of(ROLES))),
+        isMultiTenant);
+  }
+
+  private static URI address(Key<String> key, String text) {
+    if (text.matches("https?://[^\\s]+")) return URI.create(text);
+    throw new IllegalArgumentException(
+        "Expected %s to be an address such as https://login.example.com/realms/skep, but it is '%s'"
+            .formatted(key.name(), text));
+  }
+
+  private static EnumSet<Role> roles(String text) {
+    var roles = EnumSet.noneOf(Role.class);
+    for (String name : text.split(",")) {
+      if (name.isBlank() || name.strip().equals("none")) continue;
+      boolean found = false;
+      for (Role role : Role.values())
+        if (role.name().equalsIgnoreCase(name.strip())) found = roles.add(role) || found;
+      if (!found)
+        throw new IllegalArgumentException(
+            "Expected %s to be of look, work, operate, administer or none, but it has '%s'"
+                .formatted(ROLES.name(), name.strip()));
+    }
+    return roles;
+  }
+}

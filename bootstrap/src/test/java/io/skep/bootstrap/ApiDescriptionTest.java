@@ -1,0 +1,76 @@
+package io.skep.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.skep.adapter.rest.ApiDescription;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.http.RouteTable.Route;
+import io.skep.bootstrap.config.BrokerConfig;
+import io.skep.bootstrap.config.Configuration;
+import io.skep.bootstrap.config.Inputs;
+import io.skep.bootstrap.config.Role;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+
+/// The document that programs read tells of the calls that there are, and of no others.
+class ApiDescriptionTest {
+  private static final Set<String> METHODS = Set.of("get", "post", "put", "patch", "delete");
+
+  @TempDir Path directory;
+
+  @Test
+  void shouldDescribeEachCallThatThereIs() {
+    // given
+    var inputs = new Inputs(List.of(), Map.of(), Map.of(), null, directory, directory);
+    BrokerConfig config = BrokerConfig.of(Configuration.load(Role.BROKER, inputs));
+    RouteTable routes = DaggerBrokerComponent.factory().create(config).rest().get().routes();
+
+    // when
+    Map<?, ?> document = read(ApiDescription.of(routes));
+
+    // then
+    Set<String> built =
+        routes.routes().stream()
+            .filter(route -> route.isBuilt() && route.path().startsWith("/v2/"))
+            .map(ApiDescriptionTest::shown)
+            .collect(Collectors.toCollection(TreeSet::new));
+    assertEquals(String.join("\n", built), String.join("\n", calls(document)));
+  }
+
+  /// What a part of the path is called does not matter.
+  private static String shown(Route route) {
+    return route.method() + " " + route.path().replaceAll("\\{\\w+}", "{}");
+  }
+
+  private static Map<?, ?> read(String yaml) {
+    return assertInstanceOf(
+        Map.class, new Load(LoadSettings.builder().build()).loadFromString(yaml));
+  }
+
+  private static Set<String> calls(Map<?, ?> document) {
+    var calls = new TreeSet<String>();
+    var paths = assertInstanceOf(Map.class, document.get("paths"));
+    for (Object path : paths.keySet()) {
+      for (Object method : assertInstanceOf(Map.class, paths.get(path)).keySet()) {
+        if (METHODS.contains(method))
+          calls.add(
+              shown(
+                  new Route(
+                      method.toString().toUpperCase(java.util.Locale.ROOT),
+                      path.toString(),
+                      null,
+                      true)));
+      }
+    }
+    return calls;
+  }
+}

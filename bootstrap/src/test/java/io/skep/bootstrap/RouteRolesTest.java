@@ -1,0 +1,173 @@
+package io.skep.bootstrap;
+
+import static java.util.stream.Collectors.joining;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.skep.bootstrap.config.BrokerConfig;
+import io.skep.bootstrap.config.Configuration;
+import io.skep.bootstrap.config.Inputs;
+import io.skep.bootstrap.config.Role;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Which role each call of the REST API needs. Who adds one decides here what it takes.
+class RouteRolesTest {
+  private static final String ROLES =
+      """
+      ADMINISTER DELETE /v2/global-task-listeners/{}
+      ADMINISTER GET /v2/roles/{}
+      ADMINISTER GET /v2/users/{}
+      ADMINISTER POST /v2/clock/reset
+      ADMINISTER POST /v2/global-task-listeners
+      ADMINISTER POST /v2/roles/search
+      ADMINISTER POST /v2/roles/{}/users/search
+      ADMINISTER POST /v2/users/search
+      ADMINISTER PUT /v2/clock
+      ADMINISTER PUT /v2/global-task-listeners/{}
+      LOOK GET /v2/authentication/me
+      LOOK GET /v2/batch-operations/{}
+      LOOK GET /v2/changes
+      LOOK GET /v2/cluster-variables/global/{}
+      LOOK GET /v2/cluster-variables/tenants/{}/{}
+      LOOK GET /v2/decision-definitions/{}
+      LOOK GET /v2/decision-definitions/{}/xml
+      LOOK GET /v2/decision-instances/{}
+      LOOK GET /v2/decision-requirements/{}
+      LOOK GET /v2/decision-requirements/{}/xml
+      LOOK GET /v2/documents/{}
+      LOOK GET /v2/element-instances/{}
+      LOOK GET /v2/global-task-listeners/{}
+      LOOK GET /v2/incidents/{}
+      LOOK GET /v2/jobs/statistics/global
+      LOOK GET /v2/process-definitions/{}
+      LOOK GET /v2/process-definitions/{}/form
+      LOOK GET /v2/process-definitions/{}/xml
+      LOOK GET /v2/process-instances/{}
+      LOOK GET /v2/process-instances/{}/call-hierarchy
+      LOOK GET /v2/process-instances/{}/sequence-flows
+      LOOK GET /v2/process-instances/{}/statistics/element-instances
+      LOOK GET /v2/process-instances/{}/statistics/wait-states
+      LOOK GET /v2/resources/{}
+      LOOK GET /v2/resources/{}/content
+      LOOK GET /v2/system/usage-metrics
+      LOOK GET /v2/tenants/{}
+      LOOK GET /v2/user-tasks/{}
+      LOOK GET /v2/user-tasks/{}/form
+      LOOK GET /v2/variable-values/{}
+      LOOK GET /v2/variables/{}
+      LOOK POST /v2/batch-operation-items/search
+      LOOK POST /v2/batch-operations/search
+      LOOK POST /v2/cluster-variables/search
+      LOOK POST /v2/correlated-message-subscriptions/search
+      LOOK POST /v2/decision-definitions/search
+      LOOK POST /v2/decision-instances/search
+      LOOK POST /v2/decision-requirements/search
+      LOOK POST /v2/element-instances/search
+      LOOK POST /v2/element-instances/wait-states/search
+      LOOK POST /v2/element-instances/{}/incidents/search
+      LOOK POST /v2/global-task-listeners/search
+      LOOK POST /v2/incidents/search
+      LOOK POST /v2/incidents/statistics/process-instances-by-definition
+      LOOK POST /v2/incidents/statistics/process-instances-by-error
+      LOOK POST /v2/jobs/search
+      LOOK POST /v2/jobs/statistics/by-types
+      LOOK POST /v2/jobs/statistics/by-workers
+      LOOK POST /v2/jobs/statistics/errors
+      LOOK POST /v2/message-subscriptions/search
+      LOOK POST /v2/process-definitions/search
+      LOOK POST /v2/process-definitions/statistics/message-subscriptions
+      LOOK POST /v2/process-definitions/statistics/process-instances
+      LOOK POST /v2/process-definitions/statistics/process-instances-by-version
+      LOOK POST /v2/process-definitions/{}/statistics/element-instances
+      LOOK POST /v2/process-instances/search
+      LOOK POST /v2/process-instances/{}/incidents/search
+      LOOK POST /v2/resources/search
+      LOOK POST /v2/tenants/search
+      LOOK POST /v2/user-tasks/search
+      LOOK POST /v2/user-tasks/{}/effective-variables/search
+      LOOK POST /v2/user-tasks/{}/variables/search
+      LOOK POST /v2/variable-values/search
+      LOOK POST /v2/variables/search
+      OPERATE DELETE /v2/cluster-variables/global/{}
+      OPERATE DELETE /v2/cluster-variables/tenants/{}/{}
+      OPERATE POST /v2/batch-operations/{}/cancellation
+      OPERATE POST /v2/batch-operations/{}/resumption
+      OPERATE POST /v2/batch-operations/{}/suspension
+      OPERATE POST /v2/cluster-variables/global
+      OPERATE POST /v2/cluster-variables/tenants/{}
+      OPERATE POST /v2/decision-instances/deletion
+      OPERATE POST /v2/decision-instances/{}/deletion
+      OPERATE POST /v2/deployments
+      OPERATE POST /v2/incidents/{}/resolution
+      OPERATE POST /v2/process-instances/cancellation
+      OPERATE POST /v2/process-instances/deletion
+      OPERATE POST /v2/process-instances/incident-resolution
+      OPERATE POST /v2/process-instances/migration
+      OPERATE POST /v2/process-instances/modification
+      OPERATE POST /v2/process-instances/{}/cancellation
+      OPERATE POST /v2/process-instances/{}/deletion
+      OPERATE POST /v2/process-instances/{}/incident-resolution
+      OPERATE POST /v2/process-instances/{}/migration
+      OPERATE POST /v2/process-instances/{}/modification
+      OPERATE POST /v2/process-instances/{}/resumption
+      OPERATE POST /v2/process-instances/{}/suspension
+      OPERATE POST /v2/resources/{}/deletion
+      OPERATE PUT /v2/cluster-variables/global/{}
+      OPERATE PUT /v2/cluster-variables/tenants/{}/{}
+      WORK DELETE /v2/documents/{}
+      WORK DELETE /v2/user-tasks/{}/assignee
+      WORK PATCH /v2/jobs/{}
+      WORK PATCH /v2/user-tasks/{}
+      WORK POST /v2/conditionals/evaluation
+      WORK POST /v2/decision-definitions/evaluation
+      WORK POST /v2/documents
+      WORK POST /v2/documents/batch
+      WORK POST /v2/documents/{}/links
+      WORK POST /v2/element-instances/ad-hoc-activities/{}/activation
+      WORK POST /v2/expression/evaluation
+      WORK POST /v2/jobs/activation
+      WORK POST /v2/jobs/{}/completion
+      WORK POST /v2/jobs/{}/error
+      WORK POST /v2/jobs/{}/failure
+      WORK POST /v2/messages/correlation
+      WORK POST /v2/messages/publication
+      WORK POST /v2/process-instances
+      WORK POST /v2/signals/broadcast
+      WORK POST /v2/user-tasks/{}/assignment
+      WORK POST /v2/user-tasks/{}/completion
+      WORK PUT /v2/element-instances/{}/variables
+      null GET /v2/license
+      null GET /v2/status
+      null GET /v2/topology
+      """;
+
+  @TempDir Path directory;
+
+  @Test
+  void shouldNeedTheRoleThatTheEffectOfACallAsksFor() {
+    // given
+    var inputs = new Inputs(List.of(), Map.of(), Map.of(), null, directory, directory);
+    BrokerConfig config = BrokerConfig.of(Configuration.load(Role.BROKER, inputs));
+    var routes = DaggerBrokerComponent.factory().create(config).rest().get().routes();
+
+    // when
+    String roles =
+        routes.routes().stream()
+            .filter(route -> route.isBuilt() && route.path().startsWith("/v2/"))
+            .map(
+                route ->
+                    "%s %s %s\n"
+                        .formatted(
+                            route.role(),
+                            route.method(),
+                            route.path().replaceAll("\\{\\w+}", "{}")))
+            .sorted()
+            .collect(joining());
+
+    // then
+    assertEquals(ROLES, roles);
+  }
+}

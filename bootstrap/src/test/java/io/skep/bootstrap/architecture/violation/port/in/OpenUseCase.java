@@ -1,3 +1,0 @@
-package io.skep.bootstrap.architecture.violation.port.in;
-
-public final class OpenUseCase implements InnocentPort {}

@@ -1,0 +1,140 @@
+package io.skep.cli;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+
+/// The REST API, and its problems in words.
+final class Api {
+  static final ObjectMapper JSON =
+      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+  private static final Duration CONNECT = Duration.ofSeconds(5);
+
+  /// Longer than the server lets anybody wait.
+  private static final Duration ANSWER = Duration.ofMinutes(30);
+
+  private final URI base;
+  private final String root;
+  private final String options;
+  private final String authorization;
+  private final HttpClient client;
+
+  /// @param root of all paths
+  /// @param options by which another server can be named, for people
+  /// @param authorization the header's value, or `null`
+  Api(URI base, String root, String options, String authorization) {
+    this.base = base;
+    this.root = root;
+    this.options = options;
+    this.authorization = authorization;
+    client = client(base.getScheme().equalsIgnoreCase("https"));
+  }
+
+  private static HttpClient client(boolean isEncrypted) {
+    var builder =
+        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT);
+    if (isEncrypted) return builder.build();
+    try {
+      // By itself it reads all certificates that the JVM trusts, which takes longer than the
+      // request.
+      return builder
+          .sslContext(SSLContext.getInstance("TLS"))
+          .sslParameters(new SSLParameters())
+          .build();
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("Expected TLS, which every JVM has", e);
+    }
+  }
+
+  JsonNode send(String method, String path, JsonNode body) {
+    var request = request(path);
+    if (body != null) request.header("Content-Type", "application/json");
+    return exchange(
+        request
+            .method(
+                method,
+                body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.toString()))
+            .build());
+  }
+
+  JsonNode upload(String path, Upload upload) {
+    return exchange(
+        request(path)
+            .header("Content-Type", upload.contentType())
+            .POST(BodyPublishers.ofByteArray(upload.bytes()))
+            .build());
+  }
+
+  private HttpRequest.Builder request(String path) {
+    var request = HttpRequest.newBuilder(URI.create(base + root + path)).timeout(ANSWER);
+    request.header("Accept", "application/json, application/problem+json");
+    if (authorization != null) request.header("Authorization", authorization);
+    return request;
+  }
+
+  private JsonNode exchange(HttpRequest request) {
+    HttpResponse<byte[]> response;
+    try {
+      response = client.send(request, BodyHandlers.ofByteArray());
+    } catch (ConnectException | HttpConnectTimeoutException e) {
+      throw new Problem(
+          "Expected a gateway at %s, but nobody answers there. Start one with 'skep broker', or name another by %s"
+              .formatted(base, options),
+          e);
+    } catch (IOException e) {
+      throw new Problem("Lost the connection to %s: %s".formatted(base, e.getMessage()), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new Problem("Interrupted before %s had answered".formatted(base), e);
+    }
+    JsonNode body = parse(response);
+    if (response.statusCode() < 300) return body;
+    throw new Problem(explain(response.statusCode(), body));
+  }
+
+  private JsonNode parse(HttpResponse<byte[]> response) {
+    if (response.body().length == 0) return MissingNode.getInstance();
+    String type = response.headers().firstValue("Content-Type").orElse("");
+    String text = new String(response.body(), StandardCharsets.UTF_8);
+    if (!type.contains("json"))
+      throw new Problem(
+          "Expected the REST API of a gateway at %s, but got status %d and %s"
+              .formatted(base, response.statusCode(), type.isEmpty() ? "no type" : type));
+    try {
+      return JSON.readTree(text);
+    } catch (JsonProcessingException e) {
+      throw new Problem("Expected JSON from %s, but: %s".formatted(base, e.getMessage()), e);
+    }
+  }
+
+  private String explain(int status, JsonNode problem) {
+    String detail = problem.path("detail").asText("");
+    if (detail.isEmpty()) detail = problem.path("message").asText("");
+    if (detail.isEmpty()) detail = problem.path("title").asText("status " + status);
+    return switch (status) {
+      case 401 ->
+          "%s wants to know who you are: set CAMUNDA_BASIC_AUTH_USERNAME and CAMUNDA_BASIC_AUTH_PASSWORD, or SKEP_TOKEN"
+              .formatted(base);
+      case 403 -> "You may not do that: " + detail;
+      case 503 -> detail + ". Try again in a moment";
+      default -> detail;
+    };
+  }
+}

@@ -1,0 +1,30 @@
+package io.skep.cli;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "claim", description = "Gives a task for people to a user, if nobody has it.")
+final class Claim implements Runnable {
+  @Parameters(paramLabel = "KEY", description = "Of the task")
+  private long key;
+
+  @Parameters(paramLabel = "USER", description = "Who does it")
+  private String user;
+
+  @Option(names = "--force", description = "Also if somebody has it")
+  private boolean force;
+
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    var body = JsonNodeFactory.instance.objectNode();
+    body.put("assignee", user).put("allowOverride", force);
+    var answer = server.post("/user-tasks/" + key + "/assignment", body);
+    if (!output.tookJson(answer)) output.say("%s has it", Table.printable(user));
+  }
+}

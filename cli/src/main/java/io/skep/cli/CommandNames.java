@@ -1,0 +1,40 @@
+package io.skep.cli;
+
+import java.util.Set;
+
+/// What can be typed, for those who decide whether [Terminal] is asked. Without the library for
+/// command lines: a broker that starts does not wait for it.
+public final class CommandNames {
+  private static final Set<String> ALL =
+      Set.of(
+          "deploy",
+          "start",
+          "instances",
+          "instance",
+          "set",
+          "cancel",
+          "jobs",
+          "incidents",
+          "retry",
+          "publish",
+          "broadcast",
+          "tasks",
+          "claim",
+          "complete",
+          "processes",
+          "status",
+          "backups",
+          "backup",
+          "completion");
+
+  private CommandNames() {}
+
+  /// Whether a word is the name of a command.
+  public static boolean has(String word) {
+    return ALL.contains(word);
+  }
+
+  static Set<String> all() {
+    return ALL;
+  }
+}

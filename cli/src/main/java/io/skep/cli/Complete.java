@@ -1,0 +1,27 @@
+package io.skep.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "complete", description = "Completes a job, or a task for people.")
+final class Complete implements Runnable {
+  @Parameters(paramLabel = "KEY", description = "Of the job or task")
+  private String key;
+
+  @Mixin private Values variables;
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    var body = JsonNodeFactory.instance.objectNode();
+    body.set("variables", variables.read());
+    boolean task =
+        !new Search("user-tasks").where("userTaskKey", key).ask(server).path("items").isEmpty();
+    JsonNode answer = server.post((task ? "/user-tasks/" : "/jobs/") + key + "/completion", body);
+    if (!output.tookJson(answer)) output.say("Completed");
+  }
+}

@@ -1,0 +1,23 @@
+package io.skep.cli;
+
+import picocli.AutoComplete;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "completion",
+    description = {
+      "Writes a script by which bash and zsh complete these commands:",
+      "  source <(skep completion)"
+    })
+final class Completion implements Runnable {
+  @Spec private CommandSpec command;
+
+  @Override
+  public void run() {
+    var out = command.commandLine().getOut();
+    out.print(AutoComplete.bash("skep", command.root().commandLine()));
+    out.flush();
+  }
+}

@@ -1,0 +1,41 @@
+package io.skep.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
+import picocli.CommandLine.Option;
+
+/// Which broker is asked for what only operators may do, and as whom.
+final class Monitoring {
+  private static final String VARIABLE = "SKEP_MONITORING_ADDRESS";
+  private static final String DEFAULT = "http://127.0.0.1:9600";
+
+  @Option(
+      names = "--monitoring",
+      paramLabel = "URL",
+      description =
+          "Where the Monitoring API of a broker is; else " + VARIABLE + ", else " + DEFAULT)
+  private String address;
+
+  private Map<String, String> variables = Map.of();
+  private Api api;
+
+  void use(Map<String, String> variables) {
+    this.variables = variables;
+  }
+
+  /// @param path below `/actuator`
+  /// @param body `null` for none
+  JsonNode send(String method, String path, JsonNode body) {
+    if (api == null) {
+      String text = address == null ? variables.get(VARIABLE) : address;
+      if (text == null || text.isBlank()) text = DEFAULT;
+      api =
+          new Api(
+              Server.uri(text, DEFAULT),
+              "/actuator",
+              "--monitoring or " + VARIABLE,
+              Server.authorization(variables));
+    }
+    return api.send(method, path, body);
+  }
+}

@@ -1,0 +1,68 @@
+package io.skep.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.errorprone.annotations.FormatMethod;
+import java.io.PrintWriter;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/// What a command shows: words and tables for people, JSON for programs.
+final class Output {
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command;
+
+  @Option(names = "--json", description = "Shows what the server answered, as JSON")
+  private boolean json;
+
+  /// Whether a program reads along; then the answer was written and there is nothing to add.
+  boolean tookJson(JsonNode answer) {
+    if (!json) return false;
+    out().println(answer.isMissingNode() ? "{}" : answer.toPrettyString());
+    return true;
+  }
+
+  @FormatMethod
+  void say(String line, Object... values) {
+    out().println(line.formatted(values));
+  }
+
+  void table(Table table) {
+    table.print(out());
+  }
+
+  /// A page of a search, or the words for none.
+  void page(JsonNode answer, Table table, String none) {
+    if (tookJson(answer)) return;
+    int shown = answer.path("items").size();
+    if (shown == 0) {
+      out().println(none);
+      return;
+    }
+    table(table);
+    long total = answer.path("page").path("totalItems").asLong(shown);
+    if (total > shown) say("%d of %d; --limit shows more", shown, total);
+  }
+
+  private PrintWriter out() {
+    return command.commandLine().getOut();
+  }
+
+  /// The fields of each item, by their names in the API.
+  static void fill(Table table, JsonNode answer, List<String> fields) {
+    for (JsonNode item : answer.path("items"))
+      table.row(fields.stream().map(field -> text(item, field)).toList());
+  }
+
+  /// Empty if there is no value. Times without their fraction of a second.
+  static String text(JsonNode item, String field) {
+    JsonNode value = item.path(field);
+    if (value.isMissingNode() || value.isNull()) return "";
+    if (value.isContainerNode()) return value.toString();
+    String text = value.asText();
+    return text.matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z")
+        ? text.substring(0, 10) + " " + text.substring(11, 19)
+        : text;
+  }
+}

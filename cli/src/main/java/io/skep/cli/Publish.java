@@ -1,0 +1,46 @@
+package io.skep.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "publish", description = "Publishes a message to those who wait for it.")
+final class Publish implements Runnable {
+  @Parameters(paramLabel = "MESSAGE", description = "Its name, as in the model")
+  private String name;
+
+  @Option(names = "--key", paramLabel = "TEXT", description = "The correlation key: for whom it is")
+  private String correlationKey = "";
+
+  @Option(
+      names = "--keep",
+      paramLabel = "SECONDS",
+      description = "How long it waits for somebody to take it: 0")
+  private long keepSeconds;
+
+  @Option(
+      names = "--id",
+      paramLabel = "TEXT",
+      description = "While it is kept, no second one of this id is taken")
+  private String id;
+
+  @Mixin private Values variables;
+  @Mixin private Tenant tenant;
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    var body = JsonNodeFactory.instance.objectNode();
+    body.put("name", name).put("correlationKey", correlationKey);
+    body.put("timeToLive", keepSeconds * 1000);
+    if (id != null) body.put("messageId", id);
+    body.put("tenantId", tenant.id());
+    body.set("variables", variables.read());
+    JsonNode answer = server.post("/messages/publication", body);
+    if (!output.tookJson(answer)) output.say("Published %s", answer.path("messageKey").asText());
+  }
+}

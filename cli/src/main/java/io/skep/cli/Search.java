@@ -1,0 +1,48 @@
+package io.skep.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/// A search of the REST API, built up filter by filter.
+final class Search {
+  private final String path;
+  private final ObjectNode body = JsonNodeFactory.instance.objectNode();
+  private final ObjectNode filter = body.putObject("filter");
+
+  /// @param entity as the API has it, such as `jobs`
+  Search(String entity) {
+    path = "/" + entity + "/search";
+  }
+
+  /// Nothing is asked for if there is no value.
+  Search where(String field, String value) {
+    if (value == null) return this;
+    if (value.contains("*")) filter.putObject(field).put("$like", value);
+    else filter.put(field, value);
+    return this;
+  }
+
+  Search where(String field, boolean value) {
+    filter.put(field, value);
+    return this;
+  }
+
+  Search newestFirst(String field) {
+    return sorted(field, "DESC");
+  }
+
+  Search sorted(String field, String order) {
+    body.putArray("sort").addObject().put("field", field).put("order", order);
+    return this;
+  }
+
+  Search limit(int limit) {
+    body.putObject("page").put("limit", limit);
+    return this;
+  }
+
+  JsonNode ask(Server server) {
+    return server.post(path, body);
+  }
+}

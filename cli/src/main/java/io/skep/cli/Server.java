@@ -1,0 +1,87 @@
+package io.skep.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Locale;
+import java.util.Map;
+import picocli.CommandLine.Option;
+
+/// Which server is asked, and as whom. The variables are those that Camunda's clients read.
+final class Server {
+  private static final String DEFAULT = "http://127.0.0.1:8080";
+
+  @Option(
+      names = "--address",
+      paramLabel = "URL",
+      description = "Where the REST API is; else SKEP_ADDRESS, else " + DEFAULT)
+  private String address;
+
+  private Map<String, String> variables = Map.of();
+  private Api api;
+
+  void use(Map<String, String> variables) {
+    this.variables = variables;
+  }
+
+  private Api api() {
+    if (api == null)
+      api = new Api(base(), "/v2", "--address or SKEP_ADDRESS", authorization(variables));
+    return api;
+  }
+
+  /// What is at a path below `/v2`; a missing node if the server has nothing to say.
+  JsonNode get(String path) {
+    return api().send("GET", path, null);
+  }
+
+  JsonNode post(String path, JsonNode body) {
+    return api().send("POST", path, body);
+  }
+
+  JsonNode put(String path, JsonNode body) {
+    return api().send("PUT", path, body);
+  }
+
+  JsonNode patch(String path, JsonNode body) {
+    return api().send("PATCH", path, body);
+  }
+
+  JsonNode upload(String path, Upload upload) {
+    return api().upload(path, upload);
+  }
+
+  private URI base() {
+    String text = address;
+    for (String name : new String[] {"SKEP_ADDRESS", "CAMUNDA_REST_ADDRESS", "ZEEBE_REST_ADDRESS"})
+      if (text == null || text.isBlank()) text = variables.get(name);
+    if (text == null || text.isBlank()) text = DEFAULT;
+    return uri(text.replaceAll("(/v2)?/*$", ""), DEFAULT);
+  }
+
+  /// @param example of what was expected
+  static URI uri(String text, String example) {
+    String full = text.contains("://") ? text : "http://" + text;
+    full = full.replaceAll("/+$", "");
+    try {
+      URI uri = URI.create(full);
+      String scheme = uri.getScheme().toLowerCase(Locale.ROOT);
+      if (uri.getHost() != null && (scheme.equals("http") || scheme.equals("https"))) return uri;
+    } catch (IllegalArgumentException _) {
+      // Told below.
+    }
+    throw new Problem.Misuse(
+        "Expected an address such as %s, but got '%s'".formatted(example, text));
+  }
+
+  /// The header's value, `null` if the environment does not say who asks.
+  static String authorization(Map<String, String> variables) {
+    String token = variables.get("SKEP_TOKEN");
+    if (token != null && !token.isBlank()) return "Bearer " + token.strip();
+    String user = variables.get("CAMUNDA_BASIC_AUTH_USERNAME");
+    if (user == null || user.isBlank()) return null;
+    String both = user + ":" + variables.getOrDefault("CAMUNDA_BASIC_AUTH_PASSWORD", "");
+    return "Basic " + Base64.getEncoder().encodeToString(both.getBytes(StandardCharsets.UTF_8));
+  }
+}

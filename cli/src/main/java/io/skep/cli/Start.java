@@ -1,0 +1,52 @@
+package io.skep.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "start", description = "Starts an instance of a process.")
+final class Start implements Runnable {
+  @Parameters(paramLabel = "PROCESS", description = "The id of the process, as in its model")
+  private String process;
+
+  @Option(names = "--process-version", paramLabel = "N", description = "Else the newest")
+  private int version = -1;
+
+  @Option(
+      names = "--wait",
+      paramLabel = "SECONDS",
+      arity = "0..1",
+      fallbackValue = "60",
+      description = "Waits for the end and shows the variables; 60 if no number is given")
+  private Integer waitSeconds;
+
+  @Mixin private Values variables;
+  @Mixin private Tenant tenant;
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    var body = JsonNodeFactory.instance.objectNode();
+    body.put("processDefinitionId", process);
+    if (version > 0) body.put("processDefinitionVersion", version);
+    body.put("tenantId", tenant.id());
+    body.set("variables", variables.read());
+    if (waitSeconds != null) {
+      body.put("awaitCompletion", true);
+      body.put("requestTimeout", waitSeconds * 1000L);
+    }
+    JsonNode answer = server.post("/process-instances", body);
+    if (output.tookJson(answer)) return;
+    output.say(
+        "%s %s of %s, version %d",
+        waitSeconds == null ? "Started" : "Ended",
+        answer.path("processInstanceKey").asText(),
+        process,
+        answer.path("processDefinitionVersion").asInt());
+    if (waitSeconds != null) output.say("%s", answer.path("variables").toPrettyString());
+  }
+}

@@ -1,0 +1,64 @@
+package io.skep.cli;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Columns under headings, each as wide as it has to be.
+final class Table {
+  /// Texts of users may be long.
+  private static final int MAX_WIDTH = 80;
+
+  private final List<List<String>> rows = new ArrayList<>();
+
+  Table(String... headings) {
+    rows.add(List.of(headings));
+  }
+
+  void row(List<String> cells) {
+    rows.add(cells.stream().map(Table::printable).toList());
+  }
+
+  void row(String... cells) {
+    row(List.of(cells));
+  }
+
+  /// Whether there are headings and nothing else.
+  boolean isEmpty() {
+    return rows.size() == 1;
+  }
+
+  void print(PrintWriter out) {
+    int[] widths = new int[rows.getFirst().size()];
+    for (List<String> row : rows)
+      for (int i = 0; i < widths.length; i++) widths[i] = Math.max(widths[i], width(row.get(i)));
+    for (List<String> row : rows) {
+      var line = new StringBuilder();
+      for (int i = 0; i < widths.length; i++) {
+        line.append(row.get(i));
+        if (i < widths.length - 1) line.repeat(' ', widths[i] - width(row.get(i)) + 2);
+      }
+      out.println(line.toString().stripTrailing());
+    }
+  }
+
+  private static int width(String text) {
+    return text.codePointCount(0, text.length());
+  }
+
+  /// What users wrote must not steer the terminal: control characters are shown, not sent.
+  static String printable(String text) {
+    var shown = new StringBuilder();
+    text.codePoints()
+        .limit(MAX_WIDTH)
+        .forEach(
+            point -> {
+              if (point == '\n') shown.append("\\n");
+              else if (Character.isISOControl(point)
+                  || Character.getType(point) == Character.FORMAT)
+                shown.append("\\u%04x".formatted(point));
+              else shown.appendCodePoint(point);
+            });
+    return width(text) > MAX_WIDTH ? shown + "…" : shown.toString();
+  }
+}

@@ -1,0 +1,118 @@
+package io.skep.cli;
+
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
+
+/// What people type to look into a cluster and to repair it. Everything goes over the REST API, so
+/// any gateway will do.
+@Command(
+    name = "skep",
+    description = "Deploys processes, starts them, shows what they wait for, and repairs them.",
+    synopsisSubcommandLabel = "COMMAND")
+public final class Terminal {
+  /// The server refused, or was not there.
+  static final int FAILED = 1;
+
+  /// The arguments make no sense.
+  static final int MISUSED = 2;
+
+  @Option(
+      names = {"--help", "-h"},
+      usageHelp = true,
+      scope = ScopeType.INHERIT,
+      description = "Shows this")
+  @SuppressWarnings("unused") // The library acts on it.
+  private boolean help;
+
+  /// Runs one command.
+  ///
+  /// @param arguments the command's name and what follows it
+  /// @param variables of the environment: where the server is, and who asks
+  /// @return the exit code: 0 if it was done, 1 if the server refused or was not there, 2 if the
+  ///   arguments make no sense
+  public static int run(
+      PrintWriter out, PrintWriter err, Map<String, String> variables, List<String> arguments) {
+    var line = line(variables, named(arguments));
+    line.setOut(out).setErr(err);
+    line.setCaseInsensitiveEnumValuesAllowed(true);
+    line.setUsageHelpAutoWidth(true);
+    line.setExecutionExceptionHandler(
+        (failure, _, _) -> {
+          if (!(failure instanceof Problem)) throw failure;
+          err.println(failure.getMessage());
+          return failure instanceof Problem.Misuse ? MISUSED : FAILED;
+        });
+    line.setParameterExceptionHandler(Terminal::explain);
+    int code = line.execute(arguments.toArray(String[]::new));
+    out.flush();
+    err.flush();
+    return code;
+  }
+
+  /// What is typed names one as a rule: to read the options of all takes longer than most commands.
+  private static Set<String> named(List<String> arguments) {
+    boolean isOne = !arguments.isEmpty() && CommandNames.has(arguments.getFirst());
+    return isOne && !arguments.getFirst().equals("completion")
+        ? Set.of(arguments.getFirst())
+        : CommandNames.all();
+  }
+
+  /// @param names of the commands that it has to know
+  static CommandLine line(Map<String, String> variables, Set<String> names) {
+    var line = new CommandLine(new Terminal(), new Factory(variables));
+    for (String name : new TreeSet<>(names)) line.addSubcommand(type(name));
+    return line;
+  }
+
+  private static Class<?> type(String name) {
+    return switch (name) {
+      case "deploy" -> Deploy.class;
+      case "start" -> Start.class;
+      case "instances" -> Instances.class;
+      case "instance" -> Instance.class;
+      case "set" -> SetVariables.class;
+      case "cancel" -> Cancel.class;
+      case "jobs" -> Jobs.class;
+      case "incidents" -> Incidents.class;
+      case "retry" -> Retry.class;
+      case "publish" -> Publish.class;
+      case "broadcast" -> Broadcast.class;
+      case "tasks" -> Tasks.class;
+      case "claim" -> Claim.class;
+      case "complete" -> Complete.class;
+      case "processes" -> Processes.class;
+      case "status" -> Status.class;
+      case "backups" -> ShowBackups.class;
+      case "backup" -> TakeBackup.class;
+      case "completion" -> Completion.class;
+      default -> throw new IllegalArgumentException(name);
+    };
+  }
+
+  private static int explain(ParameterException problem, String[] arguments) {
+    PrintWriter err = problem.getCommandLine().getErr();
+    err.println(problem.getMessage());
+    CommandLine.UnmatchedArgumentException.printSuggestions(problem, err);
+    err.println("See " + problem.getCommandLine().getCommandSpec().qualifiedName() + " --help");
+    return MISUSED;
+  }
+
+  /// Gives commands the environment.
+  private record Factory(Map<String, String> variables) implements CommandLine.IFactory {
+    @Override
+    public <K> K create(Class<K> type) throws Exception {
+      K made = CommandLine.defaultFactory().create(type);
+      if (made instanceof Server server) server.use(variables);
+      if (made instanceof Monitoring monitoring) monitoring.use(variables);
+      return made;
+    }
+  }
+}

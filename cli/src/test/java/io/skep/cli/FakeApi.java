@@ -1,0 +1,86 @@
+package io.skep.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/// Says what it was told to say, and remembers what it was asked.
+final class FakeApi implements AutoCloseable {
+  record Request(String line, String authorization, String body) {
+    JsonNode json() throws IOException {
+      return body.isEmpty() ? MissingNode.getInstance() : Api.JSON.readTree(body);
+    }
+  }
+
+  record Answer(int status, String type, String body) {}
+
+  record Result(int code, String out, String err) {}
+
+  final List<Request> requests = new CopyOnWriteArrayList<>();
+  final Map<String, String> variables = new HashMap<>();
+  private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+  private final HttpServer server;
+
+  FakeApi() throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/", this::answer);
+    server.start();
+    variables.put("SKEP_ADDRESS", "http://127.0.0.1:" + server.getAddress().getPort());
+    variables.put("SKEP_MONITORING_ADDRESS", "127.0.0.1:" + server.getAddress().getPort());
+  }
+
+  /// @param line method and path, such as `GET /v2/topology`
+  void answers(String line, String json) {
+    answers.put(line, new Answer(200, "application/json", json));
+  }
+
+  void refuses(String line, int status, String detail) {
+    String body = "{\"title\":\"T\",\"status\":%d,\"detail\":\"%s\"}".formatted(status, detail);
+    answers.put(line, new Answer(status, "application/problem+json", body));
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      String line = exchange.getRequestMethod() + " " + exchange.getRequestURI();
+      requests.add(
+          new Request(
+              line,
+              exchange.getRequestHeaders().getFirst("Authorization"),
+              new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
+      Answer answer = answers.getOrDefault(line, new Answer(204, "", ""));
+      if (answer.status() == 204) {
+        exchange.sendResponseHeaders(204, -1);
+        return;
+      }
+      byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
+      exchange.getResponseHeaders().set("Content-Type", answer.type());
+      exchange.sendResponseHeaders(answer.status(), body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+
+  /// Types a command.
+  Result type(String... words) {
+    var out = new StringWriter();
+    var err = new StringWriter();
+    int code = Terminal.run(new PrintWriter(out), new PrintWriter(err), variables, List.of(words));
+    return new Result(code, out.toString(), err.toString());
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}

@@ -1,0 +1,231 @@
+package io.skep.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.cli.FakeApi.Result;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TerminalTest {
+  private final FakeApi api = new FakeApi();
+
+  TerminalTest() throws IOException {}
+
+  @AfterEach
+  void stop() {
+    api.close();
+  }
+
+  @Test
+  void shouldKnowAllCommandsByName() {
+    var line = Terminal.line(Map.of(), CommandNames.all());
+    assertEquals(CommandNames.all(), line.getSubcommands().keySet());
+    assertFalse(CommandNames.has("broker"));
+  }
+
+  @Test
+  void shouldTakeABackupAndShowWhatCameOfIt() {
+    // given
+    api.answers("POST /actuator/backups", "{\"message\": \"scheduled\"}");
+    api.answers(
+        "GET /actuator/backups/7",
+        """
+        {"backupId": 7, "state": "COMPLETED", "details": [{"partitionId": 1, "state": "COMPLETED",
+          "sizeInBytes": 12345, "newBytes": 45, "brokerId": 0, "createdAt": "2026-01-02T03:04:05Z"}]}""");
+
+    // when
+    Result result = api.type("backup", "7");
+
+    // then
+    assertEquals(
+        """
+        Backup 7: COMPLETED
+        PARTITION  STATE      BYTES   NEW  BROKER  TAKEN                PROBLEM
+        1          COMPLETED  12,345  45   0       2026-01-02 03:04:05
+        """,
+        result.out());
+    assertEquals("{\"backupId\":7}", api.requests.getFirst().body());
+  }
+
+  @Test
+  void shouldFailIfABackupDoes() {
+    // given
+    api.answers("GET /actuator/backups/7", "{\"backupId\": 7, \"state\": \"FAILED\"}");
+
+    // when, then
+    assertEquals(1, api.type("backup", "7").code());
+  }
+
+  @Test
+  void shouldDeployTheModelsOfAFolder(@TempDir Path folder) throws IOException {
+    // given
+    Files.writeString(folder.resolve("order.bpmn"), "<bpmn/>");
+    Files.writeString(folder.resolve("notes.txt"), "not this");
+    api.answers(
+        "POST /v2/deployments",
+        """
+        {"deployments": [{"processDefinition": {"processDefinitionId": "order",
+          "processDefinitionVersion": 3, "processDefinitionKey": "17"}}]}""");
+
+    // when
+    Result result = api.type("deploy", folder.toString());
+
+    // then
+    assertEquals("DEPLOYED  VERSION  KEY\norder     3        17\n", result.out());
+    String body = api.requests.getFirst().body();
+    assertTrue(body.contains("filename=\"order.bpmn\""), body);
+    assertFalse(body.contains("notes.txt"), body);
+  }
+
+  @Test
+  void shouldStartWithVariablesOfAllKinds() throws IOException {
+    // given
+    api.answers("POST /v2/process-instances", "{\"processInstanceKey\":\"5\"}");
+
+    // when
+    Result result =
+        api.type("start", "order", "-v", "{\"a\":{\"b\":1}}", "-s", "n=20", "-s", "t=20 a");
+
+    // then
+    assertEquals(0, result.code(), result.err());
+    assertEquals(
+        Api.JSON.readTree("{\"a\":{\"b\":1},\"n\":20,\"t\":\"20 a\"}"),
+        api.requests.getFirst().json().path("variables"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "start order -v [1]         | Expected variables as a JSON object",
+        "start order -v {           | Expected variables as a JSON object",
+        "start order -v @/not/there | Expected variables in '/not/there'",
+        "start order -s =1          | Expected NAME=VALUE",
+        "set 5                      | Expected what to set",
+        "cancel five                | is not a long",
+        "instnces                   | Did you mean: skep instances",
+        "deploy /not/there          | Expected to read '/not/there'",
+        "status --address ftp://x   | Expected an address such as",
+      })
+  void shouldSayWhatIsWrongWithArguments(String typed, String words) {
+    // when
+    Result result = api.type(typed.strip().split(" "));
+
+    // then
+    assertEquals(Terminal.MISUSED, result.code());
+    assertTrue(result.err().contains(words), result.err());
+    assertTrue(api.requests.isEmpty());
+  }
+
+  @Test
+  void shouldSayWhyTheServerRefused() {
+    api.refuses("POST /v2/process-instances/7/cancellation", 404, "There is no such instance");
+    Result result = api.type("cancel", "7");
+    assertEquals(Terminal.FAILED, result.code());
+    assertEquals("There is no such instance\n", result.err());
+  }
+
+  @Test
+  void shouldSayHowToFindAServerWhenNobodyAnswers() {
+    api.close();
+    Result result = api.type("status");
+    assertEquals(Terminal.FAILED, result.code());
+    assertTrue(result.err().contains("skep broker"), result.err());
+    assertTrue(result.err().contains("--address"), result.err());
+  }
+
+  @Test
+  void shouldSayWhoAsks() {
+    // given
+    api.variables.put("CAMUNDA_BASIC_AUTH_USERNAME", "demo");
+    api.variables.put("CAMUNDA_BASIC_AUTH_PASSWORD", "demo");
+
+    // when
+    api.type("status");
+
+    // then
+    assertEquals("Basic ZGVtbzpkZW1v", api.requests.getFirst().authorization());
+  }
+
+  @Test
+  void shouldGiveAFailedJobNewRetriesBeforeItsIncidentIsResolved() {
+    // given
+    api.answers(
+        "POST /v2/incidents/search",
+        "{\"items\":[{\"incidentKey\":\"3\",\"jobKey\":\"4\",\"elementId\":\"pay\"}]}");
+
+    // when
+    Result result = api.type("retry", "3", "--retries", "2");
+
+    // then
+    assertEquals(0, result.code(), result.err());
+    assertEquals("PATCH /v2/jobs/4", api.requests.get(1).line());
+    assertEquals("{\"changeset\":{\"retries\":2}}", api.requests.get(1).body());
+    assertEquals("POST /v2/incidents/3/resolution", api.requests.get(2).line());
+  }
+
+  @Test
+  void shouldTellWhatAnInstanceWaitsFor() {
+    // given
+    api.answers(
+        "GET /v2/process-instances/9",
+        """
+        {"processDefinitionId":"order","processDefinitionVersion":1,"state":"ACTIVE",
+         "startDate":"2026-12-20T11:12:13.456Z","endDate":null}""");
+    api.answers(
+        "POST /v2/element-instances/search",
+        """
+        {"items":[{"type":"PROCESS","elementInstanceKey":"9"},
+          {"type":"SERVICE_TASK","elementId":"pay","elementInstanceKey":"10",
+           "startDate":"2026-12-20T11:12:14Z"}]}""");
+    api.answers(
+        "POST /v2/jobs/search",
+        "{\"items\":[{\"elementInstanceKey\":\"10\",\"type\":\"payment\",\"retries\":3}]}");
+
+    // when
+    Result result = api.type("instance", "9");
+
+    // then
+    assertEquals(
+        """
+        order, version 1: active since 2026-12-20 11:12:13
+
+        WAITS AT  FOR                               SINCE                KEY
+        pay       job payment, which no worker has  2026-12-20 11:12:14  10
+        """,
+        result.out());
+  }
+
+  @Test
+  void shouldGiveProgramsWhatTheServerSaid() throws IOException {
+    api.answers("POST /v2/jobs/search", "{\"items\":[{\"jobKey\":\"1\"}]}");
+    Result result = api.type("jobs", "--json", "--type", "pay*");
+    assertEquals("1", Api.JSON.readTree(result.out()).at("/items/0/jobKey").asText());
+    assertEquals("pay*", api.requests.getFirst().json().at("/filter/type/$like").asText());
+  }
+
+  @Test
+  void shouldNotLetTextsOfUsersSteerTheTerminal() {
+    api.answers(
+        "POST /v2/incidents/search",
+        "{\"items\":[{\"incidentKey\":\"1\",\"errorMessage\":\"\\u001b[2Jgone\\nnext\"}]}");
+    Result result = api.type("incidents");
+    assertTrue(result.out().contains("\\u001b[2Jgone\\nnext"), result.out());
+  }
+
+  @Test
+  void shouldWriteAScriptForTheShell() {
+    String script = api.type("completion").out();
+    assertTrue(script.startsWith("#!/usr/bin/env bash"), script);
+    assertTrue(script.contains("incidents"));
+  }
+}

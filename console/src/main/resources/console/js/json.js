@@ -1,0 +1,10 @@
+// JSON whose whole numbers keep all their digits: ids in variables may have more than a number of JavaScript holds.
+
+/** Like `JSON.parse`, for what goes back to the server: `JSON.stringify` writes large whole numbers as they were. @param {string} text @returns {any} */
+export const parse = (text) => JSON.parse(text, keepDigits);
+
+/** Browsers that do not tell the source round, as they always do. @param {string} _ @param {unknown} value @param {{source?: string}} [context] */
+function keepDigits(_, value, context) {
+  const isCut = typeof value === 'number' && !Number.isSafeInteger(value) && /^-?\d+$/.test(context?.source ?? '');
+  return isCut ? /** @type {any} */ (JSON).rawJSON(context?.source) : value;
+}

@@ -1,0 +1,171 @@
+package io.skep.domain.engine;
+
+import io.skep.domain.engine.clustervariable.ClusterVariable;
+import io.skep.domain.engine.clustervariable.ClusterVariableEvent;
+import io.skep.domain.engine.condition.ConditionEvent;
+import io.skep.domain.engine.condition.ConditionSubscription;
+import io.skep.domain.engine.deployment.DeployedDecision;
+import io.skep.domain.engine.deployment.DeployedResource;
+import io.skep.domain.engine.deployment.DeploymentEvent;
+import io.skep.domain.engine.element.ElementEvent;
+import io.skep.domain.engine.element.ElementInstance;
+import io.skep.domain.engine.element.Place;
+import io.skep.domain.engine.job.Job;
+import io.skep.domain.engine.job.JobEvent;
+import io.skep.domain.engine.message.ProcessSubscription;
+import io.skep.domain.engine.message.ProcessSubscriptionEvent;
+import io.skep.domain.engine.signal.SignalEvent;
+import io.skep.domain.engine.signal.SignalSubscription;
+import io.skep.domain.engine.store.Aggregate;
+import io.skep.domain.engine.timer.Timer;
+import io.skep.domain.engine.timer.TimerEvent;
+import io.skep.domain.engine.usertask.UserTask;
+import io.skep.domain.engine.usertask.UserTaskEvent;
+import io.skep.domain.engine.usertask.UserTaskEvent.Step;
+import io.skep.domain.engine.variable.VariableEvent;
+import io.skep.domain.engine.variable.VariableScope;
+import io.skep.domain.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Tells what there is on a partition to somebody who has not seen how it came about: by events
+/// that could have led there, one aggregate after the other, while the engine goes on. Everything
+/// is called between two turns.
+///
+/// What has begun since the survey was made is left out: its own events tell of it.
+public final class EngineSurvey {
+  private final State state;
+  private final long lastKey;
+  private long[] keys;
+  private int next;
+
+  public EngineSurvey(Engine engine) {
+    state = engine.state();
+    lastKey = state.lastKey();
+  }
+
+  /// Tells of the next aggregate.
+  ///
+  /// @return whether there may be more
+  public boolean next(Consumer<Event> events) {
+    if (keys == null) {
+      keys = state.aggregates().sortedKeys();
+      for (ClusterVariable variable : state.clusterVariables().all())
+        events.accept(new ClusterVariableEvent.ClusterVariableSet(variable.key(), variable));
+    }
+    if (next == keys.length) return false;
+    state.beginTurn();
+    state.aggregates().visit(keys[next++], aggregate -> tell(aggregate, events));
+    return true;
+  }
+
+  private void tell(Aggregate aggregate, Consumer<Event> events) {
+    long key = aggregate.key();
+    switch (aggregate.kind()) {
+      case DEFINITION ->
+          events.accept(new DeploymentEvent.ProcessDeployed(state.processes().resident(key)));
+      case RESOURCE -> resource(state.resources().get(key), events);
+      case INSTANCE -> instance(state.elements().get(key), events);
+      case MESSAGE, MESSAGE_SUBSCRIPTION -> {}
+    }
+  }
+
+  private static void resource(DeployedResource resource, Consumer<Event> events) {
+    events.accept(new DeploymentEvent.VersionDeployed(resource));
+    for (DeployedDecision decision : resource.decisions())
+      events.accept(new DeploymentEvent.DecisionDeployed(decision, resource));
+  }
+
+  private void instance(ElementInstance instance, Consumer<Event> events) {
+    if (instance.key() <= lastKey) {
+      element(instance, events);
+      variables(instance, events);
+      for (int i = 0; i < instance.partCount(); i++)
+        if (instance.partKey(i) <= lastKey) part(instance, i, events);
+    }
+    for (long child = instance.firstChild(); child != 0; ) {
+      ElementInstance living = state.elements().get(child);
+      instance(living, events);
+      child = living.nextSibling();
+    }
+  }
+
+  private static void element(ElementInstance instance, Consumer<Event> events) {
+    events.accept(new ElementEvent.ElementActivating(instance.place(), ElementEvent.Cause.START));
+    if (instance.calledKey() != 0)
+      events.accept(
+          new ElementEvent.ProcessCalled(
+              instance.key(), instance.calledKey(), instance.callDepth()));
+    if (instance.scopeKey() == 0 && instance.isSuspended())
+      events.accept(new ElementEvent.InstanceSuspended(instance.place()));
+  }
+
+  private void variables(ElementInstance scope, Consumer<Event> events) {
+    VariableScope variables = state.variables().get(scope.key());
+    if (variables == null) return;
+    var names = new ArrayList<String>();
+    var values = new ArrayList<byte[]>();
+    for (int i = 0; i < variables.size(); i++) {
+      names.add(variables.name(i));
+      values.add(variables.value(i));
+    }
+    var document = JsonObject.of(names, values);
+    for (int i = 0; i < variables.size(); i++) {
+      if (variables.key(i) <= lastKey)
+        events.accept(
+            new VariableEvent.VariableCreated(
+                variables.key(i), scope.key(), scope.processInstanceKey(), document, i));
+    }
+  }
+
+  private void part(ElementInstance holder, int i, Consumer<Event> events) {
+    long key = holder.partKey(i);
+    switch (holder.partKind(i)) {
+      case JOB -> job(state.jobs().get(key), events);
+      case INCIDENT -> events.accept(state.incidents().get(key).created());
+      case MESSAGE_SUBSCRIPTION -> {
+        ProcessSubscription waiting = state.processSubscriptions().get(key);
+        events.accept(
+            new ProcessSubscriptionEvent.SubscriptionOpening(
+                key, holder.key(), waiting.start(), waiting.place()));
+      }
+      case USER_TASK -> userTask(state.userTasks().get(key), events);
+      case TIMER -> {
+        Timer timer = state.timers().get(key);
+        events.accept(new TimerEvent.TimerCreated(key, holder.key(), timer.start(), timer.place()));
+      }
+      case SIGNAL_SUBSCRIPTION -> {
+        SignalSubscription waiting = state.signalSubscriptions().get(key);
+        events.accept(
+            new SignalEvent.SubscriptionCreated(
+                key, holder.key(), waiting.start(), waiting.place()));
+      }
+      case CONDITION -> {
+        ConditionSubscription waiting = state.conditions().get(key);
+        events.accept(new ConditionEvent.ConditionCreated(key, waiting.place(), waiting.start()));
+      }
+      case COMPENSATION -> {}
+    }
+  }
+
+  private static void job(Job job, Consumer<Event> events) {
+    events.accept(new JobEvent.JobCreated(job.origin(), job.retries()));
+    switch (job.state()) {
+      case ACTIVATABLE -> {}
+      case ACTIVATED ->
+          events.accept(new JobEvent.JobActivated(job.origin(), job.worker(), job.dueAtMs()));
+      case FAILED ->
+          events.accept(new JobEvent.JobFailed(job.origin(), job.retries(), job.dueAtMs(), ""));
+      case ERROR_THROWN -> events.accept(new JobEvent.JobErrorThrown(job.origin(), "", ""));
+    }
+  }
+
+  private static void userTask(UserTask task, Consumer<Event> events) {
+    Place place = task.place();
+    for (Step step : List.of(Step.CREATING, Step.CREATED))
+      events.accept(
+          new UserTaskEvent(
+              task.key(), step, place, "", task.details(), List.of(), JsonObject.empty()));
+  }
+}

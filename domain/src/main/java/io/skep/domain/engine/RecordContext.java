@@ -1,0 +1,34 @@
+package io.skep.domain.engine;
+
+import io.skep.domain.engine.element.InstanceDetails;
+import io.skep.domain.engine.element.Place;
+import java.util.List;
+
+/// What those who follow the record stream want to know of an event, and the event need not say to
+/// be applied.
+///
+/// @param place of the element instance that it is about
+/// @param scopes keys from the process instance to that element instance; empty if it is only about
+///   a part of the element instance
+/// @param details what the process instance was given when it was created
+/// @param caller the call activity that made the process instance, `null` if none did
+/// @param activation of the job that it is about, as it was before; `null` if there is none
+public record RecordContext(
+    Place place,
+    List<Long> scopes,
+    InstanceDetails details,
+    RecordContext caller,
+    Activation activation) {
+
+  /// @param retries that are left
+  /// @param worker empty if no worker has had the job
+  /// @param deadlineMs until when the worker has it, epoch milliseconds; 0 if it has not
+  public record Activation(int retries, String worker, long deadlineMs) {}
+
+  /// Around this process instance and all that it lies in.
+  public long rootProcessInstanceKey() {
+    RecordContext outermost = this;
+    while (outermost.caller != null) outermost = outermost.caller;
+    return outermost.place.processInstanceKey();
+  }
+}

@@ -1,0 +1,16 @@
+package io.skep.domain.engine;
+
+/// What all records say that follow from one command of a client.
+///
+/// @param operationReference what the client calls the command, 0 if nothing
+/// @param username who asked for it, empty if it is not known or nothing that people change
+public record RecordOrigin(long operationReference, String username) {
+  /// Of most commands.
+  public static final RecordOrigin NONE = new RecordOrigin(0, "");
+
+  static RecordOrigin of(long operationReference, String username) {
+    return operationReference == 0 && username.isEmpty()
+        ? NONE
+        : new RecordOrigin(operationReference, username);
+  }
+}

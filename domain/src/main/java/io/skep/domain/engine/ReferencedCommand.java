@@ -1,0 +1,26 @@
+package io.skep.domain.engine;
+
+/// A command to which a client has given a number of its own, by which it finds the records of what
+/// came of it. Steps that are left for a later turn have it no longer.
+///
+/// @param command no [ReferencedCommand] itself
+/// @param operationReference any number but 0
+public record ReferencedCommand(Command command, long operationReference) implements Command {
+  private static final CommandKind KIND = CommandKind.ofMembers();
+
+  /// @param operationReference 0 if there is none
+  public static Command of(Command command, long operationReference) {
+    return operationReference == 0 ? command : new ReferencedCommand(command, operationReference);
+  }
+
+  /// That of the command itself.
+  @Override
+  public CommandKind kind() {
+    return command == null ? KIND : command.kind();
+  }
+
+  @Override
+  public Command itself() {
+    return command == null ? this : command.itself();
+  }
+}

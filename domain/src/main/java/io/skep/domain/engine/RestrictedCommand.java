@@ -1,0 +1,33 @@
+package io.skep.domain.engine;
+
+import java.util.List;
+
+/// A command of somebody who may see the things of some tenants only: for it, others have nothing.
+/// Steps that are left for a later turn are about what it was found to see.
+///
+/// @param command no [RestrictedCommand] itself
+/// @param tenantIds one or more
+public record RestrictedCommand(Command command, List<String> tenantIds) implements Command {
+  private static final CommandKind KIND = CommandKind.ofMembers();
+
+  /// The command itself if it names the tenant that it is about, or if its sender may see
+  /// everything.
+  ///
+  /// @param tenantIds empty for all tenants
+  public static Command of(Command command, List<String> tenantIds) {
+    return tenantIds.isEmpty() || !command.kind().isByKey()
+        ? command
+        : new RestrictedCommand(command, tenantIds);
+  }
+
+  /// That of the command itself.
+  @Override
+  public CommandKind kind() {
+    return command == null ? KIND : command.kind();
+  }
+
+  @Override
+  public Command itself() {
+    return command == null ? this : command.itself();
+  }
+}

@@ -1,0 +1,58 @@
+package io.skep.domain.engine;
+
+import io.skep.domain.engine.element.ElementInstance;
+import io.skep.domain.engine.element.Part;
+import java.util.List;
+
+/// Who has sent a command, and whose things it may see. Deciders look up through it what a client
+/// names by its key: what belongs to another tenant is not there for the sender.
+public final class Sender {
+  /// Empty for all tenants.
+  private List<String> tenantIds = List.of();
+
+  private String username = "";
+
+  void restrictTo(List<String> tenantIds) {
+    this.tenantIds = tenantIds;
+  }
+
+  void name(String username) {
+    this.username = username;
+  }
+
+  /// Who it is, empty if that is not known.
+  public String username() {
+    return username;
+  }
+
+  /// The tenants whose things it may see; empty for all of them.
+  public List<String> tenantIds() {
+    return tenantIds;
+  }
+
+  /// Whether it may see what belongs to a tenant.
+  public boolean sees(String tenantId) {
+    return tenantIds.isEmpty() || tenantIds.contains(tenantId);
+  }
+
+  /// Whether it may see what belongs to all of some tenants together.
+  ///
+  /// @param others empty for all there are
+  public boolean seesAll(List<String> others) {
+    return tenantIds.isEmpty() || (!others.isEmpty() && tenantIds.containsAll(others));
+  }
+
+  /// The same, or `null` if it is another tenant's.
+  ///
+  /// @param part maybe `null`
+  public <P extends Part> P visible(P part) {
+    return part == null || sees(part.place().definition().tenantId()) ? part : null;
+  }
+
+  /// The same, or `null` if it is another tenant's.
+  ///
+  /// @param instance maybe `null`
+  public ElementInstance visible(ElementInstance instance) {
+    return instance == null || sees(instance.definition().tenantId()) ? instance : null;
+  }
+}

@@ -1,0 +1,25 @@
+package io.skep.domain.engine.backup;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+
+/// What a backup asks of partitions.
+public sealed interface BackupCommand extends Command {
+
+  /// Marks the place in the partition's log up to which a backup holds it. Changes nothing if this
+  /// or a later backup is marked already.
+  ///
+  /// All partitions of a backup fit together, since marks go ahead of messages: a partition sends
+  /// nothing to another that has not marked the sender's last backup, and takes no acknowledgement
+  /// from one that has marked a later one before it has marked that itself.
+  ///
+  /// @param backupId 1 or more, and higher with each backup
+  record MarkBackup(long backupId) implements BackupCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+}

@@ -1,0 +1,13 @@
+package io.skep.domain.engine.backup;
+
+import io.skep.domain.engine.Event;
+
+/// What has become of backups.
+public sealed interface BackupEvent extends Event {
+
+  /// A backup holds the partition up to the log entry that this belongs to.
+  ///
+  /// @param key always -1
+  /// @param backupId higher than that of the one before
+  record BackupMarked(long key, long backupId) implements BackupEvent {}
+}

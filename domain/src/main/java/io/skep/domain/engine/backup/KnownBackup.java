@@ -1,0 +1,30 @@
+package io.skep.domain.engine.backup;
+
+import java.util.List;
+
+/// What brokers tell gateways of a backup. States are names of constants that both know.
+///
+/// @param failure why it failed, empty if it did not
+/// @param parts by partition, in order
+public record KnownBackup(long id, String state, String failure, List<Part> parts) {
+
+  /// @param progress of what is stored, empty if nothing is; then there is nothing behind it
+  /// @param position of the last record in it
+  /// @param bytes of all its files
+  /// @param newBytes of those that were not in the backup before
+  /// @param nodeId of the broker that stored it
+  /// @param version of that broker's program
+  public record Part(
+      int partitionId,
+      String state,
+      String progress,
+      String failure,
+      String snapshot,
+      long position,
+      long bytes,
+      long newBytes,
+      int nodeId,
+      String version,
+      long createdAtMs,
+      long updatedAtMs) {}
+}

@@ -1,0 +1,66 @@
+package io.skep.domain.engine.batch;
+
+import io.skep.domain.cluster.Destination;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import java.util.List;
+
+/// Deals with many instances, some at a time, while everything else goes on.
+public sealed interface BatchCommand extends Command {
+
+  /// Begins a batch with the items of one partition. It has the same key on each partition that has
+  /// some.
+  ///
+  /// @param batchKey 0 for a new key, which is in the answer
+  record CreateBatch(int partitionId, long batchKey, BatchWork work, List<BatchItem> items)
+      implements BatchCommand {
+    private static final CommandKind KIND =
+        CommandKind.<CreateBatch>to(
+                null, null, command -> new Destination.Fixed(command.partitionId()))
+            .byKey()
+            .byPeople();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Suspends a batch, has it go on, or ends it where it is.
+  ///
+  /// @param status anything but [BatchStatus#COMPLETED]
+  record ChangeBatch(int partitionId, long batchKey, BatchStatus status) implements BatchCommand {
+    private static final CommandKind KIND =
+        CommandKind.<ChangeBatch>to(
+                null, null, command -> new Destination.Fixed(command.partitionId()))
+            .byKey()
+            .byPeople();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Deals with the next items. Each is a turn of its own.
+  record ContinueBatches() implements BatchCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Notes what came of an item.
+  ///
+  /// @param failure empty if it is done
+  record EndBatchItem(long batchKey, String failure) implements BatchCommand {
+    private static final CommandKind KIND = CommandKind.step();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+}

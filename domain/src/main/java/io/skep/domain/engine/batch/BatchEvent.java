@@ -1,0 +1,28 @@
+package io.skep.domain.engine.batch;
+
+import io.skep.domain.engine.Event;
+import java.util.List;
+
+/// What has become of batches. Each event has the key of the batch.
+public sealed interface BatchEvent extends Event {
+
+  /// There is one to be dealt with.
+  ///
+  /// @param tenantIds whose things it may deal with; empty for all tenants
+  /// @param username who has asked for it, empty if that is not known
+  record BatchCreated(
+      long key, BatchWork work, List<BatchItem> items, List<String> tenantIds, String username)
+      implements BatchEvent {}
+
+  /// An item was dealt with.
+  ///
+  /// @param failure why nothing was done, empty if it was
+  /// @param done how many items of this partition are done by now, without failure
+  /// @param failed how many have failed
+  record BatchItemEnded(
+      long key, BatchType type, BatchItem item, String failure, int done, int failed)
+      implements BatchEvent {}
+
+  /// @param left items that are not dealt with if it was ended early, else empty
+  record BatchChanged(long key, BatchStatus status, List<BatchItem> left) implements BatchEvent {}
+}

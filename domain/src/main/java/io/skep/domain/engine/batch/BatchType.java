@@ -1,0 +1,26 @@
+package io.skep.domain.engine.batch;
+
+import io.skep.domain.engine.store.Numbered;
+
+/// What a batch does to each of its items.
+public enum BatchType implements Numbered {
+  CANCEL_PROCESS_INSTANCE(1),
+  RESOLVE_INCIDENT(2),
+  MIGRATE_PROCESS_INSTANCE(3),
+  MODIFY_PROCESS_INSTANCE(4),
+  /// Has the history forget an instance that has ended.
+  DELETE_PROCESS_INSTANCE(5),
+  /// Has the history forget a decision that was evaluated.
+  DELETE_DECISION_INSTANCE(6);
+
+  private final int number;
+
+  BatchType(int number) {
+    this.number = number;
+  }
+
+  @Override
+  public int number() {
+    return number;
+  }
+}

@@ -1,0 +1,40 @@
+package io.skep.domain.engine.batch;
+
+import io.skep.domain.engine.store.RecordForm;
+import java.util.List;
+
+/// A batch that has not ended on this partition. Changes by the rule of [RecordForm].
+///
+/// @param done how many items are, without failure
+/// @param failed how many items have failed
+/// @param tenantIds whose things it may deal with; empty for all tenants
+/// @param username who has asked for it, empty if that is not known
+public record RunningBatch(
+    long key,
+    BatchWork work,
+    List<BatchItem> items,
+    int done,
+    int failed,
+    boolean isSuspended,
+    List<String> tenantIds,
+    String username) {
+  static final RecordForm<RunningBatch> FORM = RecordForm.of(RunningBatch.class);
+
+  /// Items that are still to be dealt with.
+  List<BatchItem> left() {
+    return items.subList(done + failed, items.size());
+  }
+
+  /// @return `null` if all are dealt with
+  public BatchItem next() {
+    return done + failed < items.size() ? items.get(done + failed) : null;
+  }
+
+  RunningBatch counting(int done, int failed) {
+    return new RunningBatch(key, work, items, done, failed, isSuspended, tenantIds, username);
+  }
+
+  RunningBatch suspended(boolean isSuspended) {
+    return new RunningBatch(key, work, items, done, failed, isSuspended, tenantIds, username);
+  }
+}

@@ -1,0 +1,73 @@
+package io.skep.domain.engine.clustervariable;
+
+import io.skep.domain.cluster.Destination.Fixed;
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+
+/// What can be done with cluster variables. Partition 1 decides, and tells the others.
+public sealed interface ClusterVariableCommand extends Command {
+
+  private static CommandKind ofClients() {
+    return CommandKind.to(null, null, _ -> new Fixed(Routing.DEPLOYMENT_PARTITION)).endingWork();
+  }
+
+  /// @param value canonical JSON text
+  /// @param tenantId empty for all
+  @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+  record CreateClusterVariable(String name, byte[] value, String tenantId)
+      implements ClusterVariableCommand {
+    private static final CommandKind KIND = ofClients();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Gives one that is there another value.
+  ///
+  /// @param value canonical JSON text
+  /// @param tenantId empty for all
+  @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+  record UpdateClusterVariable(String name, byte[] value, String tenantId)
+      implements ClusterVariableCommand {
+    private static final CommandKind KIND = ofClients();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// @param tenantId empty for all
+  record DeleteClusterVariable(String name, String tenantId) implements ClusterVariableCommand {
+    private static final CommandKind KIND = ofClients();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Brings a value to another partition. A message between partitions.
+  record DistributeClusterVariable(ClusterVariable variable) implements ClusterVariableCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Takes one away on another partition. A message between partitions.
+  record DistributeClusterVariableDeletion(ClusterVariable variable)
+      implements ClusterVariableCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+}

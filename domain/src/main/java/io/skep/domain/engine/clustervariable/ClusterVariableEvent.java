@@ -1,0 +1,17 @@
+package io.skep.domain.engine.clustervariable;
+
+import io.skep.domain.engine.Event;
+
+/// What has become of cluster variables.
+public sealed interface ClusterVariableEvent extends Event {
+  ClusterVariable variable();
+
+  /// It has this value from now on, whether it was there or not.
+  ///
+  /// @param key of the change
+  record ClusterVariableSet(long key, ClusterVariable variable) implements ClusterVariableEvent {}
+
+  /// @param key of the change
+  record ClusterVariableDeleted(long key, ClusterVariable variable)
+      implements ClusterVariableEvent {}
+}

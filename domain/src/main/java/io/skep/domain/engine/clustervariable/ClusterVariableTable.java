@@ -1,0 +1,122 @@
+package io.skep.domain.engine.clustervariable;
+
+import io.skep.domain.engine.clustervariable.ClusterVariableEvent.ClusterVariableDeleted;
+import io.skep.domain.engine.clustervariable.ClusterVariableEvent.ClusterVariableSet;
+import io.skep.domain.engine.store.Journal;
+import io.skep.domain.engine.store.StateReader;
+import io.skep.domain.engine.store.StateWriter;
+import io.skep.domain.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// All cluster variables, of which there are few. Only [io.skep.domain.engine.State#apply] calls
+/// apply.
+public final class ClusterVariableTable {
+  private static final Comparator<ClusterVariable> ORDER =
+      Comparator.comparing(ClusterVariable::tenantId).thenComparing(ClusterVariable::name);
+
+  private final Journal journal;
+
+  @SuppressWarnings("unchecked")
+  private final Journal.Undoable change = (_, before) -> use((List<ClusterVariable>) before);
+
+  /// Never changes: another list takes its place.
+  private List<ClusterVariable> all = List.of();
+
+  /// What expressions see of them, by tenant; made when one asks.
+  private final Map<String, byte[]> texts = new HashMap<>();
+
+  public ClusterVariableTable(Journal journal) {
+    this.journal = journal;
+  }
+
+  private void use(List<ClusterVariable> variables) {
+    all = variables;
+    texts.clear();
+  }
+
+  public void apply(ClusterVariableEvent event) {
+    ClusterVariable variable = event.variable();
+    var next = new ArrayList<ClusterVariable>(all.size() + 1);
+    for (ClusterVariable each : all)
+      if (!each.is(variable.name(), variable.tenantId())) next.add(each);
+    switch (event) {
+      case ClusterVariableSet _ -> next.add(variable);
+      case ClusterVariableDeleted _ -> {}
+    }
+    next.sort(ORDER);
+    journal.note(change, 0, all);
+    use(List.copyOf(next));
+  }
+
+  /// By tenant and name.
+  public List<ClusterVariable> all() {
+    return all;
+  }
+
+  /// The variable, or `null` if there is none.
+  ///
+  /// @param tenantId empty for all
+  ClusterVariable find(String name, String tenantId) {
+    for (ClusterVariable each : all) if (each.is(name, tenantId)) return each;
+    return null;
+  }
+
+  /// How much all take once this one has its value.
+  long bytesWith(ClusterVariable variable) {
+    long bytes = bytes(variable);
+    for (ClusterVariable each : all)
+      if (!each.is(variable.name(), variable.tenantId())) bytes += bytes(each);
+    return bytes;
+  }
+
+  private static long bytes(ClusterVariable variable) {
+    return (long) variable.name().length() + variable.value().length;
+  }
+
+  /// What expressions of a tenant see as `camunda.vars`: `cluster` has those of all, `tenant` its
+  /// own, and `env` both, where its own hide the others. `null` if there are none at all.
+  public byte[] textFor(String tenantId) {
+    return all.isEmpty() ? null : texts.computeIfAbsent(tenantId, this::text);
+  }
+
+  private byte[] text(String tenantId) {
+    var cluster = new JsonObject.Builder();
+    var tenant = new JsonObject.Builder();
+    var env = new JsonObject.Builder();
+    for (ClusterVariable each : all) {
+      boolean isOwn = each.tenantId().equals(tenantId) && !tenantId.isEmpty();
+      if (isOwn) {
+        tenant.append(each.name(), each.value());
+        env.append(each.name(), each.value());
+      } else if (each.tenantId().isEmpty()) {
+        cluster.append(each.name(), each.value());
+        if (tenantId.isEmpty() || find(each.name(), tenantId) == null)
+          env.append(each.name(), each.value());
+      }
+    }
+    return JsonObject.of(
+            List.of("cluster", "tenant", "env"),
+            List.of(cluster.build().text(), tenant.build().text(), env.build().text()))
+        .text();
+  }
+
+  public static void write(List<ClusterVariable> all, StateWriter out) {
+    out.writeInt(all.size());
+    for (ClusterVariable each : all) {
+      out.writeLong(each.key()).writeText(each.name()).writeText(each.tenantId());
+      out.writeBytes(each.value());
+    }
+  }
+
+  public void read(StateReader in) {
+    int count = in.readCount();
+    var read = new ArrayList<ClusterVariable>();
+    for (int i = 0; i < count; i++)
+      read.add(new ClusterVariable(in.readLong(), in.readText(), in.readText(), in.readBytes()));
+    use(List.copyOf(read));
+  }
+}

@@ -1,0 +1,63 @@
+package io.skep.domain.engine.job;
+
+import static io.skep.domain.engine.Rejection.Reason.INVALID_ARGUMENT;
+import static io.skep.domain.engine.Rejection.Reason.INVALID_STATE;
+
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
+import io.skep.domain.engine.job.JobEvent.JobRetriesUpdated;
+import io.skep.domain.engine.job.JobEvent.JobTimeoutUpdated;
+
+/// Changes how often a job may be tried, and how long its worker has it.
+final class JobUpdates {
+  private JobUpdates() {}
+
+  static void retries(long key, int retries, Turn turn) {
+    Job job = find(key, turn);
+    if (job == null || !mayHaveRetries(job, retries, turn)) return;
+    turn.append(new JobRetriesUpdated(job.origin(), retries));
+    turn.answer(new Answer.Done(key));
+  }
+
+  static void timeout(long key, long timeoutMs, Turn turn) {
+    Job job = find(key, turn);
+    if (job == null || !mayHaveTimeout(job, turn)) return;
+    turn.append(new JobTimeoutUpdated(job.origin(), turn.after(timeoutMs)));
+    turn.answer(new Answer.Done(key));
+  }
+
+  /// Both or neither.
+  static void both(UpdateJob command, Turn turn) {
+    Job job = find(command.jobKey(), turn);
+    if (job == null || !mayHaveRetries(job, command.retries(), turn) || !mayHaveTimeout(job, turn))
+      return;
+    turn.append(new JobRetriesUpdated(job.origin(), command.retries()));
+    turn.append(new JobTimeoutUpdated(job.origin(), turn.after(command.timeoutMs())));
+    turn.answer(new Answer.Done(command.jobKey()));
+  }
+
+  private static Job find(long key, Turn turn) {
+    Job job = turn.sender().visible(turn.state().jobs().get(key));
+    if (job == null) Jobs.rejectUnknown(key, "update", turn);
+    return job;
+  }
+
+  private static boolean mayHaveRetries(Job job, int retries, Turn turn) {
+    if (retries >= 1) return true;
+    turn.reject(
+        INVALID_ARGUMENT,
+        "Expected to update retries for job with key '%d' with a positive amount of retries, but the amount given was '%d'"
+            .formatted(job.key(), retries));
+    return false;
+  }
+
+  private static boolean mayHaveTimeout(Job job, Turn turn) {
+    if (job.state() == JobState.ACTIVATED) return true;
+    turn.reject(
+        INVALID_STATE,
+        "Expected to update the timeout of job with key '%d', but it is not active"
+            .formatted(job.key()));
+    return false;
+  }
+}

@@ -1,0 +1,45 @@
+package io.skep.domain.engine.listener;
+
+import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.store.Numbered;
+import java.util.Locale;
+
+/// What global listeners listen to in the life of tasks for people.
+public enum TaskStep implements Numbered {
+  ALL(1, null),
+  CREATING(2, JobKind.CREATING_LISTENER),
+  ASSIGNING(3, JobKind.ASSIGNING_LISTENER),
+  UPDATING(4, JobKind.UPDATING_LISTENER),
+  COMPLETING(5, JobKind.COMPLETING_LISTENER),
+  CANCELING(6, JobKind.CANCELING_LISTENER);
+
+  private final int number;
+  private final JobKind jobKind;
+
+  TaskStep(int number, JobKind jobKind) {
+    this.number = number;
+    this.jobKind = jobKind;
+  }
+
+  @Override
+  public int number() {
+    return number;
+  }
+
+  /// Whether jobs of this kind tell of it.
+  boolean isToldBy(JobKind kind) {
+    return this == ALL || jobKind == kind;
+  }
+
+  /// The name that people write, such as `creating`.
+  public String text() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /// @param text in any case
+  /// @return `null` if there is none of this name
+  public static TaskStep of(String text) {
+    for (TaskStep step : values()) if (step.name().equalsIgnoreCase(text)) return step;
+    return null;
+  }
+}

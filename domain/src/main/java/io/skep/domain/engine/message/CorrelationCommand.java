@@ -1,0 +1,58 @@
+package io.skep.domain.engine.message;
+
+import io.skep.domain.cluster.Destination.OfCorrelationKey;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.json.JsonObject;
+
+/// How a message comes to somebody who waits already, and its sender learns who that was.
+///
+/// The steps are those of [MessageCommand]. The sender's request travels with them, so that nothing
+/// of it has to be kept.
+public sealed interface CorrelationCommand extends Command {
+
+  /// From a client. The message is not kept: without anybody who waits it is refused.
+  ///
+  /// @param correlationKey empty for a message that is to start instances
+  record CorrelateAtOnce(String name, String correlationKey, JsonObject variables, String tenantId)
+      implements CorrelationCommand {
+    private static final CommandKind KIND =
+        CommandKind.<CorrelateAtOnce>to(
+            "MESSAGE_CORRELATION",
+            "CORRELATE",
+            correlate -> new OfCorrelationKey(correlate.correlationKey()));
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// To the partition of the instance.
+  ///
+  /// @param request of the sender, on the partition that made the message's key
+  record CorrelateAwaited(long subscriptionKey, long messageKey, JsonObject variables, long request)
+      implements CorrelationCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers("PROCESS_MESSAGE_SUBSCRIPTION", "CORRELATE");
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// To the partition of the correlation key: what became of it.
+  ///
+  /// @param accepted whether the instance has the message; else it waited no longer
+  record AnswerAwaited(long subscriptionKey, long messageKey, long request, boolean accepted)
+      implements CorrelationCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers("MESSAGE_SUBSCRIPTION", "CORRELATE");
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+}

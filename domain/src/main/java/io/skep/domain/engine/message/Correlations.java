@@ -1,0 +1,77 @@
+package io.skep.domain.engine.message;
+
+import io.skep.domain.engine.Answer.MessageTaken;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.message.CorrelationCommand.AnswerAwaited;
+import io.skep.domain.engine.message.CorrelationCommand.CorrelateAtOnce;
+import io.skep.domain.engine.message.CorrelationCommand.CorrelateAwaited;
+import io.skep.domain.engine.message.MessageEvent.MessageExpired;
+import io.skep.domain.engine.message.MessageEvent.MessagePublished;
+import java.util.List;
+
+/// Messages whose sender wants to know who has taken them. Instances of several processes may take
+/// one; the sender is told of the first.
+public final class Correlations {
+  private Correlations() {}
+
+  public static void process(CorrelationCommand command, Turn turn) {
+    switch (command) {
+      case CorrelateAtOnce correlate -> correlate(correlate, turn);
+      case CorrelateAwaited(long key, long messageKey, var variables, long request) ->
+          ProcessSubscriptions.correlate(key, messageKey, variables, request, turn);
+      case AnswerAwaited answer -> answer(answer, turn);
+    }
+  }
+
+  private static void correlate(CorrelateAtOnce command, Turn turn) {
+    var content =
+        new MessageContent(
+            command.name(),
+            command.correlationKey(),
+            0,
+            turn.nowMs(),
+            "",
+            command.variables(),
+            command.tenantId());
+    List<MessageSubscription> waiting = turn.state().messageSubscriptions().free(content.address());
+    if (waiting.isEmpty() && !Messages.starts(content, turn)) {
+      turn.reject(Reason.NOT_FOUND, problemOf(content.address()));
+      return;
+    }
+    long key = turn.nextKey();
+    turn.append(new MessagePublished(key, content));
+    if (!waiting.isEmpty()) turn.answerLater();
+    long request = turn.request();
+    for (MessageSubscription each : waiting) {
+      MessageSubscriptions.correlate(each, key, content.variables(), request, turn);
+      request = MessageSubscriptions.NOBODY;
+    }
+    long started = Messages.start(key, content, turn);
+    if (waiting.isEmpty()) turn.answer(new MessageTaken(key, started, command.tenantId()));
+    turn.append(new MessageExpired(key, content));
+  }
+
+  private static String problemOf(Address address) {
+    return "Expected to find subscription for message with name '%s' and correlation key '%s', but none was found."
+        .formatted(address.messageName(), address.correlationKey());
+  }
+
+  private static void answer(AnswerAwaited answer, Turn turn) {
+    long key = answer.subscriptionKey();
+    long messageKey = answer.messageKey();
+    MessageSubscription subscription = turn.state().messageSubscriptions().get(key);
+    if (subscription == null || subscription.messageKey() != messageKey) return;
+    Waiting waiting = subscription.waiting();
+    if (answer.accepted()) {
+      MessageSubscriptions.accept(key, messageKey, turn);
+      turn.reply(
+          answer.request(),
+          new MessageTaken(messageKey, waiting.processInstanceKey(), waiting.address().tenantId()));
+    } else if (!MessageSubscriptions.reject(key, messageKey, answer.request(), turn)) {
+      // It ended just when the message was on its way.
+      turn.reply(answer.request(), new Rejection(Reason.NOT_FOUND, problemOf(waiting.address())));
+    }
+  }
+}

@@ -1,0 +1,24 @@
+package io.skep.domain.engine.usertask;
+
+import io.skep.domain.engine.store.Numbered;
+
+/// Where variables go that are set on a task.
+enum VariableScoping implements Numbered {
+  /// Each to the nearest scope that has it.
+  MERGED(1),
+  /// All to the task itself.
+  LOCAL(2);
+
+  static final VariableScoping[] ALL = values();
+
+  private final int number;
+
+  VariableScoping(int number) {
+    this.number = number;
+  }
+
+  @Override
+  public int number() {
+    return number;
+  }
+}

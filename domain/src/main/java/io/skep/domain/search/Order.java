@@ -1,0 +1,8 @@
+package io.skep.domain.search;
+
+/// By what hits are sorted. No value comes before all others, `false` before `true`, texts go by
+/// code points (which is the order of their UTF-8 bytes).
+///
+/// @param field with [Use#SORT]
+/// @param isDescending all of this the other way round
+public record Order(Field field, boolean isDescending) {}

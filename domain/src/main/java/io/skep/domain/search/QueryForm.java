@@ -1,0 +1,157 @@
+package io.skep.domain.search;
+
+import io.skep.domain.engine.store.CorruptStateException;
+import io.skep.domain.engine.store.Numbered;
+import io.skep.domain.engine.store.StateReader;
+import io.skep.domain.engine.store.StateWriter;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Queries as bytes, between members. Entities and fields go by their names, so that members of
+/// different versions understand each other as far as both know them.
+public final class QueryForm {
+  private static final int SEARCH = 1;
+  private static final int TALLY = 2;
+
+  private static final int ALL = 1;
+  private static final int ANY = 2;
+  private static final int COMPARE = 3;
+  private static final int RELATED = 4;
+  private static final int UNRELATED = 5;
+
+  /// Deeper than any filter that the API takes.
+  private static final int MAX_DEPTH = 50;
+
+  private QueryForm() {}
+
+  public static byte[] write(Query query) {
+    var out = new StateWriter();
+    switch (query) {
+      case Search search -> {
+        out.writeByte(SEARCH).writeText(search.entity().path());
+        write(search.condition(), out);
+        out.writeInt(search.orders().size());
+        for (Order order : search.orders())
+          out.writeText(order.field().name()).writeBoolean(order.isDescending());
+        out.writeInt(search.page().limit()).writeInt(search.page().from());
+        write(search.page().after(), out);
+        write(search.page().before(), out);
+        out.writeBoolean(search.whole());
+      }
+      case Tally tally -> {
+        out.writeByte(TALLY).writeText(tally.entity().path());
+        write(tally.condition(), out);
+        out.writeInt(tally.by().size());
+        for (Field field : tally.by()) out.writeText(field.name());
+        out.writeText(tally.distinct() == null ? "" : tally.distinct().name());
+      }
+    }
+    return out.toBytes();
+  }
+
+  /// @throws CorruptStateException if it is something else, or a newer version has written it
+  public static Query read(byte[] bytes) {
+    var in = StateReader.ofPeer(bytes);
+    int kind = in.readByte();
+    Entity entity = entity(in);
+    Condition condition = condition(entity, in, 0);
+    if (kind == TALLY) {
+      List<Field> by = new ArrayList<>();
+      for (int i = in.readCount(); i > 0; i--) by.add(field(entity, in.readText()));
+      String distinct = in.readText();
+      return new Tally(entity, condition, by, distinct.isEmpty() ? null : field(entity, distinct));
+    }
+    if (kind != SEARCH)
+      throw new CorruptStateException("Expected a search or a tally, but it is " + kind);
+    List<Order> orders = new ArrayList<>();
+    for (int i = in.readCount(); i > 0; i--)
+      orders.add(new Order(field(entity, in.readText()), in.readBoolean()));
+    var page = new Page(in.readInt(), in.readInt(), cursor(in), cursor(in));
+    return new Search(entity, condition, orders, page, in.readBoolean());
+  }
+
+  // ---- conditions
+
+  private static void write(Condition condition, StateWriter out) {
+    switch (condition) {
+      case Condition.All(var all) -> writeAll(ALL, all, out);
+      case Condition.Any(var any) -> writeAll(ANY, any, out);
+      case Condition.Compare(var field, var operator, var values) -> {
+        out.writeByte(COMPARE).writeText(field.name()).writeByte(operator.number());
+        ValueForm.writeAll(values, out);
+      }
+      case Condition.Related related -> write(RELATED, related, out);
+      case Condition.Unrelated(var related) -> write(UNRELATED, related, out);
+    }
+  }
+
+  private static void writeAll(int kind, List<Condition> conditions, StateWriter out) {
+    out.writeByte(kind).writeInt(conditions.size());
+    for (Condition each : conditions) write(each, out);
+  }
+
+  private static void write(int kind, Condition.Related related, StateWriter out) {
+    out.writeByte(kind).writeText(related.entity().path());
+    out.writeText(related.theirs().name()).writeText(related.ours().name());
+    write(related.condition(), out);
+  }
+
+  private static Condition condition(Entity entity, StateReader in, int depth) {
+    if (depth > MAX_DEPTH)
+      throw new CorruptStateException("Expected conditions within %d others".formatted(MAX_DEPTH));
+    int kind = in.readByte();
+    return switch (kind) {
+      case ALL -> new Condition.All(conditions(entity, in, depth));
+      case ANY -> new Condition.Any(conditions(entity, in, depth));
+      case COMPARE ->
+          new Condition.Compare(
+              field(entity, in.readText()),
+              Numbered.of(in.readByte(), Operator.values()),
+              ValueForm.readAll(in));
+      case RELATED -> related(entity, in, depth);
+      case UNRELATED -> new Condition.Unrelated(related(entity, in, depth));
+      default -> throw new CorruptStateException("Expected a condition, but it is " + kind);
+    };
+  }
+
+  private static List<Condition> conditions(Entity entity, StateReader in, int depth) {
+    var conditions = new Condition[in.readCount()];
+    for (int i = 0; i < conditions.length; i++) conditions[i] = condition(entity, in, depth + 1);
+    return List.of(conditions);
+  }
+
+  private static Condition.Related related(Entity entity, StateReader in, int depth) {
+    Entity other = entity(in);
+    Field theirs = field(other, in.readText());
+    Field ours = field(entity, in.readText());
+    return new Condition.Related(other, theirs, ours, condition(other, in, depth + 1));
+  }
+
+  // ---- parts
+
+  private static void write(Cursor cursor, StateWriter out) {
+    out.writeBoolean(cursor != null);
+    if (cursor == null) return;
+    ValueForm.writeAll(cursor.values(), out);
+    out.writeLong(cursor.id());
+  }
+
+  private static Cursor cursor(StateReader in) {
+    return in.readBoolean() ? new Cursor(ValueForm.readAll(in), in.readLong()) : null;
+  }
+
+  private static Entity entity(StateReader in) {
+    String path = in.readText();
+    for (Entity entity : Entity.values()) if (entity.path().equals(path)) return entity;
+    throw new CorruptStateException(
+        "Expected something that this version can search for, but it is '%s'".formatted(path));
+  }
+
+  private static Field field(Entity entity, String name) {
+    try {
+      return entity.field(name);
+    } catch (IllegalArgumentException e) {
+      throw new CorruptStateException(e.getMessage());
+    }
+  }
+}

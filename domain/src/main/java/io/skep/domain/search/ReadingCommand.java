@@ -1,0 +1,107 @@
+package io.skep.domain.search;
+
+import io.skep.domain.cluster.Destination;
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.store.Numbered;
+
+/// What gateways and brokers ask of what happened on a partition. It never reaches the log: the
+/// broker that is asked answers by itself.
+public sealed interface ReadingCommand extends Command {
+
+  /// @param query see [QueryForm]
+  record QueryHistory(int partitionId, byte[] query) implements ReadingCommand {
+    private static final CommandKind KIND =
+        CommandKind.<QueryHistory>to(
+            null, null, command -> new Destination.Fixed(command.partitionId()));
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// A replica lacks records that others have: it was away, and a snapshot has taken the place of
+  /// the log that would have made them.
+  ///
+  /// @param after position behind which they are missing
+  /// @param upTo position up to which they are
+  /// @param skippedBytes of the answer that has come already
+  record ReadRecords(int partitionId, long after, long upTo, int skippedBytes)
+      implements ReadingCommand {
+    private static final CommandKind KIND =
+        CommandKind.<ReadRecords>to(
+            null, null, command -> new Destination.Fixed(command.partitionId()));
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Asks to be told when process instances change. Answered with [Changes], after some seconds
+  /// also if nothing does.
+  ///
+  /// @param after position up to which changes are known; -1 to begin
+  record AwaitChanges(int partitionId, long after) implements ReadingCommand {
+    private static final CommandKind KIND =
+        CommandKind.<AwaitChanges>to(
+            null, null, command -> new Destination.Fixed(command.partitionId()));
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Has the leader of the first partition, which takes backups, do something about them. Answered
+  /// with [io.skep.domain.engine.Answer.BackupsRead].
+  ///
+  /// @param backupId 0 to list all
+  record ManageBackups(Wish wish, long backupId) implements ReadingCommand {
+    private static final CommandKind KIND =
+        CommandKind.to(null, null, _ -> new Destination.Fixed(Routing.DEPLOYMENT_PARTITION));
+
+    /// What is to be done.
+    public enum Wish implements Numbered {
+      LIST(1),
+      FIND(2),
+      TAKE(3),
+      DELETE(4);
+
+      private final int number;
+
+      Wish(int number) {
+        this.number = number;
+      }
+
+      @Override
+      public int number() {
+        return number;
+      }
+    }
+
+    @Override
+    public int partitionId() {
+      return Routing.DEPLOYMENT_PARTITION;
+    }
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  int partitionId();
+
+  /// Refuses it: whoever sent it past the history has made a mistake.
+  static void process(ReadingCommand command, Turn turn) {
+    turn.reject(
+        Rejection.Reason.INVALID_STATE,
+        "Expected the history to answer a query, but partition %d has run it as a command"
+            .formatted(command.partitionId()));
+  }
+}

@@ -1,0 +1,100 @@
+package io.skep.domain.search;
+
+import io.skep.domain.engine.store.CorruptStateException;
+import io.skep.domain.engine.store.StateReader;
+import io.skep.domain.engine.store.StateWriter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+
+/// What queries have found as bytes, between members. Fields go by their names: what one of them
+/// does not know is left out, or `null`.
+public final class ResultForm {
+  /// For what stands around a hit and at the end.
+  private static final int ROOM_BYTES = 16;
+
+  private ResultForm() {}
+
+  /// Writes hits as long as there is room, one at least, and says whether some were left out.
+  ///
+  /// @param maxBytes that it may take, unless a single hit is larger
+  public static byte[] write(Search search, Hits hits, int maxBytes) {
+    var out = new StateWriter();
+    out.writeInt(search.entity().fields().size());
+    for (Field field : search.entity().fields()) out.writeText(field.name());
+    out.writeLong(hits.total()).writeBoolean(hits.isTotalOpen());
+    // What is next to the cursor comes first, for it must not be left out.
+    boolean isBackwards = search.page().before() != null;
+    out.writeBoolean(isBackwards);
+    int count = 0;
+    var one = new StateWriter();
+    for (Hit hit : isBackwards ? hits.hits().reversed() : hits.hits()) {
+      one.clear();
+      one.writeLong(hit.id());
+      for (Object value : hit.values()) ValueForm.write(value, one);
+      if (count > 0 && out.size() + one.size() + ROOM_BYTES > maxBytes) break;
+      out.writeBoolean(true).writeBytes(one.toBytes());
+      count++;
+    }
+    out.writeBoolean(false).writeBoolean(hits.isCut() || count < hits.hits().size());
+    return out.toBytes();
+  }
+
+  /// @throws CorruptStateException if it is something else
+  public static Hits readHits(Entity entity, byte[] bytes) {
+    var in = StateReader.ofPeer(bytes);
+    var fields = new Field[in.readCount()];
+    for (int i = 0; i < fields.length; i++) fields[i] = known(entity, in.readText());
+    long total = in.readLong();
+    boolean isTotalOpen = in.readBoolean();
+    boolean isBackwards = in.readBoolean();
+    List<Hit> hits = new ArrayList<>();
+    while (in.readBoolean()) hits.add(hit(entity, fields, StateReader.ofPeer(in.readBytes())));
+    if (isBackwards) Collections.reverse(hits);
+    return new Hits(hits, total, isTotalOpen, in.readBoolean());
+  }
+
+  private static Field known(Entity entity, String name) {
+    for (Field field : entity.fields()) if (field.name().equals(name)) return field;
+    return null;
+  }
+
+  private static Hit hit(Entity entity, Field[] fields, StateReader in) {
+    long id = in.readLong();
+    var values = new Object[entity.fields().size()];
+    for (Field field : fields) {
+      Object value = ValueForm.read(in);
+      if (field == null) continue;
+      if (!field.type().has(value)) {
+        throw new CorruptStateException(
+            "Expected a value of '%s', but it is a %s"
+                .formatted(field, value.getClass().getSimpleName()));
+      }
+      values[field.index()] = value;
+    }
+    for (Field field : entity.fields())
+      if (field.type() == FieldType.TEXTS && values[field.index()] == null)
+        values[field.index()] = List.of();
+    return new Hit(id, Arrays.asList(values));
+  }
+
+  public static byte[] write(List<Tally.Group> groups) {
+    var out = new StateWriter();
+    out.writeInt(groups.size());
+    for (Tally.Group group : groups) {
+      ValueForm.writeAll(group.values(), out);
+      out.writeLong(group.count());
+    }
+    return out.toBytes();
+  }
+
+  /// @throws CorruptStateException if it is something else
+  public static List<Tally.Group> readGroups(byte[] bytes) {
+    var in = StateReader.ofPeer(bytes);
+    var groups = new Tally.Group[in.readCount()];
+    for (int i = 0; i < groups.length; i++)
+      groups[i] = new Tally.Group(ValueForm.readAll(in), in.readLong());
+    return List.of(groups);
+  }
+}

@@ -1,0 +1,21 @@
+package io.skep.domain.search;
+
+import java.util.List;
+
+/// Counts the items that fulfil a condition, in groups of equal values.
+///
+/// @param by whose values make the groups, one or more; not with [Use#DETAIL]
+/// @param distinct counts the different values of this field instead of the items, or `null`
+public record Tally(Entity entity, Condition condition, List<Field> by, Field distinct)
+    implements Query {
+
+  /// The same with another condition.
+  public Tally with(Condition condition) {
+    return new Tally(entity, condition, by, distinct);
+  }
+
+  /// How many there are in one group.
+  ///
+  /// @param values of the fields in `by`, `null` where there is none
+  public record Group(List<Object> values, long count) {}
+}

@@ -1,0 +1,3 @@
+/// What users ask of the history of their processes, as plain values: which [Entity], a [Search]
+/// with its [Condition] and its [Page], and the [Hits]; or a [Tally] and its groups.
+package io.skep.domain.search;

@@ -1,0 +1,334 @@
+package io.skep.domain.engine;
+
+import static io.skep.domain.engine.EngineFixture.assertRejected;
+import static io.skep.domain.engine.EngineFixture.json;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.deployment.Binding;
+import io.skep.domain.engine.element.Listener;
+import io.skep.domain.engine.element.PartKind;
+import io.skep.domain.engine.element.task.Assignment;
+import io.skep.domain.engine.element.task.LinkedFile;
+import io.skep.domain.engine.instance.ModificationCommand.Activation;
+import io.skep.domain.engine.instance.ModificationCommand.Mapping;
+import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
+import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.instance.ModificationCommand.ScopeVariables;
+import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.expression.ProcessReader.Readable;
+import io.skep.domain.expression.StaticText;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Commands in a log of logic version 1 do what they did when it was written.
+class FormerLogicTest {
+  private final EngineFixture partition = new EngineFixture();
+
+  @BeforeEach
+  void followTheFirst() {
+    partition.follow(1);
+  }
+
+  @Test
+  void shouldPassOverWhoListensToAnEventThatAGatewayHasWaitedFor() {
+    // given
+    partition.deploy(
+        ModelBuilder.process("race")
+            .start("start")
+            .firstOf("first")
+            .waitFor("paid", Events.signal("paid"))
+            .heardBy(JobKind.START_LISTENER, "audit")
+            .task("after")
+            .at("first")
+            .waitFor("late", Events.signal("late")));
+    partition.create("race");
+
+    // when
+    partition.broadcast("paid", "{}");
+
+    // then
+    assertEquals(0, partition.activate("audit", 1).size());
+    assertEquals(1, partition.activate("after", 1).size());
+  }
+
+  @Test
+  void shouldSayWhatStopsAnElementInTheWordsOfThen() {
+    // given
+    partition.deploy(
+        ModelBuilder.process("order")
+            .start("start")
+            .waitFor("paid", Events.message("payment", "key"))
+            .end("end"));
+
+    // when
+    partition.create("order", "{\"key\":true}");
+
+    // then
+    assertEquals(
+        "Expected the correlation key 'key' to be a string or a whole number, but: Expected result of the expression 'key' to be 'STRING', but was 'BOOLEAN'.",
+        partition.incident().message());
+  }
+
+  @Test
+  void shouldGoOnByTheNewestLogicWithWhatWasLeft() {
+    // given
+    partition.deploy(
+        ModelBuilder.process("race")
+            .start("start")
+            .firstOf("first")
+            .waitFor("paid", Events.signal("paid"))
+            .heardBy(JobKind.START_LISTENER, "audit")
+            .task("after")
+            .at("first")
+            .waitFor("late", Events.signal("late")));
+    partition.create("race");
+    partition.limitFollowUps(0);
+    partition.broadcast("paid", "{}");
+    partition.limitFollowUps(Engine.MAX_FOLLOW_UPS);
+
+    // when
+    partition.follow(Engine.LOGIC_VERSION);
+    int turns = partition.settle();
+
+    // then
+    assertEquals(1, turns);
+    assertEquals(1, partition.activate("audit", 1).size());
+  }
+
+  @Test
+  void shouldTellListenersNothingOfTheModel() {
+    // given
+    var listener =
+        new Listener(
+            JobKind.START_LISTENER,
+            StaticText.string("audit"),
+            StaticText.of("3"),
+            json("{\"a\":\"b\"}"));
+    partition.deploy(ModelBuilder.process("order").start("start").task("work").heardBy(listener));
+
+    // when
+    partition.create("order");
+
+    // then
+    assertEquals("{}", partition.activate("audit").customHeaders().toString());
+  }
+
+  @Test
+  void shouldSetVariablesOfATaskWithoutAsking() {
+    // given
+    partition.deploy(task(JobKind.UPDATING_LISTENER));
+    partition.create("order");
+    long task = partition.element("ask").key();
+
+    // when
+    Answer answer = partition.setLocalVariables(task, "{\"a\":1}");
+
+    // then
+    assertInstanceOf(Answer.Done.class, answer);
+    assertEquals("{\"a\":1}", partition.variables(task));
+    assertEquals(0, partition.activate("check", 1).size());
+  }
+
+  @Test
+  void shouldShowListenersOfATaskWhatIsThere() {
+    // given
+    partition.deploy(task(JobKind.COMPLETING_LISTENER));
+    partition.create("order", "{\"a\":1}");
+    long task = partition.element("ask").part(PartKind.USER_TASK);
+
+    // when
+    partition.process(new CompleteUserTask(task, json("{\"a\":2}"), ""));
+
+    // then
+    assertEquals("{\"a\":1}", partition.activate("check").variables().toString());
+  }
+
+  @Test
+  void shouldFailIfTheProcessIsNamedOnceSomethingWasBegunInIt() {
+    // given
+    long instance = createNested();
+
+    // when
+    Answer answer =
+        partition
+            .process(modification(instance, activation("first", -1), activation("first", instance)))
+            .answer();
+
+    // then
+    assertRejected(Reason.PROCESSING_ERROR, answer);
+    assertEquals(1, partition.elements("first").size());
+  }
+
+  @Test
+  void shouldForgetVariablesOfTheProcessOnceSomethingWasBegunInIt() {
+    // given
+    long instance = createNested();
+    modify(instance, activation("inner", -1));
+
+    // when
+    var variables = List.of(new ScopeVariables("", json("{\"a\":1}")));
+    modify(instance, activation("first", -1), new Activation("inner", -1, variables));
+
+    // then
+    assertEquals(2, partition.elements("inner").size());
+    assertEquals("{}", partition.variables(instance));
+  }
+
+  @Test
+  void shouldFailIfAnActivationLeavesOpenWhereAnotherBelongs() {
+    // given
+    long instance = createNested();
+    modify(instance, activation("inmost", -1));
+    long sub = partition.element("sub").key();
+
+    // when
+    Answer answer =
+        partition
+            .process(modification(instance, activation("inmost", sub), activation("inmost", -1)))
+            .answer();
+
+    // then
+    assertRejected(Reason.PROCESSING_ERROR, answer);
+    assertEquals(1, partition.elements("inmost").size());
+  }
+
+  @Test
+  void shouldNotWaitAgainForWhatCouldNotBeWaitedFor() {
+    // given
+    partition.deploy(
+        ModelBuilder.process("order")
+            .start("start")
+            .task("first")
+            .subProcess("sub")
+            .start("sub-start")
+            .task("inner")
+            .endSubProcess()
+            .interruptedBy("stop", Events.message("stop", "id")));
+    long instance = partition.create("order");
+    modify(instance, activation("inner", -1));
+    partition.setVariables(instance, "{\"id\":\"7\"}");
+
+    // when
+    partition.resolve(partition.incident().key());
+
+    // then
+    assertEquals(0, partition.incidents().size());
+    assertEquals(0, partition.state().processSubscriptions().size());
+  }
+
+  @Test
+  void shouldRefuseToMigrateWhatCanBeUndone() {
+    // given
+    ModelBuilder model =
+        ModelBuilder.process("order")
+            .start("start")
+            .task("book")
+            .undoneBy("booked", "cancel")
+            .at("book")
+            .task("wait");
+    partition.deploy(model);
+    long instance = partition.create("order");
+    partition.work("book");
+    long target = partition.deploy(model).key();
+
+    // when
+    var mappings = List.of(new Mapping("wait", "wait"));
+    Answer answer =
+        partition.process(new MigrateProcessInstance(instance, target, mappings)).answer();
+
+    // then
+    assertRejected(Reason.INVALID_STATE, answer);
+  }
+
+  @Test
+  void shouldRefuseProcessesWhoseWorkersNeedFiles() {
+    // given
+    var file = new LinkedFile(StaticText.string("script"), Binding.LATEST, "RPA", "");
+    var model = ModelBuilder.process("order").start("start").task("work").linked(file).build();
+
+    // when
+    Answer answer = partition.deploy(partition.file("order.bpmn", model));
+
+    // then
+    assertRejected(Reason.INVALID_ARGUMENT, answer);
+    assertEquals(0, partition.state().processes().size());
+  }
+
+  @Test
+  void shouldRefuseProcessesWhoseListenersWaitForWhatCameLater() {
+    // given
+    var model =
+        ModelBuilder.process("order")
+            .processHeardBy(JobKind.CANCEL_LISTENER, "refund")
+            .start("start")
+            .build();
+
+    // when
+    Answer answer = partition.deploy(partition.file("order.bpmn", model));
+
+    // then
+    assertRejected(Reason.INVALID_ARGUMENT, answer);
+  }
+
+  @Test
+  void shouldDeployWhatIsObjectedToAndRefuseWhatCameLater() {
+    // given
+    var models = List.of(ModelBuilder.process("order").start("start").build());
+
+    // then
+    Answer later = partition.deploy(partition.file("a.bpmn", new Readable(models, "", true)));
+    assertRejected(Reason.INVALID_ARGUMENT, later);
+    var objected = partition.file("a.bpmn", new Readable(models, "nobody publishes it", false));
+    assertInstanceOf(Answer.ResourcesDeployed.class, partition.deploy(objected));
+
+    // when
+    partition.follow(Engine.LOGIC_VERSION);
+
+    // then
+    Answer refused = partition.deploy(objected);
+    assertRejected(Reason.INVALID_ARGUMENT, refused);
+    assertTrue(refused.toString().contains("'a.bpmn': nobody publishes it"), refused::toString);
+  }
+
+  private static ModelBuilder task(JobKind listener) {
+    return ModelBuilder.process("order")
+        .start("start")
+        .userTask("ask", new Assignment(null, null, null, null, null, null, null))
+        .heardBy(listener, "check");
+  }
+
+  /// At its first task, before a sub-process that has another in it.
+  private long createNested() {
+    partition.deploy(
+        ModelBuilder.process("order")
+            .start("start")
+            .task("first")
+            .subProcess("sub")
+            .start("sub-start")
+            .task("inner")
+            .subProcess("deep")
+            .start("deep-start")
+            .task("inmost")
+            .endSubProcess()
+            .endSubProcess());
+    return partition.create("order");
+  }
+
+  private static Activation activation(String elementId, long ancestorKey) {
+    return new Activation(elementId, ancestorKey, List.of());
+  }
+
+  private static ModifyProcessInstance modification(long instance, Activation... activations) {
+    return new ModifyProcessInstance(instance, List.of(activations), List.of());
+  }
+
+  private void modify(long instance, Activation... activations) {
+    assertInstanceOf(
+        Answer.Done.class, partition.process(modification(instance, activations)).answer());
+  }
+}

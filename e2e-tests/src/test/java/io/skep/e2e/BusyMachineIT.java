@@ -1,0 +1,61 @@
+package io.skep.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A machine that lets nobody run for a while. Leaders that live keep their lead.
+@Tag("slow")
+class BusyMachineIT {
+  private static final int PAUSES = 20;
+  private static final Pattern TERM = Pattern.compile("\"term\"\\s*:\\s*(\\d+)");
+
+  /// Longer than the shortest time-out, and at times than the longest.
+  private static final int LEAST_MS = 350;
+
+  private static final int MOST_MS = 900;
+
+  @TempDir static Path directory;
+
+  @Test
+  void shouldKeepItsLeadersWhenAllBrokersStandStill() {
+    var random = new Random(7);
+    try (var cluster = Cluster.start(directory);
+        var client = cluster.client()) {
+      // given
+      cluster.awaitRest(client);
+      SkepProcess.pause(1_000);
+      List<String> before = terms(cluster);
+
+      // when
+      for (int i = 0; i < PAUSES; i++) {
+        cluster.brokers.forEach(SkepProcess::suspend);
+        SkepProcess.pause(LEAST_MS + random.nextInt(MOST_MS - LEAST_MS));
+        cluster.brokers.forEach(SkepProcess::resume);
+        SkepProcess.pause(300 + random.nextInt(300));
+      }
+
+      // then
+      assertEquals(before, terms(cluster), cluster::logs);
+    }
+  }
+
+  /// Each election has a new one.
+  private static List<String> terms(Cluster cluster) {
+    var terms = new ArrayList<String>();
+    for (SkepProcess broker : cluster.brokers) {
+      String page = broker.page("/actuator/partitions").body();
+      TERM.matcher(page).results().map(MatchResult::group).forEach(terms::add);
+    }
+    assertEquals(Cluster.BROKERS * Cluster.PARTITIONS, terms.size());
+    return terms;
+  }
+}

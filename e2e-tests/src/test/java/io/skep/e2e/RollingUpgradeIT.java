@@ -1,0 +1,87 @@
+package io.skep.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.camunda.zeebe.client.ZeebeClient;
+import io.camunda.zeebe.client.api.command.ClientStatusException;
+import io.grpc.Status;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A cluster of a former version goes on while its brokers are upgraded, one after the other.
+/// `.ci/former` builds that version.
+@Tag("slow")
+@EnabledIfSystemProperty(named = "skep.former", matches = ".+")
+class RollingUpgradeIT {
+  private static final Path FORMER = Path.of(System.getProperty("skep.former", ""));
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  @TempDir Path directory;
+
+  @Test
+  void shouldGoOnWhileBrokersAreUpgraded() throws Exception {
+    // given
+    try (var cluster =
+            new Cluster(directory).withGateway(0).with(broker -> broker.of(FORMER)).start();
+        var client = cluster.client();
+        var load = new Load(cluster.client()).withLetters().start()) {
+      awaitMore(load, cluster);
+
+      // when
+      for (SkepProcess broker : cluster.brokers) {
+        assertEquals(0, broker.terminate());
+        broker.of(SkepProcess.home()).start();
+        awaitMore(load, cluster);
+
+        // then
+        if (broker != cluster.brokers.getLast()) assertWaitsForUpgrade(client);
+      }
+      awaitDeployment(client, cluster);
+      load.check();
+    }
+  }
+
+  /// More than what can have been on its way.
+  private static void awaitMore(Load load, Cluster cluster) {
+    int before = load.createdCount();
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (load.createdCount() < before + 50) {
+      assertTrue(System.nanoTime() < deadline, () -> "nothing is created\n" + cluster.logs());
+      SkepProcess.pause(50);
+    }
+  }
+
+  /// Some leader may still be a former version, which takes what it knows.
+  private static void assertWaitsForUpgrade(ZeebeClient client) {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (System.nanoTime() < deadline) {
+      try {
+        Models.deploy(client, Models.oneTask("early", "early"));
+      } catch (ClientStatusException e) {
+        if (Load.isOutage(e)) continue;
+        assertEquals(Status.Code.FAILED_PRECONDITION, e.getStatusCode(), e.getMessage());
+        assertTrue(e.getMessage().contains("upgrade"), e.getMessage());
+        return;
+      }
+      SkepProcess.pause(500);
+    }
+  }
+
+  private static void awaitDeployment(ZeebeClient client, Cluster cluster) {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (true) {
+      try {
+        Models.deploy(client, Models.oneTask("late", "late"));
+        return;
+      } catch (ClientStatusException e) {
+        if (System.nanoTime() > deadline) throw new AssertionError(cluster.logs(), e);
+      }
+      SkepProcess.pause(200);
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package io.skep.gateway;
+
+import dagger.Binds;
+import dagger.Module;
+import io.skep.port.in.Batches;
+import io.skep.port.in.ChangeWatch;
+import io.skep.port.in.ClusterClock;
+import io.skep.port.in.ClusterPurge;
+import io.skep.port.in.CommandGateway;
+import io.skep.port.in.GatewaySettings;
+import io.skep.port.in.JobActivation;
+import io.skep.port.in.JobStreaming;
+import io.skep.port.in.ProcessTestSettings;
+import io.skep.port.in.Reading;
+import io.skep.port.in.TopologyQuery;
+
+/// What a gateway offers. Needs [GatewaySettings], [ProcessTestSettings] and the ports
+/// BrokerClient, Membership, Scheduler, Clock and GatewayMetrics.
+@Module(includes = LeaderCallsModule.class)
+public interface GatewayUseCasesModule {
+
+  @Binds
+  CommandGateway commandGateway(CommandGatewayUseCase useCase);
+
+  @Binds
+  JobActivation jobActivation(JobActivationUseCase useCase);
+
+  @Binds
+  JobStreaming jobStreaming(JobStreamingUseCase useCase);
+
+  @Binds
+  Batches batches(BatchesUseCase useCase);
+
+  @Binds
+  Reading reading(ReadingUseCase useCase);
+
+  @Binds
+  ChangeWatch changes(ChangeWatchUseCase useCase);
+
+  @Binds
+  ClusterClock clusterClock(ClusterClockUseCase useCase);
+
+  @Binds
+  ClusterPurge clusterPurge(ClusterPurgeUseCase useCase);
+
+  @Binds
+  TopologyQuery topologyQuery(TopologyQueryUseCase useCase);
+}

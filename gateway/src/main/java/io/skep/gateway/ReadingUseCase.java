@@ -1,0 +1,222 @@
+package io.skep.gateway;
+
+import io.skep.domain.cluster.Topology;
+import io.skep.domain.engine.Answer.HistoryRead;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.store.CorruptStateException;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Hit;
+import io.skep.domain.search.HitOrder;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.PageMerge;
+import io.skep.domain.search.PartitionChoice;
+import io.skep.domain.search.Query;
+import io.skep.domain.search.QueryForm;
+import io.skep.domain.search.ReadingCommand.QueryHistory;
+import io.skep.domain.search.ResultForm;
+import io.skep.domain.search.Search;
+import io.skep.domain.search.Tally;
+import io.skep.port.in.CommandGateway;
+import io.skep.port.in.GatewaySettings;
+import io.skep.port.in.Reading;
+import io.skep.port.in.ReadingException;
+import io.skep.port.out.Clock;
+import io.skep.port.out.Membership;
+import io.skep.port.out.Reply;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+@Singleton
+final class ReadingUseCase implements Reading {
+  /// A page of more texts than this ends early.
+  private static final int MAX_PAGE_CHARS = 32 * 1024 * 1024;
+
+  private final CommandGateway gateway;
+  private final Membership membership;
+  private final TopologyWatch watch;
+  private final Clock clock;
+  private final GatewaySettings settings;
+
+  @Inject
+  ReadingUseCase(
+      CommandGateway gateway,
+      Membership membership,
+      TopologyWatch watch,
+      Clock clock,
+      GatewaySettings settings) {
+    this.gateway = gateway;
+    this.membership = membership;
+    this.watch = watch;
+    this.clock = clock;
+    this.settings = settings;
+  }
+
+  @Override
+  public CompletionStage<Hits> search(Search search, long patienceMs) {
+    var patience = new Patience(patienceMs);
+    return partitions(search, patience)
+        .thenCompose(
+            partitions -> merge(new PageMerge(search, partitions, MAX_PAGE_CHARS), patience));
+  }
+
+  /// Asks partitions round by round until the page is complete. One round is usually enough.
+  private CompletionStage<Hits> merge(PageMerge merge, Patience patience) {
+    List<PageMerge.Ask> asks = merge.next();
+    if (asks.isEmpty()) return CompletableFuture.completedFuture(merge.result());
+    var answers = new ArrayList<CompletableFuture<Hits>>();
+    for (PageMerge.Ask ask : asks) {
+      Function<byte[], Hits> reader = result -> ResultForm.readHits(ask.search().entity(), result);
+      answers.add(ask(ask.partitionId(), ask.search(), patience, reader));
+    }
+    return all(answers)
+        .thenCompose(
+            found -> {
+              for (int i = 0; i < found.size(); i++)
+                merge.accept(asks.get(i).partitionId(), found.get(i));
+              return merge(merge, patience);
+            });
+  }
+
+  @Override
+  public CompletionStage<Optional<Hit>> get(Entity entity, Object key, long patienceMs) {
+    return search(Search.one(entity, key), patienceMs)
+        .thenApply(hits -> hits.hits().stream().findFirst());
+  }
+
+  @Override
+  public CompletionStage<List<Tally.Group>> count(Tally tally, long patienceMs) {
+    var patience = new Patience(patienceMs);
+    return partitions(tally, patience)
+        .thenCompose(
+            partitions -> {
+              var answers = new ArrayList<CompletableFuture<List<Tally.Group>>>();
+              for (int partition : partitions)
+                answers.add(ask(partition, tally, patience, ResultForm::readGroups));
+              return all(answers);
+            })
+        .thenApply(ReadingUseCase::sum);
+  }
+
+  private static List<Tally.Group> sum(List<List<Tally.Group>> ofPartitions) {
+    Map<List<Object>, Long> counts = new HashMap<>();
+    for (List<Tally.Group> groups : ofPartitions)
+      for (Tally.Group group : groups) counts.merge(group.values(), group.count(), Long::sum);
+    Comparator<List<Object>> byValues =
+        (a, b) -> {
+          int order = 0;
+          for (int i = 0; order == 0 && i < a.size(); i++)
+            order = HitOrder.compareValues(a.get(i), b.get(i));
+          return order;
+        };
+    return counts.entrySet().stream()
+        .sorted(Map.Entry.comparingByKey(byValues))
+        .map(each -> new Tally.Group(each.getKey(), each.getValue()))
+        .toList();
+  }
+
+  /// All answers in order, or the first failure.
+  private static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> answers) {
+    return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+        .thenApply(_ -> answers.stream().map(CompletableFuture::join).toList());
+  }
+
+  // ---- partitions
+
+  /// Whom to ask, once it is known how many there are.
+  private CompletableFuture<List<Integer>> partitions(Query query, Patience patience) {
+    var partitions = new CompletableFuture<List<Integer>>();
+    awaitPartitions(query, patience, partitions);
+    return partitions;
+  }
+
+  private void awaitPartitions(
+      Query query, Patience patience, CompletableFuture<List<Integer>> partitions) {
+    Topology topology = membership.topology();
+    if (topology.partitionCount() > 0)
+      partitions.complete(PartitionChoice.of(query, topology.partitionCount()));
+    else if (patience.leftMs() > 0)
+      watch.await(topology, patience.leftMs(), () -> awaitPartitions(query, patience, partitions));
+    else
+      partitions.completeExceptionally(
+          refused(
+              new Reply.Refused(
+                  Reply.Reason.UNREACHABLE,
+                  "Expected to reach a broker, but none is known yet",
+                  -1)));
+  }
+
+  private <T> CompletableFuture<T> ask(
+      int partitionId, Query query, Patience patience, Function<byte[], T> reader) {
+    var answer = new CompletableFuture<T>();
+    var command = new QueryHistory(partitionId, QueryForm.write(query));
+    send(command, patience, reader, answer);
+    return answer;
+  }
+
+  private <T> void send(
+      QueryHistory command,
+      Patience patience,
+      Function<byte[], T> reader,
+      CompletableFuture<T> answer) {
+    gateway.send(
+        command,
+        Math.max(1, patience.leftMs()),
+        reply -> {
+          // It changes nothing, so it can be asked again where a command could not.
+          boolean isLost =
+              reply instanceof Reply.Refused refused
+                  && refused.reason() == Reply.Reason.INTERRUPTED;
+          if (isLost && patience.leftMs() > 0) send(command, patience, reader, answer);
+          else take(reply, reader, answer);
+        });
+  }
+
+  private static <T> void take(
+      Reply reply, Function<byte[], T> reader, CompletableFuture<T> answer) {
+    if (!(reply instanceof Reply.Answered(HistoryRead(byte[] result)))) {
+      answer.completeExceptionally(refused(reply));
+      return;
+    }
+    try {
+      answer.complete(reader.apply(result));
+    } catch (CorruptStateException e) {
+      answer.completeExceptionally(
+          refused(new Reply.Refused(Reply.Reason.INTERNAL, e.getMessage(), -1)));
+    }
+  }
+
+  private static ReadingException refused(Reply reply) {
+    return new ReadingException(
+        switch (reply) {
+          case Reply.Refused refused -> refused.message();
+          case Reply.Answered(Rejection rejection) -> rejection.message();
+          case Reply.Answered answered ->
+              "Expected what the history knows, but the answer is a "
+                  + answered.answer().getClass().getSimpleName();
+        },
+        reply);
+  }
+
+  /// How long somebody still waits.
+  private final class Patience {
+    private final long startNanos = clock.nanoTime();
+    private final long ms;
+
+    private Patience(long ms) {
+      this.ms = Math.min(ms, settings.requestTimeout().toMillis());
+    }
+
+    private long leftMs() {
+      return ms - (clock.nanoTime() - startNanos) / 1_000_000;
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package io.skep.gateway;
+
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Answer.Done;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
+import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.json.JsonObject;
+import io.skep.port.in.CommandGateway;
+import io.skep.port.in.GatewaySettings;
+import io.skep.port.out.FakeBrokers;
+import io.skep.port.out.FakeMembership;
+import io.skep.port.out.Reply;
+import io.skep.port.out.Reply.Reason;
+import io.skep.port.out.Reply.Refused;
+import io.skep.port.out.SimulatedTime;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A gateway that sends commands, and brokers that answer when the test says so.
+final class CommandGatewayFixture {
+  static final Command CANCEL = new CancelProcessInstance(Routing.key(2, 7));
+  static final Command CREATE =
+      new CreateProcessInstance("order", -1, 0, JsonObject.empty(), null, "<default>");
+  static final Answer DONE = new Done(1);
+
+  final SimulatedTime time = new SimulatedTime();
+  final FakeBrokers brokers = new FakeBrokers();
+  final List<Reply> replies = new ArrayList<>();
+
+  /// Of the gateway made last.
+  LeaderCallsUseCase leaders;
+
+  CommandGateway gateway(FakeMembership membership) {
+    leaders = new LeaderCallsUseCase(brokers, membership, time);
+    return new CommandGatewayUseCase(
+        leaders, membership, new TopologyWatch(membership, time), time, GatewaySettings.defaults());
+  }
+
+  List<Reason> reasons() {
+    return replies.stream().map(reply -> assertInstanceOf(Refused.class, reply).reason()).toList();
+  }
+}

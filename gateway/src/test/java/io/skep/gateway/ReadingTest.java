@@ -1,0 +1,192 @@
+package io.skep.gateway;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Answer.HistoryRead;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.search.Condition;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Hit;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.Page;
+import io.skep.domain.search.Query;
+import io.skep.domain.search.QueryForm;
+import io.skep.domain.search.ReadingCommand.QueryHistory;
+import io.skep.domain.search.ResultForm;
+import io.skep.domain.search.Search;
+import io.skep.domain.search.Tally;
+import io.skep.port.in.GatewaySettings;
+import io.skep.port.in.Reading;
+import io.skep.port.in.ReadingException;
+import io.skep.port.out.FakeBrokers;
+import io.skep.port.out.FakeMembership;
+import io.skep.port.out.MemoryHistory;
+import io.skep.port.out.Reply.Reason;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Test;
+
+class ReadingTest {
+  private static final Entity JOB = Entity.JOB;
+  private static final Search ALL =
+      new Search(JOB, Condition.ALWAYS, List.of(), Page.first(10), false);
+
+  private final CommandGatewayFixture fixture = new CommandGatewayFixture();
+  private final FakeBrokers brokers = fixture.brokers;
+  private final MemoryHistory history =
+      new MemoryHistory()
+          .put(1, JOB, job(1, 5), Map.of("jobKey", job(1, 5), "type", "pay"))
+          .put(2, JOB, job(2, 3), Map.of("jobKey", job(2, 3), "type", "pay"))
+          .put(3, JOB, job(3, 1), Map.of("jobKey", job(3, 1), "type", "ship"));
+
+  private static long job(int partition, long counter) {
+    return Routing.key(partition, counter);
+  }
+
+  private Reading reading(FakeMembership membership) {
+    return new ReadingUseCase(
+        fixture.gateway(membership),
+        membership,
+        new TopologyWatch(membership, fixture.time),
+        fixture.time,
+        GatewaySettings.defaults());
+  }
+
+  private void answer(FakeBrokers.Sent sent) {
+    Query query = QueryForm.read(assertInstanceOf(QueryHistory.class, sent.command()).query());
+    sent.answer(
+        new HistoryRead(
+            switch (query) {
+              case Search search ->
+                  ResultForm.write(
+                      search,
+                      history.search(sent.partitionId(), 0, search).toCompletableFuture().join(),
+                      1_000_000);
+              case Tally tally ->
+                  ResultForm.write(
+                      history.count(sent.partitionId(), 0, tally).toCompletableFuture().join());
+            }));
+  }
+
+  @Test
+  void shouldFindWhatIsOnAnyPartition() {
+    // given
+    Reading reading = reading(FakeMembership.withLeaders(3, 3));
+
+    // when
+    var found = reading.search(ALL, 1_000).toCompletableFuture();
+    List.copyOf(brokers.sent).forEach(this::answer);
+
+    // then
+    assertEquals(List.of(1, 2, 3), brokers.partitions());
+    Hits hits = found.join();
+    assertEquals(
+        List.of(job(1, 5), job(2, 3), job(3, 1)), hits.hits().stream().map(Hit::id).toList());
+    assertEquals(3, hits.total());
+  }
+
+  @Test
+  void shouldAskTheKeysPartitionOnly() {
+    // given
+    Reading reading = reading(FakeMembership.withLeaders(3, 3));
+
+    // when
+    var found = reading.get(JOB, job(2, 3), 1_000).toCompletableFuture();
+    brokers.sent.forEach(this::answer);
+
+    // then
+    assertEquals(List.of(2), brokers.partitions());
+    assertEquals("pay", found.join().orElseThrow().value(JOB.field("type")));
+  }
+
+  @Test
+  void shouldFindNothingUnderKeysOfNoPartition() {
+    Reading reading = reading(FakeMembership.withLeaders(3, 3));
+    for (long key : new long[] {0, 7, -1, job(4, 1)})
+      assertTrue(reading.get(JOB, key, 1_000).toCompletableFuture().join().isEmpty());
+    assertEquals(List.of(), brokers.sent);
+  }
+
+  @Test
+  void shouldAskOnePartitionForWhatAllHave() {
+    // given
+    Reading reading = reading(FakeMembership.withLeaders(3, 3));
+
+    // when
+    var unused = reading.get(Entity.PROCESS_DEFINITION, job(1, 9), 1_000);
+
+    // then
+    assertEquals(List.of(1), brokers.partitions());
+  }
+
+  @Test
+  void shouldAddUpCounts() {
+    // given
+    Reading reading = reading(FakeMembership.withLeaders(3, 3));
+    var tally = new Tally(JOB, Condition.ALWAYS, List.of(JOB.field("type")), null);
+
+    // when
+    var found = reading.count(tally, 1_000).toCompletableFuture();
+    brokers.sent.forEach(this::answer);
+
+    // then
+    assertEquals(
+        List.of(new Tally.Group(List.of("pay"), 2), new Tally.Group(List.of("ship"), 1)),
+        found.join());
+  }
+
+  @Test
+  void shouldAskAgainIfTheLeaderIsLostMeanwhile() {
+    // given
+    Reading reading = reading(FakeMembership.withLeaders(1, 1));
+
+    // when
+    var found = reading.search(ALL, 1_000).toCompletableFuture();
+    brokers.last().refuse(Reason.INTERRUPTED);
+    assertFalse(found.isDone());
+    answer(brokers.last());
+
+    // then
+    assertEquals(1, found.join().total());
+  }
+
+  @Test
+  void shouldSayWhatIsWrong() {
+    // given
+    Reading reading = reading(FakeMembership.withLeaders(1, 1));
+
+    // when
+    var found = reading.search(ALL, 1_000).toCompletableFuture();
+    brokers.last().answer(new Rejection(Rejection.Reason.INVALID_STATE, "there is no history"));
+
+    // then
+    assertEquals("there is no history", failure(found).getMessage());
+  }
+
+  @Test
+  void shouldWaitForABrokerAsLongAsTheClientDoes() {
+    // given
+    Reading reading = reading(new FakeMembership(1, 0));
+
+    // when
+    var found = reading.search(ALL, 1_000).toCompletableFuture();
+    fixture.time.pass(999);
+    assertFalse(found.isDone());
+    fixture.time.pass(1);
+
+    // then
+    assertTrue(failure(found).getMessage().contains("none is known"));
+  }
+
+  private static ReadingException failure(CompletableFuture<?> found) {
+    var failure = assertThrows(CompletionException.class, found::join);
+    return assertInstanceOf(ReadingException.class, failure.getCause());
+  }
+}

@@ -1,0 +1,129 @@
+# promtool test rules monitoring/alerts-test.yml
+rule_files: [alerts.yml]
+evaluation_interval: 30s
+tests:
+  - name: a partition without a leader, beside one that has one
+    interval: 30s
+    input_series:
+      - series: 'zeebe_gateway_topology_partition_roles{broker="0",partition="1",instance="a"}'
+        values: "3x2 0x10"
+      - series: 'zeebe_gateway_topology_partition_roles{broker="1",partition="1",instance="a"}'
+        values: "0x12"
+      - series: 'zeebe_gateway_topology_partition_roles{broker="1",partition="2",instance="a"}'
+        values: "3x12"
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: SkepPartitionWithoutLeader
+        exp_alerts: []
+      - eval_time: 4m
+        alertname: SkepPartitionWithoutLeader
+        exp_alerts:
+          - exp_labels: {severity: critical, partition: "1"}
+            exp_annotations:
+              summary: "No broker leads partition 1: its instances stand still"
+
+  - name: a disk that fills up, beside one with room
+    interval: 1m
+    input_series:
+      - series: 'disk_free_bytes{instance="a",path="/data"}'
+        values: "3000000000x10"
+      - series: 'skep_disk_watermark_bytes{instance="a",path="/data",for="processing"}'
+        values: "2000000000x10"
+      - series: 'skep_disk_watermark_bytes{instance="a",path="/data",for="replication"}'
+        values: "1000000000x10"
+      - series: 'disk_free_bytes{instance="b",path="/data"}'
+        values: "30000000000x10"
+      - series: 'skep_disk_watermark_bytes{instance="b",path="/data",for="processing"}'
+        values: "2000000000x10"
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: SkepDiskNearlyFull
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, path: /data}
+            exp_annotations:
+              summary: "/data on a has 2.794GiB left; at half of that commands are refused"
+
+  - name: a replica that stays behind
+    interval: 1m
+    input_series:
+      - series: 'atomix_partition_raft_commit_index{instance="a",partition="1"}'
+        values: "500000x10"
+      - series: 'atomix_partition_raft_commit_index{instance="b",partition="1"}'
+        values: "500000x10"
+      - series: 'atomix_partition_raft_commit_index{instance="c",partition="1"}'
+        values: "100000x10"
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: SkepReplicaBehind
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: c, partition: "1"}
+            exp_annotations:
+              summary: "c is 400000 entries behind in partition 1"
+
+  - name: back pressure on one of two partitions
+    interval: 1m
+    input_series:
+      - series: 'zeebe_received_request_count_total{instance="a",partition="1"}'
+        values: "0+6000x15"
+      - series: 'zeebe_dropped_request_count_total{instance="a",partition="1"}'
+        values: "0+600x15"
+      - series: 'zeebe_received_request_count_total{instance="a",partition="2"}'
+        values: "0+6000x15"
+      - series: 'zeebe_dropped_request_count_total{instance="a",partition="2"}'
+        values: "0+6x15"
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: SkepBackPressure
+        exp_alerts:
+          - exp_labels: {severity: warning, partition: "1"}
+            exp_annotations:
+              summary: "Partition 1 refuses more than one request in twenty"
+
+  - name: incidents that nobody resolves
+    interval: 1m
+    input_series:
+      - series: 'zeebe_incident_events_total{instance="a",partition="1",action="created"}'
+        values: "0+4x30"
+      - series: 'zeebe_incident_events_total{instance="a",partition="1",action="resolved"}'
+        values: "0+1x30"
+    alert_rule_test:
+      - eval_time: 28m
+        alertname: SkepIncidents
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "45 more incidents than a quarter of an hour ago"
+
+  - name: no backup for days
+    interval: 1h
+    input_series:
+      - series: 'skep_backup_last_completed_timestamp_seconds{instance="a"}'
+        values: "0x72"
+      - series: 'skep_backup_last_completed_timestamp_seconds{instance="b"}'
+        values: "3600x72"
+    alert_rule_test:
+      - eval_time: 47h
+        alertname: SkepBackupOld
+        exp_alerts: []
+      - eval_time: 50h
+        alertname: SkepBackupOld
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "The last backup that can be restored is 2d 1h 0m 0s old"
+
+  - name: PostgreSQL is away
+    interval: 1m
+    input_series:
+      - series: 'skep_history_move_waiting_seconds{instance="a",partition="1"}'
+        values: "0+60x20"
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: SkepHistoryNotMoved
+        exp_alerts: []
+      - eval_time: 11m
+        alertname: SkepHistoryNotMoved
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, partition: "1"}
+            exp_annotations:
+              summary: "Ended instances of partition 1 cannot leave a: its disk fills"

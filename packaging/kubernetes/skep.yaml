@@ -1,0 +1,112 @@
+# Three brokers with a gateway in each: kubectl apply -f skep.yaml
+apiVersion: v1
+kind: Service
+metadata:
+  name: skep-brokers
+  labels: {app: skep}
+spec:
+  clusterIP: None
+  # They need each other before any of them is ready.
+  publishNotReadyAddresses: true
+  selector: {app: skep}
+  ports:
+    - {name: command, port: 26501}
+    - {name: internal, port: 26502}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: skep
+  labels: {app: skep}
+spec:
+  selector: {app: skep}
+  ports:
+    - {name: grpc, port: 26500}
+    - {name: rest, port: 8080}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: skep
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app: skep}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: skep
+  labels: {app: skep}
+spec:
+  serviceName: skep-brokers
+  replicas: 3
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels: {app: skep}
+  template:
+    metadata:
+      labels: {app: skep}
+      annotations:
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "9600"
+    spec:
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1000
+        fsGroup: 1000
+        seccompProfile: {type: RuntimeDefault}
+      containers:
+        - name: broker
+          image: skep:0.1.0-SNAPSHOT
+          args: [broker]
+          env:
+            - name: ZEEBE_BROKER_CLUSTER_NODEID
+              valueFrom:
+                fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}
+            - name: POD
+              valueFrom:
+                fieldRef: {fieldPath: metadata.name}
+            - {name: ZEEBE_BROKER_NETWORK_ADVERTISEDHOST, value: $(POD).skep-brokers}
+            - {name: ZEEBE_BROKER_CLUSTER_CLUSTERSIZE, value: "3"}
+            - {name: ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT, value: "3"}
+            - {name: ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR, value: "3"}
+            - name: ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS
+              value: skep-0.skep-brokers:26502,skep-1.skep-brokers:26502,skep-2.skep-brokers:26502
+          ports:
+            - {name: grpc, containerPort: 26500}
+            - {name: command, containerPort: 26501}
+            - {name: internal, containerPort: 26502}
+            - {name: rest, containerPort: 8080}
+            - {name: monitoring, containerPort: 9600}
+          startupProbe:
+            httpGet: {path: /startup, port: monitoring}
+            periodSeconds: 2
+            failureThreshold: 150
+          readinessProbe:
+            httpGet: {path: /ready, port: monitoring}
+            periodSeconds: 5
+          livenessProbe:
+            httpGet: {path: /actuator/health/liveness, port: monitoring}
+            periodSeconds: 10
+            failureThreshold: 6
+          resources:
+            requests: {cpu: "1", memory: 1Gi}
+            limits: {memory: 1Gi}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - name: tmp
+          emptyDir: {}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 20Gi}

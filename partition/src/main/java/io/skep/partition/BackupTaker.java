@@ -1,0 +1,66 @@
+package io.skep.partition;
+
+import io.skep.port.out.BackupStore;
+import io.skep.port.out.OperatorLog;
+import io.skep.port.out.PartitionCopy;
+import io.skep.port.out.PartitionLog;
+import io.skep.port.out.RecordSink;
+import java.io.IOException;
+import java.util.Optional;
+
+/// Stores what a partition holds as of the marks in its log, where this broker leads it.
+final class BackupTaker {
+  private final int partitionId;
+  private final Optional<BackupStore> store;
+  private final RecordSink records;
+  private final OperatorLog log;
+
+  /// The last backup that was marked. Of the thread that applies entries.
+  private long marked;
+
+  BackupTaker(int partitionId, PartitionEnvironment environment) {
+    this.partitionId = partitionId;
+    this.store = environment.backups();
+    this.records = environment.records();
+    this.log = environment.log();
+  }
+
+  /// Takes note of the last backup that the log has marked.
+  ///
+  /// @return whether it is another than before
+  boolean notice(long backupId) {
+    boolean isNew = backupId != marked;
+    marked = backupId;
+    return isNew;
+  }
+
+  /// Begins to store the partition. Does not wait for it.
+  ///
+  /// @param index of the log entry with the mark, which is committed
+  /// @param position of the last record of that entry
+  void take(long backupId, long index, long position, PartitionLog partition) {
+    if (store.isEmpty()) return;
+    if (!store.get().isOpen()) {
+      log.warn(
+          "Expected a store for partition %d of backup %d, but this broker has none: set zeebe.broker.data.backup.* on all brokers"
+              .formatted(partitionId, backupId));
+      return;
+    }
+    // At once: the log behind the last snapshot does not stay for ever.
+    Thread.ofPlatform()
+        .daemon()
+        .name("backup-%d-%d".formatted(partitionId, backupId))
+        .start(() -> store(backupId, index, position, partition));
+  }
+
+  private void store(long backupId, long index, long position, PartitionLog partition) {
+    try {
+      PartitionCopy.Addition recordFiles =
+          directory -> records.copy(partitionId, position, directory);
+      store.get().store(backupId, partitionId, position, () -> partition.copy(index, recordFiles));
+      log.info("Partition %d is in backup %d".formatted(partitionId, backupId));
+    } catch (IOException | RuntimeException e) {
+      log.error("Expected partition %d to be in backup %d".formatted(partitionId, backupId), e);
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package io.skep.partition;
+
+import dagger.Binds;
+import dagger.BindsOptionalOf;
+import dagger.Module;
+import dagger.Provides;
+import io.skep.domain.expression.ProcessReader;
+import io.skep.port.in.Backups;
+import io.skep.port.in.ClusterPlan;
+import io.skep.port.in.DiskRoom;
+import io.skep.port.in.DiskSettings;
+import io.skep.port.in.LeaderCalls;
+import io.skep.port.in.Node;
+import io.skep.port.in.PartitionCommands;
+import io.skep.port.in.PartitionSettings;
+import io.skep.port.in.PartitionStatuses;
+import io.skep.port.out.BackupStore;
+import io.skep.port.out.BrokerClient;
+import io.skep.port.out.Clock;
+import io.skep.port.out.History;
+import io.skep.port.out.HistoryFeed;
+import io.skep.port.out.LogCodec;
+import io.skep.port.out.Membership;
+import io.skep.port.out.OperatorLog;
+import io.skep.port.out.PartitionMetrics;
+import io.skep.port.out.RecordSink;
+import io.skep.port.out.Scheduler;
+import jakarta.inject.Provider;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import java.util.Set;
+
+/// What a broker offers. Needs [PartitionSettings], [DiskSettings], [LeaderCalls] and the ports
+/// PartitionLogs, LogCodec, BrokerClient, Membership, Scheduler, Clock, PartitionMetrics,
+/// RecordSink (any number of them), HistoryFeed, DataDisk, HeapMemory and OperatorLog, and the
+/// languages' ProcessReader.
+@Module(includes = BrokerStatusModule.class)
+public interface BrokerUseCasesModule {
+  @Binds
+  Node node(BrokerUseCase useCase);
+
+  @Binds
+  PartitionCommands partitionCommands(BrokerUseCase useCase);
+
+  @Binds
+  PartitionStatuses partitionStatuses(BrokerUseCase useCase);
+
+  @Binds
+  DiskRoom diskRoom(DiskRoomUseCase useCase);
+
+  @Binds
+  ClusterPlan clusterPlan(BrokerUseCase useCase);
+
+  @BindsOptionalOf
+  History history();
+
+  @BindsOptionalOf
+  BackupStore backupStore();
+
+  @BindsOptionalOf
+  Backups backups();
+
+  @Provides
+  @Singleton
+  static PartitionEnvironment environment(
+      PartitionSettings settings,
+      ProcessReader reader,
+      LogCodec codec,
+      Clock clock,
+      Scheduler scheduler,
+      Membership membership,
+      Provider<LeaderCalls> leaders,
+      Provider<BrokerClient> brokers,
+      PartitionMetrics metrics,
+      Set<RecordSink> records,
+      HistoryFeed feed,
+      DiskRoomUseCase disk,
+      HeapRoom heap,
+      OperatorLog log,
+      Optional<History> history,
+      Optional<BackupStore> backups,
+      Optional<Provider<Backups>> backupCalls) {
+    return new PartitionEnvironment(
+        settings,
+        reader,
+        codec,
+        clock,
+        scheduler,
+        membership,
+        leaders,
+        brokers,
+        metrics,
+        RecordSinks.of(records),
+        feed,
+        disk,
+        heap,
+        log,
+        history,
+        backups,
+        backupCalls);
+  }
+}

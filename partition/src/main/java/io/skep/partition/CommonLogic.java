@@ -1,0 +1,53 @@
+package io.skep.partition;
+
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
+import io.skep.port.out.LogCodec;
+import io.skep.port.out.Membership;
+
+/// The behaviour of the engine for which a leader writes its entries: the newest one that all
+/// brokers know. So a cluster goes on while it is upgraded, one broker after the other; what older
+/// ones could not run, or might run in another way, has to wait until the last one is done.
+final class CommonLogic {
+  private static final int FIRST = 1;
+
+  private final Membership membership;
+  private final LogCodec codec;
+
+  /// The newest one that has had a part in the partition's state; 0 if none has.
+  private volatile int acted;
+
+  CommonLogic(Membership membership, LogCodec codec) {
+    this.membership = membership;
+    this.codec = codec;
+  }
+
+  /// Takes what the state says, which never goes back: all who have the log know that behaviour.
+  void acted(int logicVersion) {
+    if (logicVersion != acted) acted = logicVersion;
+  }
+
+  int version() {
+    int newest = acted;
+    if (newest == Engine.LOGIC_VERSION) return newest;
+    // Whoever is silent may run the version that wrote the log. A new log was written by none.
+    return Math.max(
+        newest, membership.commonLogicVersion(newest == 0 ? Engine.LOGIC_VERSION : newest));
+  }
+
+  /// Why a command has to wait until all brokers are upgraded; `null` if it may go.
+  ///
+  /// @param encoded the command as it goes into the log
+  Answer refusal(Command command, byte[] encoded) {
+    if (acted == Engine.LOGIC_VERSION) return null;
+    boolean isOfFirst = codec.isReadByFirst(encoded) && !(command instanceof DeployResources);
+    if (isOfFirst || version() > FIRST) return null;
+    return new Rejection(
+        Rejection.Reason.INVALID_STATE,
+        "Expected all brokers to run this version of Skep before a %s, but some run an older one or have not been heard of: upgrade them, then try again"
+            .formatted(command.itself().getClass().getSimpleName()));
+  }
+}

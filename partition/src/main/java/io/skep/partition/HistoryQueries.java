@@ -1,0 +1,108 @@
+package io.skep.partition;
+
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.store.CorruptStateException;
+import io.skep.domain.search.Query;
+import io.skep.domain.search.QueryForm;
+import io.skep.domain.search.ReadingCommand.QueryHistory;
+import io.skep.domain.search.ResultForm;
+import io.skep.domain.search.Search;
+import io.skep.domain.search.Tally;
+import io.skep.port.out.History;
+import io.skep.port.out.HistoryException;
+import io.skep.port.out.Reply;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+
+/// Answers what is asked of the partition's history, while this member leads. What was acknowledged
+/// before is found: the history is asked once a quorum has confirmed the lead, and has seen all
+/// that was applied by then.
+final class HistoryQueries {
+  private final int partitionId;
+  private final PartitionEnvironment environment;
+  private final Sequencer sequencer;
+  private final Runnable want;
+  private final LongSupplier position;
+
+  /// @param want has the history begin if there is none yet
+  /// @param position of the last record that was applied
+  HistoryQueries(
+      int partitionId,
+      PartitionEnvironment environment,
+      Sequencer sequencer,
+      Runnable want,
+      LongSupplier position) {
+    this.partitionId = partitionId;
+    this.environment = environment;
+    this.sequencer = sequencer;
+    this.want = want;
+    this.position = position;
+  }
+
+  void answer(QueryHistory command, Reply.Listener listener) {
+    if (environment.history().isPresent()) want.run();
+    if (!sequencer.isLeading()) {
+      listener.onReply(sequencer.notLeader());
+      return;
+    }
+    if (environment.history().isEmpty()) {
+      listener.onReply(
+          rejected(
+              Rejection.Reason.INVALID_STATE,
+              "Expected the broker to keep a history that can be searched, but it keeps none"));
+      return;
+    }
+    Query query;
+    try {
+      query = QueryForm.read(command.query());
+    } catch (CorruptStateException e) {
+      listener.onReply(rejected(Rejection.Reason.INVALID_ARGUMENT, e.getMessage()));
+      return;
+    }
+    sequencer
+        .confirmLead()
+        .thenCompose(
+            isLeading ->
+                isLeading
+                    ? ask(environment.history().get(), query).thenApply(HistoryQueries::read)
+                    : CompletableFuture.completedFuture(sequencer.notLeader()))
+        .whenComplete(
+            (reply, failure) -> listener.onReply(failure == null ? reply : failed(failure)));
+  }
+
+  private static Reply read(byte[] result) {
+    return new Reply.Answered(new Answer.HistoryRead(result));
+  }
+
+  private CompletionStage<byte[]> ask(History history, Query query) {
+    long seen = position.getAsLong();
+    return switch (query) {
+      case Search search ->
+          history
+              .search(partitionId, seen, search)
+              .thenApply(hits -> ResultForm.write(search, hits, sequencer.maxMessageBytes()));
+      case Tally tally -> history.count(partitionId, seen, tally).thenApply(ResultForm::write);
+    };
+  }
+
+  private Reply failed(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof HistoryException told && !told.isKept())
+      return rejected(Rejection.Reason.INVALID_STATE, told.getMessage());
+    if (cause instanceof HistoryException told && told.isAway())
+      return new Reply.Refused(Reply.Reason.TIMEOUT, told.getMessage(), -1);
+    environment.log().error("Partition %d cannot read its history".formatted(partitionId), cause);
+    return new Reply.Refused(
+        Reply.Reason.INTERNAL,
+        "Expected to read the history of partition %d, but: %s"
+            .formatted(partitionId, cause.getMessage()),
+        -1);
+  }
+
+  private static Reply rejected(Rejection.Reason reason, String message) {
+    return new Reply.Answered(new Rejection(reason, message));
+  }
+}

@@ -1,0 +1,195 @@
+package io.skep.partition;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.port.in.NodeStatus;
+import io.skep.port.in.NodeStatus.PartitionReport;
+import io.skep.port.in.StartProgress;
+import io.skep.port.in.ThreadWatch;
+import io.skep.port.out.SimulatedTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import org.junit.jupiter.api.Test;
+
+class BrokerStatusUseCaseTest {
+  private final StartProgress start = new StartProgress();
+  private final List<PartitionReport> partitions = new ArrayList<>();
+  private final SimulatedTime time = new SimulatedTime();
+  private final FakeDisk disk = new FakeDisk(time, new FakeDisk.Told());
+
+  /// What the event loop is still to do.
+  private final List<Runnable> left = new ArrayList<>();
+
+  private boolean stands;
+  private final Executor loop =
+      task -> {
+        if (stands) left.add(task);
+        else task.run();
+      };
+  private final NodeStatus status =
+      new BrokerStatusUseCase(
+          start,
+          () -> List.copyOf(partitions),
+          disk.room,
+          new ThreadWatch(Optional.of(() -> List.of(loop)), time));
+
+  @Test
+  void shouldNameStepsThatAreMissingInTheStart() {
+    // given
+    start.expect(List.of("internalApi", "commandApi", "gatewayApi"));
+
+    // when
+    start.done("internalApi");
+
+    // then
+    assertFalse(status.startup().isUp());
+    assertEquals(
+        "not started: commandApi, gatewayApi", status.startup().checks().getFirst().detail());
+  }
+
+  @Test
+  void shouldBeStartedOnlyWhenTheStartIsFinished() {
+    // given
+    start.expect(List.of("internalApi"));
+    start.done("internalApi");
+    assertFalse(status.startup().isUp());
+
+    // when
+    start.finish();
+
+    // then
+    assertTrue(status.startup().isUp());
+  }
+
+  @Test
+  void shouldBeReadyOnceCommandsCanBeRunOnAllPartitions() {
+    // given
+    start.finish();
+    partitions.add(partition(1, "LEADER", true));
+    partitions.add(partition(2, "INACTIVE", true));
+    partitions.add(partition(3, "FOLLOWER", false));
+    assertFalse(status.readiness().isUp());
+    assertEquals(
+        "partitions that take no commands yet: 2, 3",
+        status.readiness().checks().getFirst().detail());
+
+    // when
+    partitions.set(1, partition(2, "FOLLOWER", true));
+    partitions.set(2, partition(3, "LEADER", true));
+
+    // then
+    assertTrue(status.readiness().isUp());
+  }
+
+  @Test
+  void shouldStayReadyWhenAPartitionIsLost() {
+    // given
+    start.finish();
+    partitions.add(partition(1, "LEADER", true));
+    assertTrue(status.readiness().isUp());
+
+    // when
+    partitions.set(0, partition(1, "INACTIVE", false));
+
+    // then
+    assertTrue(status.readiness().isUp());
+    assertTrue(status.liveness().isUp());
+    assertFalse(status.health().isUp());
+    assertEquals("partitions that are not well: 1", status.health().checks().getLast().detail());
+  }
+
+  @Test
+  void shouldStayReadyAndAliveButNotBeWellWithAFullDisk() {
+    // given
+    start.finish();
+    partitions.add(partition(1, "LEADER", true));
+    disk.room.start();
+    assertTrue(status.readiness().isUp());
+    assertTrue(status.health().isUp());
+
+    // when
+    disk.freeBytes = 99;
+    time.pass(FakeDisk.INTERVAL_MS);
+
+    // then
+    assertFalse(status.health().isUp());
+    String detail =
+        status.health().checks().stream()
+            .filter(check -> check.name().equals("diskSpace"))
+            .findFirst()
+            .orElseThrow()
+            .detail();
+    assertEquals(
+        "Expected at least 100 bytes free on the disk of '/data', but there are 99", detail);
+    assertTrue(status.readiness().isUp());
+    assertTrue(status.liveness().isUp());
+    assertEquals(
+        new NodeStatus.DiskReport("/data", 99, 100, 40, false, true), status.disks().getFirst());
+  }
+
+  @Test
+  void shouldNotBeAliveWhileAnEventLoopStandsStill() {
+    // given
+    start.finish();
+    partitions.add(partition(1, "LEADER", true));
+    time.pass(60_000);
+    stands = true;
+
+    // when
+    time.pass(29_000);
+
+    // then
+    assertTrue(status.liveness().isUp());
+
+    // when
+    time.pass(2_000);
+
+    // then
+    assertFalse(status.liveness().isUp());
+    assertFalse(status.health().isUp());
+    assertEquals(
+        "1 of 1 threads that serve connections have stood still for 30 s or more",
+        status.liveness().checks().getLast().detail());
+
+    // when
+    stands = false;
+    left.forEach(Runnable::run);
+    time.pass(1_000);
+
+    // then
+    assertTrue(status.liveness().isUp());
+  }
+
+  @Test
+  void shouldNotBeReadyBeforeTheStartIsThrough() {
+    // given
+    partitions.add(partition(1, "LEADER", true));
+
+    // when
+    var report = status.readiness();
+
+    // then
+    assertFalse(report.isUp());
+    assertEquals("the start is not through", report.checks().getFirst().detail());
+  }
+
+  @Test
+  void shouldNotBeReadyWithoutAnyPartition() {
+    // given
+    start.finish();
+
+    // when
+    var report = status.readiness();
+
+    // then
+    assertFalse(report.isUp());
+  }
+
+  private static PartitionReport partition(int id, String role, boolean healthy) {
+    return new PartitionReport(id, role, 1, 0, 0, 0, -1, healthy);
+  }
+}

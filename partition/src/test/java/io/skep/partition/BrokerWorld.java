@@ -1,0 +1,154 @@
+package io.skep.partition;
+
+import io.skep.domain.cluster.PartitionDistribution;
+import io.skep.domain.engine.FakeResources;
+import io.skep.domain.engine.Record;
+import io.skep.domain.engine.listener.GlobalListener;
+import io.skep.port.in.LeaderCalls;
+import io.skep.port.in.LimitSettings;
+import io.skep.port.in.PartitionSettings;
+import io.skep.port.out.BrokerClient;
+import io.skep.port.out.FakeBrokers;
+import io.skep.port.out.FakeMembership;
+import io.skep.port.out.History;
+import io.skep.port.out.HistoryFeed;
+import io.skep.port.out.NoHistory;
+import io.skep.port.out.NoMetrics;
+import io.skep.port.out.OperatorLog;
+import io.skep.port.out.RecordSink;
+import io.skep.port.out.Scheduler;
+import io.skep.port.out.SimulatedTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+
+/// What all simulated brokers share: time, files, the network, and who is in the cluster.
+final class BrokerWorld {
+  final SimulatedTime time = new SimulatedTime();
+  final FakeCodec codec = new FakeCodec();
+  final FakeResources resources = new FakeResources();
+  final FakeMembership membership;
+  final FakeBrokers sent = new FakeBrokers();
+
+  /// What operators should look into.
+  final List<String> errors = new ArrayList<>();
+
+  /// Where brokers send to, to be set before they do. At first messages stay in [#sent].
+  BrokerClient network = sent;
+
+  /// What all brokers report to, to be set before they start.
+  NoMetrics metrics = NoMetrics.create();
+
+  /// Where all brokers send records, to be set before they start.
+  RecordSink records = new ClosedSink();
+
+  /// What each broker tells its history, by node id; to be set before they start.
+  IntFunction<HistoryFeed> feeds = _ -> new NoHistory();
+
+  /// What brokers keep of what happened, to be set before they start.
+  Optional<History> history = Optional.empty();
+
+  /// What each broker is configured with, by node id; to be set before they start.
+  final Map<Integer, List<GlobalListener>> globalListeners = new TreeMap<>();
+
+  /// By node id.
+  final Map<Integer, FakeDisk> disks = new TreeMap<>();
+
+  /// By node id.
+  final Map<Integer, FakeHeap> heaps = new TreeMap<>();
+
+  private final int brokers;
+  private final int partitions;
+  private int maxInFlight = 1_000;
+
+  BrokerWorld(int brokers, int partitions) {
+    this.brokers = brokers;
+    this.partitions = partitions;
+    membership = new FakeMembership(brokers, partitions);
+  }
+
+  boolean acceptChangedOutcomes;
+
+  void maxInFlight(int commands) {
+    maxInFlight = commands;
+  }
+
+  private FakeDisk disk(int nodeId) {
+    return new FakeDisk(time, new Operator());
+  }
+
+  private FakeHeap heap(int nodeId) {
+    return new FakeHeap(time, new Operator());
+  }
+
+  private LeaderCalls leaders() {
+    return (seen, partitionId, command, timeoutMs, listener) ->
+        network.send(seen.leaderOf(partitionId), partitionId, command, timeoutMs, listener);
+  }
+
+  PartitionEnvironment environment(int nodeId) {
+    return environment(nodeId, time);
+  }
+
+  PartitionEnvironment environment(int nodeId, Scheduler scheduler) {
+    return new PartitionEnvironment(
+        new PartitionSettings(
+            nodeId,
+            brokers,
+            partitions,
+            brokers,
+            PartitionDistribution.roundRobin(brokers, partitions, brokers),
+            LimitSettings.fixed(maxInFlight),
+            0,
+            acceptChangedOutcomes,
+            Duration.ofSeconds(1),
+            globalListeners.getOrDefault(nodeId, List.of())),
+        resources,
+        codec,
+        time,
+        scheduler,
+        membership,
+        this::leaders,
+        () -> network,
+        metrics,
+        records,
+        feeds.apply(nodeId),
+        disks.computeIfAbsent(nodeId, this::disk).room,
+        heaps.computeIfAbsent(nodeId, this::heap).room,
+        new Operator(),
+        history,
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private final class Operator implements OperatorLog {
+    @Override
+    public void info(String message) {}
+
+    @Override
+    public void warn(String message) {
+      errors.add(message);
+    }
+
+    @Override
+    public void error(String message, Throwable cause) {
+      errors.add(message);
+    }
+  }
+
+  private static final class ClosedSink implements RecordSink {
+    @Override
+    public void accept(int partitionId, List<Record> records) {
+      throw new UnsupportedOperationException("nobody wants records");
+    }
+
+    @Override
+    public boolean isOpen() {
+      return false;
+    }
+  }
+}

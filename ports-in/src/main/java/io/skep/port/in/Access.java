@@ -1,0 +1,60 @@
+package io.skep.port.in;
+
+import java.util.List;
+
+/// Finds out who asks.
+public interface Access {
+  /// Where everybody may do everything.
+  Access OPEN =
+      new Access() {
+        @Override
+        public boolean isOpen() {
+          return true;
+        }
+
+        @Override
+        public void identify(String authorization, Listener listener) {
+          listener.identified(Caller.ANYBODY);
+        }
+      };
+
+  /// Whether nobody has to say who they are.
+  boolean isOpen();
+
+  /// Looks at what a client sent along. Does not wait; calls the listener once, on any thread,
+  /// perhaps before it returns.
+  ///
+  /// @param authorization the value of the header `Authorization`, `null` if there was none
+  void identify(String authorization, Listener listener);
+
+  /// Whose things somebody may use that was identified, or [Caller#ANYBODY].
+  default TenantScope tenants(Caller caller) {
+    return TenantScope.OFF;
+  }
+
+  /// Everybody who may ask, in no certain order; `null` if others know them, such as an identity
+  /// provider.
+  default List<Caller> callers() {
+    return List.of();
+  }
+
+  /// What clients may send, as the values of a header `WWW-Authenticate`.
+  default List<String> challenges() {
+    return List.of();
+  }
+
+  /// Is told who it is.
+  interface Listener {
+    void identified(Caller caller);
+
+    /// Nobody that is known.
+    ///
+    /// @param reason what was expected and what came, without secrets
+    void unknown(String reason);
+
+    /// It cannot be found out at the moment.
+    default void undecided(String reason) {
+      unknown(reason);
+    }
+  }
+}

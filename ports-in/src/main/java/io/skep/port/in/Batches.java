@@ -1,0 +1,28 @@
+package io.skep.port.in;
+
+import io.skep.domain.engine.batch.BatchItem;
+import io.skep.domain.engine.batch.BatchStatus;
+import io.skep.domain.engine.batch.BatchWork;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/// Has partitions deal with many things, in the background. Answers fail with [ReadingException].
+public interface Batches {
+
+  /// Begins a batch. If a partition cannot be reached, others may have begun with theirs.
+  ///
+  /// @param items of any partitions
+  /// @param tenantIds whose things it may deal with; empty for all tenants
+  /// @param username who asks, `null` if it is not known
+  /// @return the key of the batch
+  CompletionStage<Long> create(
+      BatchWork work, List<BatchItem> items, List<String> tenantIds, String username);
+
+  /// Suspends a batch, has it go on or cancels it, on all partitions.
+  ///
+  /// @param tenantIds of the caller, for whom there are no batches that others have begun for other
+  ///   tenants; empty for all tenants
+  /// @param username who asks, `null` if it is not known
+  CompletionStage<Void> change(
+      long batchKey, BatchStatus status, List<String> tenantIds, String username);
+}

@@ -1,0 +1,67 @@
+package io.skep.port.in;
+
+import io.skep.domain.engine.Tenants;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// Whose things a caller may use.
+///
+/// @param isMultiTenant whether tenants are kept apart; if not, everything is the default tenant's
+///   and nobody is kept from it
+/// @param tenantIds the caller's tenants; empty for all there are
+public record TenantScope(boolean isMultiTenant, List<String> tenantIds) {
+  /// Multi-tenancy is off.
+  public static final TenantScope OFF = new TenantScope(false, List.of());
+
+  private static final int MAX_LENGTH = 31;
+  private static final Pattern ID = Pattern.compile("[\\w.-]+");
+
+  public TenantScope {
+    tenantIds = List.copyOf(tenantIds);
+  }
+
+  /// Why a request cannot be about a tenant.
+  ///
+  /// @param isDenied whether there may be such a tenant, and it is not the caller's
+  /// @param reason to stand behind "Expected .., but "
+  public record Problem(boolean isDenied, String reason) {}
+
+  /// Why a request cannot be about this tenant, `null` if it can.
+  ///
+  /// @param tenantId blank if the request names none
+  public Problem problemOf(String tenantId) {
+    boolean isDefault = tenantId.equals(Tenants.DEFAULT);
+    if (!isMultiTenant) {
+      return tenantId.isBlank() || isDefault
+          ? null
+          : new Problem(false, "multi-tenancy is disabled");
+    }
+    if (tenantId.isBlank()) return new Problem(false, "no tenant identifier was provided");
+    if (!isDefault && tenantId.length() > MAX_LENGTH)
+      return new Problem(
+          false, "tenant identifier is longer than %d characters".formatted(MAX_LENGTH));
+    if (!isDefault && !ID.matcher(tenantId).matches())
+      return new Problem(
+          false, "tenant identifier has others than letters, digits, '_', '-' and '.'");
+    return sees(tenantId)
+        ? null
+        : new Problem(true, "tenant is not authorized to perform this request");
+  }
+
+  /// Whether the caller may see what belongs to a tenant.
+  public boolean sees(String tenantId) {
+    return tenantIds.isEmpty() || tenantIds.contains(tenantId);
+  }
+
+  /// Why the caller cannot be given the jobs of all tenants it has, `null` if it can.
+  public Problem problemOfAssigned() {
+    return isMultiTenant && tenantIds.isEmpty()
+        ? new Problem(false, "the caller may use all tenants: name those whose jobs are wanted")
+        : null;
+  }
+
+  /// The caller's tenants one by one. To be asked if there is no [#problemOfAssigned].
+  public List<String> assigned() {
+    return isMultiTenant ? tenantIds : List.of(Tenants.DEFAULT);
+  }
+}

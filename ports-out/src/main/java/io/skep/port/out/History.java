@@ -1,0 +1,29 @@
+package io.skep.port.out;
+
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.Search;
+import io.skep.domain.search.Tally;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/// What happened on the partitions of this broker, to be searched. Each replica has its own.
+public interface History {
+
+  /// The position of the last record that searches see, 0 if there is none yet.
+  long indexedPosition(int partitionId);
+
+  /// Looks for what is on one partition, once searches see the record at a position.
+  ///
+  /// Returns at once, and completes on a thread of the history, which may be used for a while. May
+  /// give fewer hits than the page asks for if they get too large together; there is always one if
+  /// there is any.
+  ///
+  /// @param position 0 for what is there
+  /// @return fails with [HistoryException] if nothing is kept, or it cannot be read
+  CompletionStage<Hits> search(int partitionId, long position, Search search);
+
+  /// Counts likewise.
+  ///
+  /// @return the groups that have any, in no particular order
+  CompletionStage<List<Tally.Group>> count(int partitionId, long position, Tally tally);
+}

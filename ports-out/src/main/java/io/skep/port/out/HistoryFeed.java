@@ -1,0 +1,61 @@
+package io.skep.port.out;
+
+import io.skep.domain.engine.Event;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Takes what happens on the partitions of this broker, for [History].
+///
+/// The log is run again from the last checkpoint after a crash, and gives the same turns at the
+/// same positions. What is known already is passed over; so a checkpoint may count as stored only
+/// when everything before it is safe here, see [#secure].
+public interface HistoryFeed {
+
+  /// Whether a history is kept. If not, nothing has to be given.
+  boolean isOpen();
+
+  /// Somebody asks for it: from now on it is kept, unless it is switched off.
+  default void want() {}
+
+  /// Takes what a turn has done, once it is certain to stay. Called by one thread at a time for
+  /// each partition. Waits only if too much has been taken that is not written yet, for some
+  /// seconds at most: so a partition gets no faster than its history.
+  ///
+  /// @param position of the turn's last record, higher than in the turn before
+  /// @param timeMs of the turn, epoch milliseconds
+  /// @param events in their order, perhaps none; not to be written to
+  void accept(int partitionId, long position, long timeMs, List<Event> events);
+
+  /// Brings everything up to a position onto the disk. Waits for that, some seconds at most: a disk
+  /// that hangs must not keep checkpoints from being stored. What is missing after that is noticed
+  /// by [#startAfter].
+  void secure(int partitionId, long position);
+
+  /// The partition goes on from a checkpoint; the turns behind it come next.
+  ///
+  /// @param position of the checkpoint's last record
+  /// @param now for the case that it is not known here what was before
+  void startAfter(int partitionId, long position, Survey now);
+
+  /// What there is on a partition, told while that goes on.
+  interface Survey {
+
+    /// Tells some of it, by events that could have led there. Holds the partition up for a
+    /// millisecond at most.
+    ///
+    /// @return whether there may be more
+    boolean next(Consumer<Event> events);
+
+    /// The position of the last turn before the last call of [#next]. What had ended by then may
+    /// not have been told, also if the turn is still to be accepted.
+    default long position() {
+      return 0;
+    }
+
+    /// The time of the turn behind which the survey begins, epoch milliseconds; 0 if it is not
+    /// known.
+    default long timeMs() {
+      return 0;
+    }
+  }
+}

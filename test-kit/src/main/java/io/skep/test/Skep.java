@@ -1,0 +1,173 @@
+package io.skep.test;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The broker of a test. All tests of a JVM share one; [SkepExtension] empties it after each, and
+/// has time go on as it does elsewhere.
+///
+/// Variables are maps, lists, texts, numbers, booleans, dates and `null`. What the broker refuses
+/// ends in an [IllegalStateException] with its words.
+public final class Skep {
+  private static final Duration MESSAGES_LAST = Duration.ofHours(1);
+
+  private static Skep shared;
+
+  private final Broker broker;
+  private final List<AutoCloseable> toClose = new ArrayList<>();
+
+  private Skep(Broker broker) {
+    this.broker = broker;
+  }
+
+  /// That of this JVM, which is started if need be, and ends with the JVM.
+  public static synchronized Skep shared() {
+    if (shared == null) {
+      shared = new Skep(BrokerStart.start(Map.of()));
+      Runtime.getRuntime().addShutdownHook(new Thread(shared.broker::close, "stop-skep"));
+    }
+    return shared;
+  }
+
+  Broker broker() {
+    return broker;
+  }
+
+  // ---- addresses
+
+  /// For clients that speak gRPC.
+  public URI grpcAddress() {
+    return address(broker.gatewayPort());
+  }
+
+  /// For clients that speak REST, without `/v2`.
+  public URI restAddress() {
+    return address(broker.restPort());
+  }
+
+  /// With `/actuator/clock`, `/ready` and `/metrics`.
+  public URI monitoringAddress() {
+    return address(broker.monitoringPort());
+  }
+
+  private static URI address(int port) {
+    return URI.create("http://127.0.0.1:" + port);
+  }
+
+  /// A client of the library on the class path, closed after the test.
+  ///
+  /// @param type `CamundaClient` or `ZeebeClient`
+  public <C> C client(Class<C> type) {
+    C client = type.cast(Clients.connect(type, this));
+    closeAfterTest((AutoCloseable) client);
+    return client;
+  }
+
+  // ---- processes
+
+  /// Deploys files together: BPMN, DMN, forms.
+  ///
+  /// @param names on the class path, or else paths of files
+  public void deploy(String... names) {
+    var files = new LinkedHashMap<String, byte[]>();
+    for (String name : names) files.put(name, read(name));
+    broker.deploy(files);
+  }
+
+  private static byte[] read(String name) {
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    try (InputStream in = loader.getResourceAsStream(name)) {
+      if (in != null) return in.readAllBytes();
+      Path file = Path.of(name);
+      if (Files.isRegularFile(file)) return Files.readAllBytes(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException("Expected to read '" + name + "'", e);
+    }
+    throw new IllegalArgumentException(
+        "Expected '%s' on the class path (src/test/resources) or as a file, but there is none"
+            .formatted(name));
+  }
+
+  /// Starts an instance of the latest version.
+  public Instance start(String processId, Map<String, ?> variables) {
+    return new Instance(broker.create(processId, Json.write(variables)));
+  }
+
+  public Instance start(String processId) {
+    return start(processId, Map.of());
+  }
+
+  /// Publishes a message, which waits for an hour if nobody waits for it.
+  public void publish(String message, String correlationKey, Map<String, ?> variables) {
+    broker.publish(message, correlationKey, MESSAGES_LAST.toMillis(), Json.write(variables));
+  }
+
+  public void publish(String message, String correlationKey) {
+    publish(message, correlationKey, Map.of());
+  }
+
+  public void broadcast(String signal, Map<String, ?> variables) {
+    broker.broadcast(signal, Json.write(variables));
+  }
+
+  /// Says what is to be done with jobs of a type, until the test ends.
+  public Worker worker(String jobType) {
+    return new Worker(jobType, this);
+  }
+
+  // ---- time
+
+  /// The time that processes have.
+  public Instant now() {
+    return Instant.ofEpochMilli(broker.nowMs());
+  }
+
+  /// Moves time on: timers fire, jobs time out, messages expire.
+  public void passTime(Duration span) {
+    broker.addTime(span.toMillis());
+  }
+
+  /// Has time stand still at a moment.
+  public void stopTimeAt(Instant moment) {
+    broker.pinTime(moment.toEpochMilli());
+  }
+
+  /// Has time go on as it does elsewhere.
+  public void resetTime() {
+    broker.resetTime();
+  }
+
+  // ---- the end of a test
+
+  synchronized void closeAfterTest(AutoCloseable each) {
+    toClose.add(each);
+  }
+
+  /// Ends workers and clients, resets time and deletes everything. Done after each test.
+  ///
+  /// @throws IllegalStateException if one of them did not close; all the rest is done nevertheless
+  public synchronized void empty() {
+    var failure = new IllegalStateException("Expected all workers and clients to close");
+    for (AutoCloseable each : toClose.reversed()) {
+      try {
+        each.close();
+      } catch (Exception e) {
+        failure.addSuppressed(e);
+      }
+    }
+    toClose.clear();
+    broker.resetTime();
+    broker.purge();
+    if (failure.getSuppressed().length > 0) throw failure;
+  }
+}
