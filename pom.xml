@@ -51,6 +51,9 @@
     <excludedTests/>
     <!-- For whoever wants the jar and nothing else, with skipTests. -->
     <skipTestClasses>false</skipTestClasses>
+    <!-- JVMs of tests, and the brokers that they start, end before the second compiler has paid for the core that it takes.
+      Give -DtestCompiler= for long runs and for measuring. -->
+    <testCompiler>-XX:TieredStopAtLevel=1</testCompiler>
 
     <agrona.version>2.6.0</agrona.version>
     <archunit.version>1.5.0</archunit.version>
@@ -516,7 +519,7 @@
             <!-- To target/*-reports: many tests provoke what is worth a warning elsewhere. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <excludedGroups>${excludedTests}</excludedGroups>
-            <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading --add-opens java.base/jdk.internal.misc=ALL-UNNAMED</argLine>
+            <argLine>${testCompiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading --add-opens java.base/jdk.internal.misc=ALL-UNNAMED</argLine>
           </configuration>
         </plugin>
         <plugin>

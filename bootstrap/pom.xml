@@ -167,6 +167,13 @@
                     <exclude>org/postgresql/translation/**</exclude>
                   </excludes>
                 </filter>
+                <!-- jackson-core has the same texts. -->
+                <filter>
+                  <artifact>software.amazon.awssdk:third-party-jackson-core</artifact>
+                  <excludes>
+                    <exclude>META-INF/*-LICENSE</exclude>
+                  </excludes>
+                </filter>
                 <!-- The rest is for Google's own services. -->
                 <filter>
                   <artifact>com.google.api.grpc:proto-google-common-protos</artifact>

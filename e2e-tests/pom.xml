@@ -87,9 +87,10 @@
               <goal>verify</goal>
             </goals>
             <configuration>
-              <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+              <argLine>${testCompiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
               <systemPropertyVariables>
                 <skep.home>${project.basedir}/..</skep.home>
+                <skep.compiler>${testCompiler}</skep.compiler>
                 <!-- The client complains at length of connections that the tests break. -->
                 <org.slf4j.simpleLogger.defaultLogLevel>off</org.slf4j.simpleLogger.defaultLogLevel>
               </systemPropertyVariables>

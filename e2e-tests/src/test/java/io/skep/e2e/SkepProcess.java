@@ -21,6 +21,7 @@ import java.util.TreeMap;
 final class SkepProcess implements AutoCloseable {
   private static final Path HOME = Path.of(System.getProperty("skep.home", "..")).normalize();
   private static final Duration READY_WITHIN = Duration.ofSeconds(60);
+  private static final String COMPILER = System.getProperty("skep.compiler", "");
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   final Ports ports;
@@ -111,6 +112,7 @@ final class SkepProcess implements AutoCloseable {
       builder.environment().keySet().removeIf(name -> name.matches("(?i)(ZEEBE|SKEP)_.*"));
       builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
       builder.environment().putAll(environment);
+      builder.environment().merge("JAVA_OPTS", COMPILER, (own, usual) -> usual + " " + own);
       process = builder.start();
       return this;
     } catch (IOException e) {

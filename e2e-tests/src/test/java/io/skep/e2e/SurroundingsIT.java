@@ -43,7 +43,7 @@ class SurroundingsIT {
   @MethodSource("surroundings")
   void shouldDoAgainWhatItDidElsewhere(String options) {
     // given
-    var skep = SkepProcess.broker(directory);
+    var skep = SkepProcess.broker(directory).with("JAVA_OPTS", "-XX:TieredStopAtLevel=4");
     Map<Long, Map<String, Object>> before;
     try (var _ = skep.start();
         ZeebeClient client = skep.client()) {
