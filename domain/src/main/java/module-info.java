@@ -4,6 +4,7 @@ module io.skep.domain {
 
   exports io.skep.domain.cluster;
   exports io.skep.domain.cluster.gossip;
+  exports io.skep.domain.cluster.layout;
   exports io.skep.domain.engine;
   exports io.skep.domain.engine.backup;
   exports io.skep.domain.engine.batch;
@@ -27,6 +28,7 @@ module io.skep.domain {
   exports io.skep.domain.engine.message;
   exports io.skep.domain.engine.outbox;
   exports io.skep.domain.engine.purge;
+  exports io.skep.domain.engine.scale;
   exports io.skep.domain.engine.signal;
   exports io.skep.domain.engine.store;
   exports io.skep.domain.engine.timer;

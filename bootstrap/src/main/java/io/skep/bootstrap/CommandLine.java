@@ -60,6 +60,7 @@ record CommandLine(Task task, Role role, Path configFile, List<String> settings)
         status            Shows brokers and partitions
         backup [ID]       Takes a backup, over the Monitoring API of a broker (--monitoring URL, else
                           http://127.0.0.1:9600); backups lists them
+        scale             adds and removes brokers, replicas and partitions, likewise
         completion        Writes a script for the shell, to complete these names
       Each of these tells more with --help.
 

@@ -57,7 +57,9 @@ final class RestoreCommand {
     List<Integer> partitions =
         config.partitions().distribution().of(nodeId).stream().map(Replicas::partitionId).toList();
     Path directory = config.internalApi().dataDirectory();
-    long bytes = new RestoredData(config.internalApi(), backups, backupId).restore(partitions);
+    long bytes =
+        new RestoredData(config.internalApi(), backups, backupId)
+            .restore(config.partitions().distribution());
     out.printf(
         "Restored backup %d for broker %d: partitions %s, %,d bytes in '%s'.%n",
         backupId,

@@ -25,6 +25,7 @@ public final class CommandNames {
           "status",
           "backups",
           "backup",
+          "scale",
           "completion");
 
   private CommandNames() {}

@@ -28,6 +28,13 @@ final class Output {
     out().println(line.formatted(values));
   }
 
+  /// How far something is, at once; programs are told the result alone.
+  void progress(String line) {
+    if (json) return;
+    out().println(line);
+    out().flush();
+  }
+
   void table(Table table) {
     table.print(out());
   }

@@ -92,6 +92,7 @@ public final class Terminal {
       case "status" -> Status.class;
       case "backups" -> ShowBackups.class;
       case "backup" -> TakeBackup.class;
+      case "scale" -> Scale.class;
       case "completion" -> Completion.class;
       default -> throw new IllegalArgumentException(name);
     };

@@ -10,6 +10,7 @@ import io.grpc.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -72,6 +73,10 @@ final class Load implements AutoCloseable {
     threads.forEach(Thread::start);
     writers.forEach(Thread::start);
     return this;
+  }
+
+  Set<Long> created() {
+    return history.created();
   }
 
   int createdCount() {

@@ -1,5 +1,7 @@
 package io.skep.gateway;
 
+import io.skep.domain.cluster.Topology;
+import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Answer.BackupMarked;
 import io.skep.domain.engine.backup.BackupCommand.MarkBackup;
 import io.skep.port.in.Backups;
@@ -113,18 +115,35 @@ final class BackupsUseCase implements Backups {
           Reason.INVALID_ID, "Expected an id of 1 or more, but it is %d".formatted(backupId));
     List<Long> ids = store.ids();
     if (!ids.isEmpty() && ids.getLast() >= backupId) return ids.getLast();
-    int partitionCount = membership.topology().partitionCount();
+    Topology topology = membership.topology();
+    int partitionCount = topology.partitionCount();
     if (partitionCount == 0)
       throw new BackupException(Reason.UNREACHABLE, "Expected brokers, but none is known yet");
-    store.begin(backupId, partitionCount);
+    if (!isSettledAt(partitionCount)) throw unsettled();
+    store.begin(backupId, partitionCount, topology.layout());
     BackupMarked first = markFirst(backupId);
     if (!first.isNew()) {
       // Unless another call with the same id has just begun it.
       if (first.backupId() > backupId) store.delete(backupId);
       return first.backupId();
     }
+    if (!isSettledAt(partitionCount)) {
+      store.delete(backupId);
+      throw unsettled();
+    }
     for (int partition = 2; partition <= partitionCount; partition++) mark(backupId, partition, 1);
     return 0;
+  }
+
+  private boolean isSettledAt(int partitionCount) {
+    ClusterLayout layout = membership.topology().layout();
+    return layout == null || (!layout.isUnsettled() && layout.partitionCount() == partitionCount);
+  }
+
+  private static BackupException unsettled() {
+    return new BackupException(
+        Reason.UNREACHABLE,
+        "Expected the partitions to stay as they are for a backup, but one is being added or deleted: try again in a moment");
   }
 
   private BackupMarked markFirst(long backupId) throws IOException {

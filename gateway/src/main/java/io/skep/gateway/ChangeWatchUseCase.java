@@ -42,6 +42,11 @@ final class ChangeWatchUseCase implements ChangeWatch {
     this.gateway = gateway;
     this.membership = membership;
     this.scheduler = scheduler;
+    // Partitions may be added.
+    membership.onChange(
+        topology -> {
+          if (topology.layout() != null) askAll();
+        });
   }
 
   @Override
@@ -96,8 +101,11 @@ final class ChangeWatchUseCase implements ChangeWatch {
   }
 
   private synchronized boolean isListenedTo(int partitionId) {
-    if (listeners.isEmpty()) asked.remove(partitionId);
-    return !listeners.isEmpty();
+    Topology topology = membership.topology();
+    boolean isDeleted = topology.layout() != null && partitionId > topology.partitionCount();
+    if (!listeners.isEmpty() && !isDeleted) return true;
+    asked.remove(partitionId);
+    return false;
   }
 
   private void tell(Changes changes) {

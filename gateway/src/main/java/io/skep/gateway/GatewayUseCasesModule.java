@@ -4,6 +4,7 @@ import dagger.Binds;
 import dagger.Module;
 import io.skep.port.in.Batches;
 import io.skep.port.in.ChangeWatch;
+import io.skep.port.in.ClusterChanges;
 import io.skep.port.in.ClusterClock;
 import io.skep.port.in.ClusterPurge;
 import io.skep.port.in.CommandGateway;
@@ -45,4 +46,7 @@ public interface GatewayUseCasesModule {
 
   @Binds
   TopologyQuery topologyQuery(TopologyQueryUseCase useCase);
+
+  @Binds
+  ClusterChanges clusterChanges(ClusterChangesUseCase useCase);
 }

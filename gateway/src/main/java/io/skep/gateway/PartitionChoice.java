@@ -35,7 +35,7 @@ sealed interface PartitionChoice {
 
     @Override
     public int next(Topology topology) {
-      return new Routing(topology.partitionCount()).ofCorrelationKey(correlationKey);
+      return new Routing(topology.messagePartitionCount()).ofCorrelationKey(correlationKey);
     }
 
     @Override
@@ -56,8 +56,8 @@ sealed interface PartitionChoice {
 
     @Override
     public int next(Topology topology) {
-      var routing = new Routing(topology.partitionCount());
-      while (tried < topology.partitionCount()) {
+      var routing = new Routing(topology.openPartitionCount());
+      while (tried < routing.partitionCount()) {
         int partitionId = routing.ofTurn(turn + tried++);
         if (topology.leaderOf(partitionId) != null) return partitionId;
       }

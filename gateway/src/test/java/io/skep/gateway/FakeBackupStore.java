@@ -1,5 +1,6 @@
 package io.skep.gateway;
 
+import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.port.out.BackupStore;
 import io.skep.port.out.Clock;
 import java.io.IOException;
@@ -30,7 +31,7 @@ final class FakeBackupStore implements BackupStore {
   }
 
   @Override
-  public void begin(long backupId, int partitionCount) {
+  public void begin(long backupId, int partitionCount, ClusterLayout layout) {
     var begunAt = Instant.ofEpochMilli(clock.nowMs());
     backups.putIfAbsent(backupId, new Backup(backupId, partitionCount, begunAt, List.of()));
   }

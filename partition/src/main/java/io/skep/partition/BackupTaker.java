@@ -38,7 +38,14 @@ final class BackupTaker {
   ///
   /// @param index of the log entry with the mark, which is committed
   /// @param position of the last record of that entry
-  void take(long backupId, long index, long position, PartitionLog partition) {
+  /// @param isRetired whether the partition has retired since the backup began
+  void take(long backupId, long index, long position, boolean isRetired, PartitionLog partition) {
+    if (isRetired) {
+      log.warn(
+          "Expected partition %d to be in backup %d, but it is being deleted: take another backup"
+              .formatted(partitionId, backupId));
+      return;
+    }
     if (store.isEmpty()) return;
     if (!store.get().isOpen()) {
       log.warn(

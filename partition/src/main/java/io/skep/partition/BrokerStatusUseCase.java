@@ -78,7 +78,8 @@ final class BrokerStatusUseCase implements NodeStatus {
               .filter(partition -> partition.role().equals("INACTIVE") || !partition.served())
               .map(partition -> Integer.toString(partition.partitionId()))
               .collect(Collectors.joining(", "));
-      if (reports.isEmpty()) return new Check("brokerReady", false, "no partition is open");
+      if (reports.isEmpty() && !partitions.isSpare())
+        return new Check("brokerReady", false, "no partition is open");
       if (!missing.isEmpty()) {
         return new Check("brokerReady", false, "partitions that take no commands yet: " + missing);
       }

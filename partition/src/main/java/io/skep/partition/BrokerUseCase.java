@@ -2,9 +2,11 @@ package io.skep.partition;
 
 import static java.util.Objects.requireNonNull;
 
-import io.skep.domain.cluster.PartitionDistribution;
-import io.skep.domain.cluster.PartitionDistribution.Replicas;
+import io.skep.domain.cluster.PartitionRole;
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.engine.Answer.LayoutRead;
 import io.skep.domain.engine.Command;
+import io.skep.domain.search.ReadingCommand.ReadLayout;
 import io.skep.port.in.ClusterPlan;
 import io.skep.port.in.Node;
 import io.skep.port.in.NodeStatus.PartitionReport;
@@ -12,81 +14,66 @@ import io.skep.port.in.PartitionCommands;
 import io.skep.port.in.PartitionSettings;
 import io.skep.port.in.PartitionStatuses;
 import io.skep.port.out.BrokerClient.JobsAvailable;
+import io.skep.port.out.Layouts;
+import io.skep.port.out.PartitionLog;
 import io.skep.port.out.PartitionLogs;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
+import java.util.StringJoiner;
 
 /// A broker: the partitions it holds, from start to stop.
 @Singleton
 final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses, ClusterPlan {
-  private static final long LOOK_MS = 5;
 
   private final PartitionEnvironment environment;
-  private final PartitionLogs logs;
-  private final List<Replicas> held;
-  private final Map<Integer, PartitionReplica> replicas = new TreeMap<>();
+
+  /// `null` where the cluster cannot be changed, as the follower is.
+  private final Layouts layouts;
+
+  private final LayoutFollower follower;
+  private final HeldReplicas replicas;
+
+  /// What holds until there is a change.
+  private volatile ClusterLayout first;
+
+  private volatile boolean isStarted;
 
   @Inject
   BrokerUseCase(PartitionEnvironment environment, PartitionLogs logs) {
     this.environment = environment;
-    this.logs = logs;
+    layouts = logs.layouts().orElse(null);
+    replicas = new HeldReplicas(environment, logs);
+    follower = layouts == null ? null : new LayoutFollower(environment, layouts, replicas);
     PartitionSettings settings = environment.settings();
-    held = settings.distribution().of(settings.nodeId());
-    for (Replicas partition : held) {
-      replicas.put(
-          partition.partitionId(), new PartitionReplica(partition.partitionId(), environment));
-    }
+    first = ClusterLayout.first(settings.clusterSize(), settings.distribution());
   }
 
   @Override
   public void start() {
-    environment.disk().onChange(() -> replicas.values().forEach(PartitionReplica::roomChanged));
+    environment.disk().onChange(() -> replicas.all().forEach(PartitionReplica::roomChanged));
     environment.disk().start();
     environment.heap().start();
-    for (Replicas partition : held) {
-      PartitionReplica replica = replicas.get(partition.partitionId());
-      replica.opened(logs.open(partition, replica));
-    }
+    if (layouts != null) first = layouts.await(first);
+    replicas.open(first);
+    isStarted = true;
+    environment.membership().onChange(_ -> topologyChanged());
+    topologyChanged();
+  }
+
+  private void topologyChanged() {
+    replicas.all().forEach(PartitionReplica::topologyChanged);
+    if (follower != null) follower.wake();
   }
 
   @Override
   public void stop() {
-    replicas.values().forEach(PartitionReplica::stopIntake);
-    awaitAnswers();
-    // Each takes a while, since it hands over its lead.
-    var closing = new ArrayList<Thread>();
-    for (PartitionReplica replica : replicas.values())
-      closing.add(Thread.startVirtualThread(replica::close));
-    for (Thread thread : closing) join(thread);
+    if (follower != null) follower.stop();
+    replicas.close();
     environment.disk().stop();
     environment.heap().stop();
-  }
-
-  private void awaitAnswers() {
-    long deadline =
-        environment.clock().nanoTime() + environment.settings().drainTimeout().toNanos();
-    while (environment.clock().nanoTime() < deadline
-        && replicas.values().stream().anyMatch(replica -> replica.inFlight() > 0)) {
-      try {
-        Thread.sleep(LOOK_MS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return;
-      }
-    }
-  }
-
-  private static void join(Thread thread) {
-    try {
-      thread.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   @Override
@@ -102,30 +89,63 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
           new Reply.Refused(
               Reply.Reason.NOT_LEADER,
               "Expected this broker to hold partition %d, but it holds %s"
-                  .formatted(partitionId, replicas.keySet()),
+                  .formatted(partitionId, replicas.ids()),
               -1));
       return;
     }
-    replica.submit(command, encoded, requireNonNull(session), listener);
+    if (command instanceof ReadLayout && replica.isLeading())
+      listener.onReply(new Reply.Answered(layout()));
+    else replica.submit(command, encoded, requireNonNull(session), listener);
   }
 
   @Override
   public void sessionClosed(JobsAvailable session) {
-    replicas.values().forEach(replica -> replica.forget(session));
+    replicas.all().forEach(replica -> replica.forget(session));
   }
 
   @Override
-  public PartitionDistribution distribution() {
-    return environment.settings().distribution();
+  public LayoutRead layout() {
+    ClusterLayout layout = newest();
+    var waits = new StringJoiner("; ");
+    if (layout.step() != null)
+      layouts
+          .progress()
+          .forEach(
+              (nodeId, progress) -> {
+                if (!progress.waitingFor().isEmpty())
+                  waits.add("%s (says broker %d)".formatted(progress.waitingFor(), nodeId));
+              });
+    return new LayoutRead(layout, waits.toString(), layouts != null);
+  }
+
+  private ClusterLayout newest() {
+    return Objects.requireNonNullElse(environment.membership().topology().layout(), first);
   }
 
   @Override
   public void rebalance() {
-    replicas.values().forEach(PartitionReplica::rebalance);
+    replicas.all().stream()
+        .map(PartitionReplica::log)
+        .filter(Objects::nonNull)
+        .forEach(PartitionLog::rebalance);
   }
 
   @Override
   public List<PartitionReport> all() {
-    return replicas.values().stream().map(PartitionReplica::report).toList();
+    return newest().heldBy(environment.settings().nodeId()).stream()
+        .map(held -> report(held.partitionId()))
+        .toList();
+  }
+
+  private PartitionReport report(int partitionId) {
+    PartitionReplica replica = replicas.get(partitionId);
+    return replica != null
+        ? replica.report()
+        : new PartitionReport(partitionId, PartitionRole.INACTIVE.name(), 0, 0, -1, -1, -1, false);
+  }
+
+  @Override
+  public boolean isSpare() {
+    return isStarted && all().isEmpty();
   }
 }

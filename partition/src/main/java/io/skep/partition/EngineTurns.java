@@ -15,6 +15,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// A partition's engine, which the thread that applies entries and the one that takes a checkpoint
 /// use in turns.
@@ -26,6 +27,7 @@ final class EngineTurns {
   private static final long SURVEY_NANOS = 500_000;
 
   private final int partitionId;
+  private final PartitionOrigin origin;
   private final PartitionEnvironment environment;
 
   /// Fair, so that who applies entries is next after each slice of a checkpoint.
@@ -34,10 +36,12 @@ final class EngineTurns {
   private Engine engine;
   private ResidentLimit residents;
   private int checkpointAt;
+  private volatile long restoredPosition;
   private volatile boolean wantsCheckpoint;
 
-  EngineTurns(int partitionId, PartitionEnvironment environment) {
-    this.partitionId = partitionId;
+  EngineTurns(PartitionOrigin origin, PartitionEnvironment environment) {
+    this.partitionId = origin.partitionId();
+    this.origin = origin;
     this.environment = environment;
     use(newEngine());
   }
@@ -49,11 +53,14 @@ final class EngineTurns {
   }
 
   private Engine newEngine() {
-    return new Engine(
-        partitionId,
-        environment.settings().partitionCount(),
-        environment.reader(),
-        environment.records().isOpen());
+    var made =
+        new Engine(
+            partitionId,
+            origin.messagePartitions(),
+            environment.reader(),
+            environment.records().isOpen());
+    made.beginBehind(origin.base());
+    return made;
   }
 
   /// To be used [#inTurn] only.
@@ -65,6 +72,16 @@ final class EngineTurns {
     awaitTurn();
     try {
       work.run();
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  /// Looks at the engine between two entries. From any thread.
+  <T> T read(Function<Engine, T> look) {
+    turn.lock();
+    try {
+      return look.apply(engine);
     } finally {
       turn.unlock();
     }
@@ -180,6 +197,11 @@ final class EngineTurns {
     checkpointAt = Math.max(residents.current(), resident + resident / 4);
   }
 
+  /// The position of the checkpoint that the engine has gone on from, 0 if there was none.
+  long restoredPosition() {
+    return restoredPosition;
+  }
+
   /// See [io.skep.port.out.Replica#use].
   void use(Archive archive) {
     engine.use(archive);
@@ -192,6 +214,7 @@ final class EngineTurns {
           new EngineRestore(newEngine(), stored.head(), environment.reader(), stored.archive());
       stored.forEach(restore::aggregate);
       Engine restored = restore.end();
+      restoredPosition = restored.position();
       inTurn(() -> use(restored));
     } catch (CorruptStateException e) {
       throw new IOException(e.getMessage(), e);

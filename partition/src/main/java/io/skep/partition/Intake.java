@@ -15,8 +15,10 @@ import io.skep.domain.engine.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.search.ReadingCommand;
 import io.skep.domain.search.ReadingCommand.AwaitChanges;
+import io.skep.domain.search.ReadingCommand.CopyHistory;
 import io.skep.domain.search.ReadingCommand.ManageBackups;
 import io.skep.domain.search.ReadingCommand.QueryHistory;
+import io.skep.domain.search.ReadingCommand.ReadLayout;
 import io.skep.domain.search.ReadingCommand.ReadRecords;
 import io.skep.port.in.PartitionCommands;
 import io.skep.port.out.BrokerClient.JobsAvailable;
@@ -36,6 +38,7 @@ final class Intake {
   private final MailSender mailSender;
   private final HistoryQueries queries;
   private final ChangeNews changes;
+  private final HistoryCopies copies;
 
   Intake(
       int partitionId,
@@ -46,7 +49,8 @@ final class Intake {
       DeferredRequests deferred,
       MailSender mailSender,
       HistoryQueries queries,
-      ChangeNews changes) {
+      ChangeNews changes,
+      HistoryCopies copies) {
     this.partitionId = partitionId;
     this.environment = environment;
     this.sequencer = sequencer;
@@ -56,6 +60,7 @@ final class Intake {
     this.mailSender = mailSender;
     this.queries = queries;
     this.changes = changes;
+    this.copies = copies;
   }
 
   /// See [PartitionCommands#submit].
@@ -100,6 +105,9 @@ final class Intake {
     switch (command) {
       case ManageBackups wanted ->
           new BackupCalls(environment.backupCalls()).answer(wanted, listener);
+      case CopyHistory wanted -> copies.give(wanted, listener);
+      // A broker that leads the first partition has answered by itself.
+      case ReadLayout _ -> listener.onReply(sequencer.notLeader());
       case QueryHistory query -> queries.answer(query, listener);
       case AwaitChanges wanted -> {
         if (sequencer.isLeading()) changes.answer(wanted, listener);

@@ -34,7 +34,10 @@ final class MailSender {
   private final int partitionId;
   private final PartitionEnvironment environment;
   private final DueTrigger.Proposer proposer;
-  private final Delivery[] deliveries;
+
+  /// By partition. Of the partition's thread.
+  private Delivery[] deliveries = {};
+
   private volatile boolean awake;
   private volatile int lead;
   private volatile boolean stopped = true;
@@ -57,18 +60,19 @@ final class MailSender {
   ///
   /// @param backupId the last backup that the sender has marked
   /// @param sinceLead whose they are: a later lead delivers anew
-  private record Parcel(int partition, ReceiveMessages messages, long backupId, int sinceLead) {}
+  private record Parcel(
+      int partition, Delivery delivery, ReceiveMessages messages, long backupId, int sinceLead) {}
 
   MailSender(int partitionId, PartitionEnvironment environment, DueTrigger.Proposer proposer) {
     this.partitionId = partitionId;
     this.environment = environment;
     this.proposer = proposer;
-    deliveries = new Delivery[environment.settings().partitionCount() + 1];
   }
 
-  /// Begins anew as leader.
-  void reset() {
+  /// Begins anew: as leader, or with another number of partitions.
+  void reset(int partitionCount) {
     lead++;
+    deliveries = new Delivery[partitionCount + 1];
     for (int i = 1; i < deliveries.length; i++) deliveries[i] = new Delivery();
     stopped = false;
     awake = true;
@@ -109,7 +113,7 @@ final class MailSender {
       }
       var messages =
           new ReceiveMessages(partitionId, mailbox.firstUnacknowledged(), oldestOf(mailbox));
-      var parcel = new Parcel(partition, messages, backupId, lead);
+      var parcel = new Parcel(partition, delivery, messages, backupId, lead);
       whenCommitted.accept(() -> deliver(parcel));
     }
     fullFor = full;
@@ -134,7 +138,7 @@ final class MailSender {
   private void deliver(Parcel parcel) {
     if (stopped || lead != parcel.sinceLead) return;
     // A backup must not hold what it takes for not sent: see MarkBackup.
-    if (deliveries[parcel.partition].backupId < parcel.backupId)
+    if (parcel.delivery.backupId < parcel.backupId)
       send(parcel, new MarkBackup(parcel.backupId), reply -> marked(parcel, reply));
     else send(parcel, parcel.messages, reply -> delivered(parcel, reply));
   }
@@ -151,7 +155,7 @@ final class MailSender {
       failed(parcel, reply);
       return;
     }
-    deliveries[parcel.partition].backupId = backupId;
+    parcel.delivery.backupId = backupId;
     deliver(parcel);
   }
 
@@ -162,7 +166,7 @@ final class MailSender {
           acknowledge(parcel, upToNumber);
       case Reply.Answered(Answer.MessagesReceivedSince(long upToNumber, long backupId))
           when upToNumber >= first -> {
-        deliveries[parcel.partition].backupId = backupId;
+        parcel.delivery.backupId = backupId;
         // A backup must not lack what was received after its mark: see MarkBackup.
         if (backupId <= parcel.backupId) acknowledge(parcel, upToNumber);
         else propose(parcel, new MarkBackup(backupId), () -> acknowledge(parcel, upToNumber));
@@ -177,25 +181,25 @@ final class MailSender {
         && hint >= 0) {
       environment.membership().correct(parcel.partition, hint);
     }
-    if (reply instanceof Reply.Answered(Rejection rejection)) complain(parcel.partition, rejection);
+    if (reply instanceof Reply.Answered(Rejection rejection)) complain(parcel, rejection);
     retry(parcel);
   }
 
   /// Trying again will hardly help, and nothing else can be done: somebody should know.
-  private void complain(int partition, Rejection rejection) {
-    Delivery delivery = deliveries[partition];
+  private void complain(Parcel parcel, Rejection rejection) {
+    Delivery delivery = parcel.delivery;
     if (delivery.complained) return;
     delivery.complained = true;
     environment
         .log()
         .error(
             "Partition %d does not take messages of partition %d, which will be tried again and again: %s"
-                .formatted(partition, partitionId, rejection.message()),
+                .formatted(parcel.partition, partitionId, rejection.message()),
             null);
   }
 
   private void acknowledge(Parcel parcel, long upToNumber) {
-    Delivery delivery = deliveries[parcel.partition];
+    Delivery delivery = parcel.delivery;
     delivery.retryMs = FIRST_RETRY_MS;
     // Once this is applied there may be more to send.
     propose(
@@ -220,7 +224,7 @@ final class MailSender {
   }
 
   private void retry(Parcel parcel) {
-    Delivery delivery = deliveries[parcel.partition];
+    Delivery delivery = parcel.delivery;
     long delayMs = delivery.retryMs;
     delivery.retryMs = Math.min(LAST_RETRY_MS, delayMs * 2);
     environment.scheduler().schedule(delayMs, () -> deliver(parcel));

@@ -46,6 +46,8 @@ final class PartitionReplica implements Replica {
   private final HistoryLine history;
   private final HistoryPeers historyPeers;
   private final ChangeNews changes;
+  private final HistoryCopies copies;
+  private final ScaleNews scale;
   private final Intake intake;
   private final CommonLogic logic;
   private final Withheld withheld = new Withheld();
@@ -61,8 +63,8 @@ final class PartitionReplica implements Replica {
   private volatile long position;
   private volatile long term;
 
-  PartitionReplica(int partitionId, PartitionEnvironment environment) {
-    this.partitionId = partitionId;
+  PartitionReplica(PartitionOrigin origin, PartitionEnvironment environment) {
+    this.partitionId = origin.partitionId();
     this.environment = environment;
     this.limit = new InFlightLimit(environment.settings().limit());
     this.clock = new PartitionClock(environment.clock());
@@ -90,12 +92,13 @@ final class PartitionReplica implements Replica {
     this.backups = new BackupTaker(partitionId, environment);
     this.observer = new EngineObserver(partitionId, environment.metrics());
     this.deferred = new DeferredRequests(partitionId, environment.clock());
-    this.turns = new EngineTurns(partitionId, environment);
+    this.turns = new EngineTurns(origin, environment);
     this.history = new HistoryLine(partitionId, environment.feed(), turns, withheld);
     this.historyPeers =
         new HistoryPeers(
             partitionId, environment, () -> sequencer.isLeading() && history.isBegun());
-    environment.membership().onChange(_ -> historyPeers.ask());
+    this.copies = new HistoryCopies(environment, sequencer, history, () -> position);
+    this.scale = new ScaleNews(environment.membership(), mailSender);
     this.changes = new ChangeNews(partitionId, environment, turns, withheld);
     this.intake =
         new Intake(
@@ -108,7 +111,8 @@ final class PartitionReplica implements Replica {
             mailSender,
             new HistoryQueries(
                 partitionId, environment, sequencer, this::wantHistory, () -> position),
-            changes);
+            changes,
+            copies);
     this.answers =
         new Answers(
             partitionId,
@@ -126,6 +130,18 @@ final class PartitionReplica implements Replica {
     sequencer.use(log);
     if (termBeforeOpen > 0) lead(termBeforeOpen);
     else become(PartitionRole.FOLLOWER, log.progress().term());
+  }
+
+  void topologyChanged() {
+    historyPeers.ask();
+  }
+
+  boolean isLeading() {
+    return sequencer.isLeading();
+  }
+
+  EngineTurns turns() {
+    return turns;
   }
 
   private void wantHistory() {
@@ -207,7 +223,8 @@ final class PartitionReplica implements Replica {
     long backupId = turns.engine().state().backupMark().backupId();
     if (!backups.notice(backupId) || !sequencer.isLeading()) return;
     long last = position;
-    withheld.add(() -> backups.take(backupId, index, last, log));
+    boolean isRetired = turns.engine().state().scale().get().isRetired();
+    withheld.add(() -> backups.take(backupId, index, last, isRetired, log));
   }
 
   private void runOwn(Sequencer.Batch batch) {
@@ -302,6 +319,7 @@ final class PartitionReplica implements Replica {
       batching = true;
       propose(new ContinueBatches(), _ -> batching = false);
     }
+    scale.look(turns.engine(), whenCommitted);
     State state = turns.engine().state();
     mailSender.send(state.mailboxes(), state.backupMark().backupId(), whenCommitted);
   }
@@ -331,7 +349,7 @@ final class PartitionReplica implements Replica {
     become(PartitionRole.LEADER, term);
     dueTrigger.reset();
     dueTrigger.arm(turns.engine().nextDueAtMs());
-    mailSender.reset();
+    scale.reset();
     lookAfter(Withheld.News::tell);
     configureListeners();
     environment
@@ -433,6 +451,11 @@ final class PartitionReplica implements Replica {
   }
 
   @Override
+  public boolean postponesCheckpoint() {
+    return copies.postponeCheckpoint();
+  }
+
+  @Override
   public void restore(StoredState stored) throws IOException {
     turns.restore(stored);
     outcomes = new OutcomeChecks();
@@ -440,10 +463,9 @@ final class PartitionReplica implements Replica {
     history.restored();
   }
 
-  /// Gives the lead to whoever should rather have it.
-  void rebalance() {
-    PartitionLog open = log;
-    if (open != null) open.rebalance();
+  /// `null` until it is open.
+  PartitionLog log() {
+    return log;
   }
 
   /// Takes no more commands, and waits for those on their way.

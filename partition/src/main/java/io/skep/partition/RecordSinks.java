@@ -41,4 +41,19 @@ record RecordSinks(List<RecordSink> open) implements RecordSink {
   public void persist(int partitionId, long position) {
     for (RecordSink sink : open) sink.persist(partitionId, position);
   }
+
+  @Override
+  public boolean isWhole(int partitionId, long restored) {
+    return open.stream().allMatch(sink -> sink.isWhole(partitionId, restored));
+  }
+
+  @Override
+  public boolean isDelivered(int partitionId) {
+    return open.stream().allMatch(sink -> sink.isDelivered(partitionId));
+  }
+
+  @Override
+  public void delete(int partitionId) throws IOException {
+    for (RecordSink sink : open) sink.delete(partitionId);
+  }
 }

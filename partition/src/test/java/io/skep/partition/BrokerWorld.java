@@ -90,6 +90,10 @@ final class BrokerWorld {
         network.send(seen.leaderOf(partitionId), partitionId, command, timeoutMs, listener);
   }
 
+  PartitionOrigin origin(int partitionId) {
+    return new PartitionOrigin(partitionId, partitions, 0);
+  }
+
   PartitionEnvironment environment(int nodeId) {
     return environment(nodeId, time);
   }

@@ -64,7 +64,9 @@ final class SimulatedPartition {
   /// @param appliedIndex of the snapshot
   void start(int nodeId, Image snapshot, long appliedIndex) {
     var scheduler = new MortalScheduler(world.time);
-    var replica = new PartitionReplica(partitionId, world.environment(nodeId, scheduler));
+    var replica =
+        new PartitionReplica(world.origin(partitionId), world.environment(nodeId, scheduler));
+    world.membership.onChange(_ -> replica.topologyChanged());
     var store = snapshot == null ? new CheckpointStore() : CheckpointStore.of(snapshot);
     if (snapshot != null) restore(replica, store);
     SimulatedLog.Member member = log.join(nodeId, replica, appliedIndex);

@@ -25,6 +25,7 @@ import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
 import io.skep.domain.engine.outbox.OutboxEvent;
 import io.skep.domain.engine.purge.PurgeEvent;
+import io.skep.domain.engine.scale.ScaleEvent;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartTimerEvent;
@@ -64,6 +65,7 @@ final class EventVocabulary {
           UserTaskWaiting _,
           ClockEvent _,
           BackupEvent _,
+          ScaleEvent _,
           ClusterVariableEvent _,
           PurgeEvent _,
           BatchEvent _,

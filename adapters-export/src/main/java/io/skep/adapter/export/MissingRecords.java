@@ -136,7 +136,7 @@ final class MissingRecords {
         if (fetch(gap, source)) return true;
         if (source.hasNone) without++;
       }
-      if (topology.partitionCount() == 0 || without < topology.replicationFactor() - 1)
+      if (topology.partitionCount() == 0 || without < topology.replicaCount(partitionId) - 1)
         return false;
       // Without any before it, these exporters are new.
       if (gap.after() > 0)

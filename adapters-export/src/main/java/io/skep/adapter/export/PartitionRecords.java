@@ -151,6 +151,18 @@ final class PartitionRecords {
     }
   }
 
+  /// Waits until all that was brought is written, and it is known what is missing up to a position.
+  ///
+  /// @param restored see [io.skep.port.out.RecordSink#isWhole]
+  void settle(long restored) {
+    then(() -> {
+          if (restored <= seen) return;
+          miss(new Gap(seen, restored));
+          seen = restored;
+        })
+        .join();
+  }
+
   /// See [io.skep.port.out.RecordSink#copy].
   void copy(long position, Path directory) throws IOException {
     then(() -> {}).join();

@@ -18,12 +18,14 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The record streams of this broker's partitions, and those who read them. Nothing is there while
 /// no exporter is configured.
@@ -130,6 +132,38 @@ public final class RecordStreams implements RecordSink {
     if (isOpen()) partition(partitionId).records.copy(position, directory);
   }
 
+  @Override
+  public boolean isWhole(int partitionId, long restored) {
+    Partition partition = partition(partitionId);
+    partition.records.settle(restored);
+    return !partition.missing.isFetching();
+  }
+
+  @Override
+  public boolean isDelivered(int partitionId) {
+    return isWhole(partitionId, 0) && partition(partitionId).exporters.haveAll();
+  }
+
+  @Override
+  public void delete(int partitionId) throws IOException {
+    Partition partition = partitions.remove(partitionId);
+    if (partition != null) {
+      partition.missing.close();
+      partition.exporters.remove();
+      partition.records.close();
+    }
+    Path directory = directory(partitionId);
+    if (!Files.exists(directory)) return;
+    try (Stream<Path> files = Files.list(directory)) {
+      for (Path file : files.toList()) Files.deleteIfExists(file);
+    }
+    Files.delete(directory);
+  }
+
+  private Path directory(int partitionId) {
+    return settings.directory().resolve(Integer.toString(partitionId));
+  }
+
   /// Those that this broker holds, as far as they have records.
   Collection<Partition> partitions() {
     return partitions.values();
@@ -141,7 +175,7 @@ public final class RecordStreams implements RecordSink {
   }
 
   private Partition open(int partitionId) {
-    Path directory = settings.directory().resolve(Integer.toString(partitionId));
+    Path directory = directory(partitionId);
     try {
       RecordFiles files = RecordFiles.open(directory, SEGMENT_BYTES);
       ExporterStates states = ExporterStates.open(directory.resolve(ExporterStates.FILE));

@@ -3,10 +3,12 @@ package io.skep.adapter.history;
 import io.skep.adapter.history.PartitionIndex.Question;
 import io.skep.adapter.history.postgres.PostgresHistory;
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.DatabaseCopy;
 import io.skep.domain.engine.Event;
 import io.skep.domain.search.Condition;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Hits;
+import io.skep.domain.search.ReadingCommand.CopyHistory;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.port.in.HistoryMoves;
@@ -62,8 +64,11 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   }
 
   private PartitionIndex newIndex(int partitionId) {
-    var file = directory().resolve("partition-" + partitionId + ".db");
-    return new PartitionIndex(partitionId, new Database(file), settings, threads, postgres);
+    return new PartitionIndex(partitionId, database(partitionId), settings, threads, postgres);
+  }
+
+  private Database database(int partitionId) {
+    return new Database(directory().resolve("partition-" + partitionId + ".db"));
   }
 
   private synchronized Path directory() {
@@ -104,6 +109,31 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   @Override
   public void startAfter(int partitionId, long position, Survey now) {
     of(partitionId).startAfter(position, now);
+  }
+
+  @Override
+  public CompletionStage<byte[]> give(CopyHistory wanted, long position, int maxBytes) {
+    return of(wanted.partitionId()).give(wanted, position, maxBytes);
+  }
+
+  @Override
+  public void receive(int partitionId, Pieces copy) throws IOException {
+    close(partitionId);
+    if (settings.enabled() && new DatabaseCopy(database(partitionId)).receive(copy)) want();
+  }
+
+  @Override
+  public void close(int partitionId) {
+    PartitionIndex index = partitions.remove(partitionId);
+    if (index != null) index.close();
+  }
+
+  @Override
+  public void delete(int partitionId) throws IOException {
+    close(partitionId);
+    Database database = database(partitionId);
+    new DatabaseCopy(database).delete();
+    database.delete();
   }
 
   @Override

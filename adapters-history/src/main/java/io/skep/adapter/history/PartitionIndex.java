@@ -4,11 +4,14 @@ import io.skep.adapter.history.TurnQueue.Turn;
 import io.skep.adapter.history.postgres.PostgresHistory;
 import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.DatabaseCopy;
 import io.skep.domain.engine.Event;
 import io.skep.domain.search.Entity;
+import io.skep.domain.search.ReadingCommand.CopyHistory;
 import io.skep.port.out.HistoryException;
 import io.skep.port.out.HistoryFeed.Survey;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,6 +57,7 @@ final class PartitionIndex implements AutoCloseable {
   private final HistorySettings settings;
   private final SearchThreads threads;
   private final SearcherPool searchers;
+  private final DatabaseCopy copy;
   private final TurnQueue queue = new TurnQueue();
 
   /// `null` if what is not kept here is deleted.
@@ -101,6 +105,7 @@ final class PartitionIndex implements AutoCloseable {
     this.database = database;
     this.threads = threads;
     this.searchers = new SearcherPool(database);
+    this.copy = new DatabaseCopy(database);
     this.departures =
         postgres == null
             ? null
@@ -173,6 +178,19 @@ final class PartitionIndex implements AutoCloseable {
                   .formatted(partitionId, e.getMessage()),
               e));
     }
+  }
+
+  /// See [io.skep.port.out.HistoryFeed#give].
+  CompletionStage<byte[]> give(CopyHistory wanted, long position, int maxBytes) {
+    return ask(
+        wanted.offset() == 0 ? position : 0,
+        _ -> {
+          try {
+            return copy.read(wanted.copyId(), wanted.offset(), maxBytes);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
   }
 
   /// Completes once everything up to a position is written.

@@ -1,61 +1,114 @@
 package io.skep.adapter.http;
 
-import io.skep.domain.cluster.PartitionDistribution;
-import io.skep.domain.cluster.PartitionDistribution.Replica;
-import io.skep.domain.cluster.PartitionDistribution.Replicas;
+import io.skep.domain.cluster.layout.ChangeRequest;
+import io.skep.port.in.ClusterChanges;
+import io.skep.port.in.ClusterChanges.ChangeException;
 import io.skep.port.in.ClusterPlan;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
-/// What the cluster should look like, in the form that Zeebe's management endpoint has.
+/// Shows and changes what the cluster should look like, at the paths of Zeebe's management
+/// endpoint.
+@Singleton
 final class ClusterPages {
-  private final ClusterPlan plan;
+  static final String CLUSTER = "/actuator/cluster";
+  private static final String BROKERS = CLUSTER + "/brokers";
+  private static final String CHANGES = CLUSTER + "/changes";
 
-  ClusterPages(ClusterPlan plan) {
+  private final Optional<ClusterPlan> plan;
+  private final ClusterChanges changes;
+
+  /// @param plan a broker's, which it knows also while partition 1 has no leader
+  @Inject
+  ClusterPages(Optional<ClusterPlan> plan, ClusterChanges changes) {
     this.plan = plan;
+    this.changes = changes;
   }
 
-  Response cluster() {
-    Map<Integer, List<Object>> partitions = new TreeMap<>();
-    PartitionDistribution distribution = plan.distribution();
-    for (Replicas replicas : distribution.partitions()) {
-      for (Replica member : replicas.members()) {
-        partitions
-            .computeIfAbsent(member.nodeId(), _ -> new ArrayList<>())
-            .add(partition(replicas.partitionId(), member.priority()));
-      }
+  /// Empty on a gateway.
+  Optional<Supplier<Response>> rebalance() {
+    return plan.map(
+        broker ->
+            () -> {
+              broker.rebalance();
+              return Response.text("text/plain", "");
+            });
+  }
+
+  /// @param target the path with its query
+  /// @return `null` if there is no such page
+  CompletionStage<Response> answer(
+      String method, String path, String target, Sender sender, byte[] body) {
+    String allowed = methodsAt(path);
+    if (allowed == null) return null;
+    if (!List.of(allowed.split(", ")).contains(method))
+      return CompletableFuture.completedStage(
+          Endpoints.notAllowed(method, path, allowed.replace(", ", " or "), allowed));
+    boolean isRead = method.equals("GET") || method.equals("HEAD");
+    String objection = isRead ? null : sender.objection();
+    if (objection != null)
+      return CompletableFuture.completedStage(Response.error(403, "Forbidden", path, objection));
+    try {
+      return (isRead ? show() : change(method, path, new ChangeRequests(target), body))
+          .exceptionally(failure -> refusal(path, failure));
+    } catch (IllegalArgumentException e) {
+      return CompletableFuture.completedStage(
+          Response.error(400, "Bad Request", path, e.getMessage()));
     }
-    var brokers = new ArrayList<Object>();
-    partitions.forEach((nodeId, held) -> brokers.add(broker(nodeId, held)));
-    var page = new LinkedHashMap<String, Object>();
-    // The plan is the configuration's, and does not change while the broker runs.
-    page.put("version", 1);
-    page.put("brokers", brokers);
-    return Response.json(200, page);
   }
 
-  private static Map<String, Object> broker(int nodeId, List<Object> partitions) {
-    var broker = new LinkedHashMap<String, Object>();
-    broker.put("id", nodeId);
-    broker.put("state", "ACTIVE");
-    broker.put("version", 1);
-    broker.put("partitions", partitions);
-    return broker;
+  private static String methodsAt(String path) {
+    if (path.equals(CLUSTER)) return "GET, HEAD, PATCH";
+    if (path.equals(BROKERS)) return "POST";
+    return switch (path.substring(0, path.lastIndexOf('/') + 1)) {
+      case BROKERS + "/" -> "POST, DELETE";
+      case CHANGES + "/" -> "DELETE";
+      default -> null;
+    };
   }
 
-  private static Map<String, Object> partition(int partitionId, int priority) {
-    var partition = new LinkedHashMap<String, Object>();
-    partition.put("id", partitionId);
-    partition.put("state", "ACTIVE");
-    partition.put("priority", priority);
-    return partition;
+  private CompletionStage<Response> show() {
+    return plan.map(broker -> CompletableFuture.completedStage(broker.layout()))
+        .orElseGet(changes::read)
+        .thenApply(
+            read -> Response.json(200, LayoutJson.cluster(read.layout(), read.waitingFor())));
   }
 
-  Response rebalance() {
-    plan.rebalance();
-    return Response.text("text/plain", "");
+  private CompletionStage<Response> change(
+      String method, String path, ChangeRequests requests, byte[] body) {
+    String id = path.substring(path.lastIndexOf('/') + 1);
+    if (path.startsWith(CHANGES)) {
+      if (requests.isDryRun())
+        throw new IllegalArgumentException("Expected no dryRun where a change is cancelled");
+      return changes
+          .cancel(ChangeRequests.number(id, "the id of a change"))
+          .thenApply(layout -> Response.json(200, LayoutJson.cluster(layout, "")));
+    }
+    ChangeRequest request =
+        switch (path) {
+          case CLUSTER -> requests.ofPatch(body);
+          case BROKERS -> requests.ofBrokers(body);
+          default -> requests.ofBroker(id, method.equals("POST"));
+        };
+    return changes
+        .begin(request, requests.isDryRun())
+        .thenApply(begun -> Response.json(202, LayoutJson.plan(begun)));
+  }
+
+  private static Response refusal(String path, Throwable failure) {
+    Throwable cause = failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
+    if (!(cause instanceof ChangeException refused))
+      return Response.error(500, "Internal Server Error", path, cause.toString());
+    return switch (refused.refusal()) {
+      case INVALID -> Response.error(400, "Bad Request", path, refused.getMessage());
+      case CONFLICT -> Response.error(409, "Conflict", path, refused.getMessage());
+      case UNREACHABLE -> Response.error(503, "Service Unavailable", path, refused.getMessage());
+    };
   }
 }

@@ -1,13 +1,11 @@
 package io.skep.adapter.http;
 
-import io.skep.port.in.ClusterPlan;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -21,6 +19,7 @@ final class Endpoints {
   /// What is done by a POST.
   private final Map<String, Supplier<Response>> actions = new LinkedHashMap<>();
 
+  private final ClusterPages cluster;
   private final TestPages tests;
   private final ExporterPages exporters;
   private final BackupPages backups;
@@ -29,11 +28,12 @@ final class Endpoints {
   Endpoints(
       StatusPages status,
       MetricsPage metrics,
-      Optional<ClusterPlan> plan,
+      ClusterPages cluster,
       TestPages tests,
       ExporterPages exporters,
       BackupPages backups,
       HistoryMeters history) {
+    this.cluster = cluster;
     this.tests = tests;
     this.exporters = exporters;
     this.backups = backups;
@@ -55,13 +55,9 @@ final class Endpoints {
     at(status::info, "/actuator/info");
     at(status::partitions, "/actuator/partitions");
     at(status::configuration, "/actuator/configprops");
-    plan.map(ClusterPages::new)
-        .ifPresent(
-            cluster -> {
-              at(cluster::cluster, "/actuator/cluster");
-              actions.put("/actuator/rebalance", cluster::rebalance);
-            });
+    cluster.rebalance().ifPresent(action -> actions.put("/actuator/rebalance", action));
     List<String> paths = new ArrayList<>(pages.keySet());
+    paths.add(ClusterPages.CLUSTER);
     paths.addAll(actions.keySet());
     paths.addAll(tests.paths());
     paths.addAll(exporters.paths());
@@ -78,6 +74,7 @@ final class Endpoints {
     CompletionStage<Response> later = tests.answer(method, path(target), sender, body);
     if (later == null) later = exporters.answer(method, path(target), query(target), sender);
     if (later == null) later = backups.answer(method, path(target), sender, body);
+    if (later == null) later = cluster.answer(method, path(target), target, sender, body);
     return later == null ? CompletableFuture.completedStage(answer(method, target, sender)) : later;
   }
 

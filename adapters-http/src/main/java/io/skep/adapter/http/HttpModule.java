@@ -18,10 +18,10 @@ import io.skep.port.out.GatewayMetrics;
 import io.skep.port.out.PartitionMetrics;
 import jakarta.inject.Singleton;
 
-/// The Monitoring API and the meters that it shows. Needs [MonitoringSettings], NodeStatus and
-/// TopologyQuery, and takes [ClusterPlan], [Exporting], [ClusterClock], [ClusterPurge], [Backups]
-/// and [HistoryMoves] where there are such; offers [MonitoringServer], whose constructor Dagger
-/// finds by itself.
+/// The Monitoring API and the meters that it shows. Needs [MonitoringSettings], NodeStatus,
+/// ClusterChanges and TopologyQuery, and takes [ClusterPlan], [Exporting], [ClusterClock],
+/// [ClusterPurge], [Backups] and [HistoryMoves] where there are such; offers [MonitoringServer],
+/// whose constructor Dagger finds by itself.
 @Module
 public interface HttpModule {
   @Binds

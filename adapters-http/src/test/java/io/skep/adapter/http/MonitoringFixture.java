@@ -3,7 +3,12 @@ package io.skep.adapter.http;
 import io.skep.adapter.http.MonitoringSettings.Property;
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.Topology;
+import io.skep.domain.cluster.layout.ChangePlan;
+import io.skep.domain.cluster.layout.ChangeRequest;
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.engine.Answer.LayoutRead;
 import io.skep.port.in.Access;
+import io.skep.port.in.ClusterChanges;
 import io.skep.port.in.ClusterPlan;
 import io.skep.port.in.HistoryMoves.MoveReport;
 import io.skep.port.in.NodeStatus;
@@ -23,6 +28,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /// A monitoring server on a free port, over a status that a test sets.
 final class MonitoringFixture implements AutoCloseable {
@@ -72,7 +79,7 @@ final class MonitoringFixture implements AutoCloseable {
                 process,
                 new StatusMeters(registry, status, () -> topology, settings),
                 new BackupMeters(registry, Optional.of(backups), Optional.of(scheduled))),
-            Optional.of(plan),
+            new ClusterPages(Optional.of(plan), plan),
             new TestPages(Optional.of(clock), Optional.of(purge)),
             new ExporterPages(Optional.of(exporting)),
             new BackupPages(Optional.of(backups), Optional.of(scheduled)),
@@ -125,12 +132,32 @@ final class MonitoringFixture implements AutoCloseable {
   }
 
   /// Says what it was told to say. Three brokers with three partitions.
-  static final class FakePlan implements ClusterPlan {
+  static final class FakePlan implements ClusterPlan, ClusterChanges {
+    ClusterLayout layout = ClusterLayout.first(3, PartitionDistribution.roundRobin(3, 3, 2));
+    String waitingFor = "";
     int rebalanced;
 
     @Override
-    public PartitionDistribution distribution() {
-      return PartitionDistribution.roundRobin(3, 3, 2);
+    public LayoutRead layout() {
+      return new LayoutRead(layout, waitingFor, true);
+    }
+
+    @Override
+    public CompletionStage<LayoutRead> read() {
+      return CompletableFuture.completedStage(layout());
+    }
+
+    @Override
+    public CompletionStage<ClusterLayout> begin(ChangeRequest request, boolean isDryRun) {
+      ClusterLayout begun = layout.begin(ChangePlan.steps(layout, request), 0);
+      if (!isDryRun) layout = begun;
+      return CompletableFuture.completedStage(begun);
+    }
+
+    @Override
+    public CompletionStage<ClusterLayout> cancel(long changeId) {
+      layout = layout.cancel(0);
+      return CompletableFuture.completedStage(layout);
     }
 
     @Override

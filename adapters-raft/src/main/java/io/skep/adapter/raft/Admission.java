@@ -2,6 +2,10 @@ package io.skep.adapter.raft;
 
 import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.adapter.raft.membership.DataClaim;
+import io.skep.domain.cluster.BrokerProfile;
+import io.skep.domain.cluster.PartitionDistribution;
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.Founding;
 import io.skep.port.out.LogException;
 import java.util.Map;
 import java.util.Set;
@@ -17,10 +21,16 @@ import org.slf4j.LoggerFactory;
 /// with. A broker with a new directory opens no partition before it has heard from as many others
 /// as make a majority with it; if one of them has seen it with another directory, that one is lost,
 /// and the start ends. In a new cluster nobody has seen anything.
+///
+/// By what it hears it also learns whether it founds a cluster, or has come to one that runs.
 final class Admission {
   private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
   private static final long EXPLAIN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(3);
   private static final long LOOK_MS = 500;
+
+  /// Brokers that are to be added may hear of each other first, and be a majority by what they are
+  /// configured with. So long they wait for the first broker, or for one that takes part.
+  private static final long FOUNDING_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final InternalApiSettings settings;
   private final BrokerMarker marker;
@@ -36,6 +46,7 @@ final class Admission {
 
   /// To be called before this broker says anything of itself to others.
   void begin() {
+    if (marker.isAdmitted()) belong();
     membership.claim(marker.claim());
     membership.onClaim(this::heard);
     if (marker.isAdmitted() && settings.readmit()) {
@@ -44,6 +55,22 @@ final class Admission {
               + " removed",
           settings.dataDirectory());
     }
+  }
+
+  private void belong() {
+    ClusterLayout kept = marker.layout();
+    membership.belongTo(
+        kept == null
+            ? new Founding(settings.clusterSize(), settings.partitionCount(), 0)
+            : kept.founding());
+    if (kept != null) membership.publish(kept);
+  }
+
+  /// Has this broker take part in a cluster with that layout.
+  synchronized void keep(ClusterLayout layout) {
+    marker.keep(layout);
+    belong();
+    tell();
   }
 
   /// @param action called when another broker takes part with a directory that is new to this one
@@ -92,34 +119,80 @@ final class Admission {
     if (!claim.equals(membership.claim())) membership.claim(claim);
   }
 
-  /// Returns when this broker may take part.
+  /// Returns when this broker may take part, or knows that it has no part yet.
   ///
+  /// @return the layout of the cluster, `null` if it is the configured one
   /// @throws LogException if it must not, or [#abandon] comes first
-  synchronized void await() {
-    if (marker.isAdmitted()) return;
-    int needed = settings.readmit() ? settings.clusterSize() - 1 : settings.clusterSize() / 2;
-    long explainAt = System.nanoTime() + EXPLAIN_AFTER_NANOS;
+  synchronized ClusterLayout await() {
+    if (marker.isAdmitted()) return marker.layout();
+    ClusterLayout running = awaitOthers();
+    if (running == null) {
+      marker.admit();
+      belong();
+      tell();
+    } else if (running.brokers().contains(settings.nodeId())) {
+      keep(running);
+    } else {
+      LOG.info(
+          "The cluster has the brokers {}. This one gets partitions once it is added: skep scale --add {}",
+          running.brokers(),
+          settings.nodeId());
+    }
+    if (settings.readmit()) {
+      LOG.warn(
+          "Broker {} takes part with a new data directory. skep.broker.data.readmit can be removed",
+          settings.nodeId());
+    }
+    return running;
+  }
+
+  private ClusterLayout awaitOthers() {
+    long startNanos = System.nanoTime();
     boolean explained = false;
     while (true) {
       if (abandoned) {
         throw new LogException("The start was given up while it waited for other brokers", null);
       }
       Map<Integer, DataClaim> claims = membership.claims();
-      if (!settings.readmit()) refuseIfSeen(claims);
-      if (claims.size() >= needed) break;
-      if (!explained && System.nanoTime() - explainAt >= 0) {
+      ClusterLayout running = running(claims);
+      int size = running == null ? settings.clusterSize() : running.brokers().size();
+      boolean isShared =
+          (running == null ? settings.replicationFactor() : running.replicationFactor()) > 1;
+      boolean holdsAny = running == null || !running.heldBy(settings.nodeId()).isEmpty();
+      if (isShared && holdsAny && !settings.readmit()) refuseIfSeen(claims);
+      int needed = !isShared ? 0 : settings.readmit() ? size - 1 : size / 2;
+      long waitedNanos = System.nanoTime() - startNanos;
+      boolean isKnown = running != null || isFounded(claims) || waitedNanos >= FOUNDING_NANOS;
+      if (claims.size() >= needed && isKnown) return running;
+      if (!explained && claims.size() < needed && waitedNanos >= EXPLAIN_AFTER_NANOS) {
         explain(needed, claims.keySet());
         explained = true;
       }
       pause();
     }
-    marker.admit();
-    tell();
-    if (settings.readmit()) {
-      LOG.warn(
-          "Broker {} takes part with a new data directory. skep.broker.data.readmit can be removed",
-          settings.nodeId());
+  }
+
+  /// Whether somebody is there who would know of a cluster that runs.
+  private boolean isFounded(Map<Integer, DataClaim> claims) {
+    return claims.containsKey(0)
+        || settings.contactPoints().isEmpty()
+        || (settings.nodeId() == 0 && !claims.isEmpty())
+        || claims.values().stream().anyMatch(DataClaim::admitted);
+  }
+
+  /// The layout of a cluster that is not as this broker is configured, `null` if none is known.
+  private ClusterLayout running(Map<Integer, DataClaim> claims) {
+    ClusterLayout changed = membership.topology().layout();
+    if (changed != null) return changed;
+    for (BrokerProfile other : membership.others()) {
+      int size = other.clusterSize();
+      if (claims.containsKey(other.nodeId()) && size <= settings.nodeId())
+        return ClusterLayout.first(
+            size,
+            PartitionDistribution.roundRobin(
+                size, other.partitionCount(), other.replicationFactor()));
     }
+    return null;
   }
 
   private void pause() {

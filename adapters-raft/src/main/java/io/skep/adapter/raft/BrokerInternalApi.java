@@ -143,4 +143,8 @@ public final class BrokerInternalApi implements InternalApi {
     }
     return running;
   }
+
+  ClusterMembership membership() {
+    return membership;
+  }
 }

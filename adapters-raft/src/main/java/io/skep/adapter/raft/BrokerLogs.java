@@ -4,11 +4,14 @@ import io.skep.adapter.raft.disk.Disk;
 import io.skep.adapter.raft.log.SingleReplicaLog;
 import io.skep.adapter.raft.ratis.RatisPartitionLog;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.port.out.Layouts;
 import io.skep.port.out.PartitionLog;
 import io.skep.port.out.PartitionLogs;
 import io.skep.port.out.Replica;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.Optional;
 
 /// Opens this broker's partitions: in Ratis' server those that others have copies of, the rest
 /// without it.
@@ -17,6 +20,7 @@ public final class BrokerLogs implements PartitionLogs {
   private final InternalApiSettings settings;
   private final BrokerInternalApi api;
   private final Disk disk;
+  private final Layouts layouts;
 
   @Inject
   public BrokerLogs(InternalApiSettings settings, BrokerInternalApi api) {
@@ -28,14 +32,24 @@ public final class BrokerLogs implements PartitionLogs {
     this.settings = settings;
     this.api = api;
     this.disk = disk;
+    this.layouts = new BrokerLayouts(api);
   }
 
   @Override
   public PartitionLog open(Replicas partition, Replica replica) {
     RunningApi running = api.running();
-    running.admission().await();
-    return partition.members().size() > 1
+    ClusterLayout layout = running.admission().await();
+    int holders =
+        layout == null
+            ? partition.members().size()
+            : layout.holders(partition.partitionId()).size();
+    return holders > 1
         ? RatisPartitionLog.open(partition, replica, settings, running)
         : SingleReplicaLog.open(partition, replica, settings, running, disk);
+  }
+
+  @Override
+  public Optional<Layouts> layouts() {
+    return Optional.of(layouts);
   }
 }

@@ -6,6 +6,9 @@ import io.skep.adapter.raft.disk.OwnerOnly;
 import io.skep.adapter.raft.disk.PlainDigits;
 import io.skep.adapter.raft.membership.DataClaim;
 import io.skep.adapter.raft.ratis.RatisServer;
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.PartitionLayout;
+import io.skep.domain.engine.store.CorruptStateException;
 import io.skep.port.out.LogException;
 import java.io.IOException;
 import java.io.StringReader;
@@ -16,6 +19,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -29,6 +34,12 @@ import java.util.UUID;
 /// [Admission].
 public final class BrokerMarker implements AutoCloseable {
   private static final String FORMAT = "1";
+
+  /// With a layout. A version that knows of none would look for other partitions than there are.
+  private static final String WITH_LAYOUT = "2";
+
+  private static final String LAYOUT = "layout";
+  private static final String DROPPED = "dropped.";
   private static final String PARTITION = "partition.";
   private static final String PARTITIONS = "partitions";
   private static final String DATA = "data";
@@ -39,9 +50,13 @@ public final class BrokerMarker implements AutoCloseable {
   private final Map<String, String> identity;
   private final Map<Integer, UUID> partitions = new TreeMap<>();
   private final Map<Integer, UUID> seen = new TreeMap<>();
+  private final Map<Integer, UUID> dropped = new TreeMap<>();
   private final FileChannel lockFile;
   private UUID data = UUID.randomUUID();
   private boolean admitted;
+
+  /// `null` as long as the cluster is as it is configured.
+  private ClusterLayout layout;
 
   private BrokerMarker(Path file, Map<String, String> identity, FileChannel lockFile) {
     this.file = file;
@@ -61,7 +76,7 @@ public final class BrokerMarker implements AutoCloseable {
               directory.resolve("broker.properties"), identity(settings), lock(directory));
       try {
         OwnerOnly.restrict(directory);
-        marker.check(directory, settings.replicationFactor() > 1);
+        marker.check(directory, settings.clusterSize() > 1);
         return marker;
       } catch (IOException | RuntimeException e) {
         marker.close();
@@ -104,7 +119,7 @@ public final class BrokerMarker implements AutoCloseable {
         null);
   }
 
-  /// @param shared whether other brokers hold copies of what this one holds
+  /// @param shared whether there are other brokers
   private void check(Path directory, boolean shared) throws IOException {
     if (!Files.exists(file)) {
       try (var entries = Files.list(partitionsIn(directory))) {
@@ -120,28 +135,41 @@ public final class BrokerMarker implements AutoCloseable {
       return;
     }
     var found = read();
-    if (!FORMAT.equals(found.getProperty("format"))) {
+    String format = found.getProperty("format");
+    if (WITH_LAYOUT.equals(format)) {
+      layout = readLayout(found);
+    } else if (!FORMAT.equals(format)) {
       throw new LogException(
-          "Expected format %s in '%s', but it is '%s': a newer version wrote it. Start that version"
-              .formatted(FORMAT, file, found.getProperty("format")),
+          "Expected format %s or %s in '%s', but it is '%s': a newer version wrote it. Start that version"
+              .formatted(FORMAT, WITH_LAYOUT, file, format),
           null);
     }
     // Markers of before there was a choice say nothing of it.
     found.putIfAbsent("distribution", InternalApiSettings.ROUND_ROBIN);
     found.computeIfPresent("distribution", (_, text) -> PlainDigits.of((String) text));
-    identity.forEach((key, value) -> compare(key, value, found.getProperty(key)));
-    for (String key : found.stringPropertyNames()) {
-      if (key.startsWith(PARTITION)) {
-        partitions.put(
-            Integer.valueOf(key.substring(PARTITION.length())),
-            UUID.fromString(found.getProperty(key)));
-      }
-      if (key.startsWith(SEEN)) {
-        seen.put(
-            Integer.valueOf(key.substring(SEEN.length())), UUID.fromString(found.getProperty(key)));
-      }
-    }
+    boolean isChanged = layout != null && layout.version() > ClusterLayout.FIRST_VERSION;
+    for (String key : isChanged ? List.of("cluster", "nodeId") : identity.keySet())
+      compare(key, identity.get(key), found.getProperty(key));
+    readIds(found, PARTITION, partitions);
+    readIds(found, DROPPED, dropped);
+    readIds(found, SEEN, seen);
     checkData(found);
+  }
+
+  private static void readIds(Properties found, String prefix, Map<Integer, UUID> into) {
+    for (String key : found.stringPropertyNames())
+      if (key.startsWith(prefix))
+        into.put(
+            Integer.valueOf(key.substring(prefix.length())),
+            UUID.fromString(found.getProperty(key)));
+  }
+
+  private ClusterLayout readLayout(Properties found) throws IOException {
+    try {
+      return ClusterLayout.read(Base64.getDecoder().decode(found.getProperty(LAYOUT, "")));
+    } catch (IllegalArgumentException | CorruptStateException e) {
+      throw new IOException(file + " is damaged: " + e.getMessage(), e);
+    }
   }
 
   private void checkData(Properties found) throws IOException {
@@ -173,7 +201,50 @@ public final class BrokerMarker implements AutoCloseable {
   /// up to version 0.1.0 depended on the user's language.
   public synchronized UUID groupOf(int partitionId) {
     UUID known = partitions.get(partitionId);
-    return known != null ? known : RatisServer.groupId(identity.get("cluster"), partitionId);
+    if (known != null) return known;
+    String cluster = identity.get("cluster");
+    PartitionLayout partition = layout == null ? null : layout.partition(partitionId);
+    if (partition != null && !partition.logId().isEmpty())
+      return UUID.fromString(partition.logId());
+    // Replicas of a deleted partition with the same id must not find this one.
+    long base = baseOf(partitionId);
+    return RatisServer.groupId(base == 0 ? cluster : cluster + "/" + base, partitionId);
+  }
+
+  private long baseOf(int partitionId) {
+    PartitionLayout partition = layout == null ? null : layout.partition(partitionId);
+    return partition == null ? 0 : partition.base();
+  }
+
+  /// The layout that the logs follow, `null` if it is the configured one.
+  synchronized ClusterLayout layout() {
+    return layout;
+  }
+
+  /// See [io.skep.port.out.Layouts#keep]. The broker is admitted by it.
+  synchronized void keep(ClusterLayout next) {
+    int self = Integer.parseInt(identity.get("nodeId"));
+    for (int id : List.copyOf(partitions.keySet())) {
+      boolean stays = next.holders(id).contains(self) && next.partition(id).base() == baseOf(id);
+      if (!stays) dropped.put(id, partitions.remove(id));
+    }
+    layout = next;
+    admit();
+  }
+
+  synchronized boolean holds(int partitionId) {
+    return partitions.containsKey(partitionId);
+  }
+
+  /// The groups of partitions whose files are to be deleted.
+  synchronized Map<Integer, UUID> dropped() {
+    return new TreeMap<>(dropped);
+  }
+
+  /// They are.
+  synchronized void deleted(int partitionId) {
+    dropped.remove(partitionId);
+    persist();
   }
 
   /// Where a partition's log, votes and snapshots are.
@@ -242,16 +313,25 @@ public final class BrokerMarker implements AutoCloseable {
 
   private void save() throws IOException {
     var text = new StringBuilder("# Whose logs lie here. Written by the broker.\n");
-    text.append("format=").append(FORMAT).append('\n');
+    text.append("format=").append(layout == null ? FORMAT : WITH_LAYOUT).append('\n');
     identity.forEach(
         (key, value) -> text.append(key).append('=').append(escaped(value)).append('\n'));
-    partitions.forEach(
-        (id, group) -> text.append(PARTITION).append(id).append('=').append(group).append('\n'));
+    writeIds(text, PARTITION, partitions);
+    writeIds(text, DROPPED, dropped);
     text.append(DATA).append('=').append(data).append('\n');
     text.append(ADMITTED).append('=').append(admitted).append('\n');
-    seen.forEach(
-        (nodeId, id) -> text.append(SEEN).append(nodeId).append('=').append(id).append('\n'));
+    writeIds(text, SEEN, seen);
+    if (layout != null)
+      text.append(LAYOUT)
+          .append('=')
+          .append(Base64.getEncoder().encodeToString(layout.toBytes()))
+          .append('\n');
     DurableFiles.write(file, text.toString().getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static void writeIds(StringBuilder text, String prefix, Map<Integer, UUID> ids) {
+    ids.forEach(
+        (number, id) -> text.append(prefix).append(number).append('=').append(id).append('\n'));
   }
 
   private static String escaped(String value) {

@@ -6,6 +6,11 @@ import io.skep.adapter.raft.backup.StoredPartition;
 import io.skep.adapter.raft.disk.Directories;
 import io.skep.adapter.raft.disk.Disk;
 import io.skep.adapter.raft.disk.OwnerOnly;
+import io.skep.domain.cluster.PartitionDistribution;
+import io.skep.domain.cluster.PartitionDistribution.Replicas;
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.Founding;
+import io.skep.domain.cluster.layout.PartitionLayout;
 import io.skep.port.out.BackupStore.Backup;
 import io.skep.port.out.BackupStore.Part;
 import io.skep.port.out.BackupStore.Progress;
@@ -47,10 +52,10 @@ public final class RestoredData {
 
   /// Takes as long as it takes.
   ///
-  /// @param partitions that the broker holds
+  /// @param distribution of the cluster that is to be made
   /// @return how many bytes there are now
   /// @throws LogException if it cannot be done; the message says what is in the way
-  public long restore(List<Integer> partitions) {
+  public long restore(PartitionDistribution distribution) {
     Path directory = settings.dataDirectory();
     try {
       checkEmpty(directory);
@@ -59,8 +64,9 @@ public final class RestoredData {
       Directories.deleteAll(logs);
       long bytes = 0;
       try (BrokerMarker marker = BrokerMarker.claim(logs, settings)) {
-        for (int partitionId : partitions) bytes += restore(partitionId, marker);
-        marker.admit();
+        marker.keep(layout(distribution));
+        for (Replicas held : distribution.of(settings.nodeId()))
+          bytes += restore(held.partitionId(), marker);
       }
       OwnerOnly.restrict(logs);
       sync(logs);
@@ -74,6 +80,20 @@ public final class RestoredData {
               .formatted(backupId, directory, e.getMessage()),
           e);
     }
+  }
+
+  /// Brokers are as configured; partitions are what they were to each other.
+  private ClusterLayout layout(PartitionDistribution distribution) throws IOException {
+    ClusterLayout former = backups.layout(backupId);
+    if (former == null) former = ClusterLayout.first(settings.clusterSize(), distribution);
+    var partitions = new ArrayList<PartitionLayout>();
+    for (Replicas each : distribution.partitions()) {
+      int id = each.partitionId();
+      String logId = backups.partition(backupId, id).group().toString();
+      partitions.add(new PartitionLayout(id, each.members(), former.partition(id).base(), logId));
+    }
+    var founding = new Founding(settings.clusterSize(), former.founding().partitions(), backupId);
+    return ClusterLayout.first(founding, partitions, former.nextBase());
   }
 
   private static void checkEmpty(Path directory) throws IOException {

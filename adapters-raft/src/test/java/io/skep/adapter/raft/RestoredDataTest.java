@@ -9,6 +9,7 @@ import io.skep.adapter.raft.Cluster.Broker;
 import io.skep.adapter.raft.backup.BackupSettings;
 import io.skep.adapter.raft.backup.BackupSettings.Kind;
 import io.skep.adapter.raft.backup.StoredBackups;
+import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.port.out.BackupStore.Part;
 import io.skep.port.out.BackupStore.Progress;
 import io.skep.port.out.LogException;
@@ -40,12 +41,15 @@ class RestoredDataTest {
   private void store(long backupId, Cluster cluster) throws IOException {
     Broker leader = cluster.leader(1);
     long index = leader.replica().indices.getLast();
-    backups().begin(backupId, 1);
+    backups().begin(backupId, 1, null);
     backups().store(backupId, 1, 100, () -> leader.log().copy(index, _ -> {}));
   }
 
   private void restore(long backupId, Cluster cluster, int nodeId) {
-    new RestoredData(cluster.settings(nodeId), backups(), backupId).restore(List.of(1));
+    InternalApiSettings settings = cluster.settings(nodeId);
+    int size = settings.clusterSize();
+    new RestoredData(settings, backups(), backupId)
+        .restore(PartitionDistribution.roundRobin(size, settings.partitionCount(), size));
   }
 
   private static List<String> commit(Cluster cluster, int from, int to) {
@@ -183,7 +187,7 @@ class RestoredDataTest {
   @Test
   void shouldRefuseAPartWhoseStoringFailed() throws Exception {
     // given
-    backups().begin(1, 1);
+    backups().begin(1, 1, null);
     assertThrows(
         IOException.class,
         () ->

@@ -1,5 +1,6 @@
 package io.skep.domain.cluster;
 
+import io.skep.domain.cluster.layout.ClusterLayout;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,6 +32,26 @@ public record BrokerProfile(
         partitionCount,
         replicationFactor,
         List.copyOf(changed));
+  }
+
+  /// The same broker, which holds a partition no more.
+  public BrokerProfile without(int partitionId) {
+    var rest = partitions.stream().filter(each -> each.partitionId() != partitionId).toList();
+    return new BrokerProfile(
+        nodeId, commandApi, version, clusterSize, partitionCount, replicationFactor, rest);
+  }
+
+  /// The same broker in a cluster with this layout. Gateways that know nothing of layouts route
+  /// messages by the partition count, so that stays the first one.
+  public BrokerProfile in(ClusterLayout layout) {
+    return new BrokerProfile(
+        nodeId,
+        commandApi,
+        version,
+        layout.brokers().size(),
+        layout.founding().partitions(),
+        layout.replicationFactor(),
+        partitions);
   }
 
   /// Whether both have been told the same of the cluster.

@@ -1,5 +1,6 @@
 package io.skep.domain.cluster;
 
+import io.skep.domain.cluster.layout.ClusterLayout;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -25,18 +26,25 @@ public final class ClusterView {
   ///
   /// @param present those that are alive
   public void report(Collection<BrokerProfile> present) {
+    report(present, null);
+  }
+
+  /// The same for a cluster that may have been changed.
+  ///
+  /// @param layout the newest one, `null` if there is none but the configured one
+  public void report(Collection<BrokerProfile> present, ClusterLayout layout) {
     var profiles = present.stream().sorted(Comparator.comparingInt(BrokerProfile::nodeId)).toList();
     if (profiles.isEmpty()) {
       reported = Topology.unknown();
       return;
     }
     BrokerProfile first = profiles.getFirst();
+    var brokers = profiles.stream().map(BrokerProfile::broker).toList();
     var claimed =
-        new Topology(
-            profiles.stream().map(BrokerProfile::broker).toList(),
-            first.clusterSize(),
-            first.partitionCount(),
-            first.replicationFactor());
+        layout == null
+            ? new Topology(
+                brokers, first.clusterSize(), first.partitionCount(), first.replicationFactor())
+            : new Topology(brokers, layout);
     reported = with(claimed, claimed.brokers().stream().map(b -> settled(b, claimed)).toList());
   }
 
@@ -123,7 +131,11 @@ public final class ClusterView {
 
   private static Topology with(Topology topology, List<Broker> brokers) {
     return new Topology(
-        brokers, topology.clusterSize(), topology.partitionCount(), topology.replicationFactor());
+        brokers,
+        topology.clusterSize(),
+        topology.partitionCount(),
+        topology.replicationFactor(),
+        topology.layout());
   }
 
   private static Broker with(Broker broker, List<PartitionState> partitions) {

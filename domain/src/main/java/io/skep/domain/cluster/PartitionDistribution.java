@@ -14,6 +14,10 @@ public record PartitionDistribution(List<Replicas> partitions) {
   /// @param members one for each replica; the one with the highest priority should lead
   public record Replicas(int partitionId, List<Replica> members) {
 
+    public List<Integer> nodeIds() {
+      return members.stream().map(Replica::nodeId).toList();
+    }
+
     /// Of these brokers, the one that should rather lead than the others: the one with the highest
     /// priority. Empty if none of them should hold a replica.
     public OptionalInt leaderAmong(Collection<Integer> nodeIds) {

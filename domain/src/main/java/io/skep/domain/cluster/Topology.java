@@ -1,5 +1,6 @@
 package io.skep.domain.cluster;
 
+import io.skep.domain.cluster.layout.ClusterLayout;
 import java.util.List;
 
 /// Who leads and follows what, as far as this member knows. May be behind.
@@ -7,8 +8,29 @@ import java.util.List;
 /// @param brokers in the order of their ids, those that are alive
 /// @param clusterSize how many brokers there should be; this and the counts below are 0 while no
 ///   broker is known
+/// @param layout `null` as long as the cluster is as it is configured
 public record Topology(
-    List<Broker> brokers, int clusterSize, int partitionCount, int replicationFactor) {
+    List<Broker> brokers,
+    int clusterSize,
+    int partitionCount,
+    int replicationFactor,
+    ClusterLayout layout) {
+
+  /// Of a cluster that is as it is configured.
+  public Topology(
+      List<Broker> brokers, int clusterSize, int partitionCount, int replicationFactor) {
+    this(brokers, clusterSize, partitionCount, replicationFactor, null);
+  }
+
+  /// Of a cluster that was changed or restored.
+  public Topology(List<Broker> brokers, ClusterLayout layout) {
+    this(
+        brokers,
+        layout.brokers().size(),
+        layout.partitionCount(),
+        layout.replicationFactor(),
+        layout);
+  }
 
   /// Who leads, and since which election: the same broker may lead again later without knowing what
   /// it knew before.
@@ -27,6 +49,21 @@ public record Topology(
 
   public static Topology unknown() {
     return new Topology(List.of(), 0, 0, 0);
+  }
+
+  /// Over how many partitions correlation keys are spread, from 1 on.
+  public int messagePartitionCount() {
+    return layout == null ? partitionCount : layout.founding().partitions();
+  }
+
+  /// How many partitions take new instances, from 1 on.
+  public int openPartitionCount() {
+    return layout == null ? partitionCount : layout.openPartitionCount();
+  }
+
+  /// How many brokers should hold a partition.
+  public int replicaCount(int partitionId) {
+    return layout == null ? replicationFactor : layout.holders(partitionId).size();
   }
 
   /// The leader of the highest term, or `null` if none is known.

@@ -1,5 +1,6 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.backup.KnownBackup;
 import io.skep.domain.engine.clock.ClockSetting;
 import io.skep.domain.engine.decision.DecisionResult;
@@ -25,6 +26,7 @@ public sealed interface Answer
         Answer.ConditionsEvaluated,
         Answer.JobsActivated,
         Answer.HistoryRead,
+        Answer.LayoutRead,
         Answer.MessageTaken,
         Answer.MessagesReceived,
         Answer.MessagesReceivedSince,
@@ -124,6 +126,11 @@ public sealed interface Answer
   /// @param refusal the name of why nothing was done, empty if it was
   /// @param message what to tell the person who asked
   record BackupsRead(List<KnownBackup> backups, String refusal, String message) implements Answer {}
+
+  /// @param waitingFor what the step under way waits for, for people; empty if nothing is known
+  /// @param isChangeable whether the brokers can keep another layout
+  record LayoutRead(ClusterLayout layout, String waitingFor, boolean isChangeable)
+      implements Answer {}
 
   /// @param nowMs the time of processes, epoch milliseconds
   record ClockRead(ClockSetting setting, long nowMs) implements Answer {}

@@ -20,6 +20,7 @@ import io.skep.domain.engine.message.CorrelationCommand;
 import io.skep.domain.engine.message.MessageCommand;
 import io.skep.domain.engine.outbox.OutboxCommand;
 import io.skep.domain.engine.purge.PurgeCommand;
+import io.skep.domain.engine.scale.ScaleCommand;
 import io.skep.domain.engine.signal.SignalCommand;
 import io.skep.domain.engine.store.SealedForm;
 import io.skep.domain.engine.timer.TimerCommand;
@@ -62,6 +63,7 @@ public sealed interface Command
         PurgeCommand,
         GlobalListenerCommand,
         BackupCommand,
+        ScaleCommand,
         ReadingCommand {
 
   /// As bytes, in the state and between members.

@@ -128,6 +128,11 @@ public final class CommandKind {
     return destination.apply(own);
   }
 
+  /// Whether a command of this kind is one of clients that every partition can take.
+  public boolean isForAnyPartition(Command command) {
+    return destination != null && destination(command) instanceof Destination.Any;
+  }
+
   /// Whether it never leaves its turn.
   public boolean isStep() {
     return isStep;

@@ -1,5 +1,6 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.backup.BackupCommand;
 import io.skep.domain.engine.backup.Backups;
@@ -50,6 +51,8 @@ import io.skep.domain.engine.outbox.OutboxCommand.RefuseMessage;
 import io.skep.domain.engine.outbox.OutboxCommand.TakeMessage;
 import io.skep.domain.engine.purge.PurgeCommand;
 import io.skep.domain.engine.purge.Purges;
+import io.skep.domain.engine.scale.ScaleCommand;
+import io.skep.domain.engine.scale.Scaling;
 import io.skep.domain.engine.signal.SignalCommand;
 import io.skep.domain.engine.signal.Signals;
 import io.skep.domain.engine.store.Archive;
@@ -97,7 +100,7 @@ public final class Engine {
   private long position;
   private long nowMs;
 
-  /// @param partitionCount how many partitions there are in all
+  /// @param partitionCount how many partitions the cluster began with
   /// @param recording whether outcomes hold records
   public Engine(int partitionId, int partitionCount, ProcessReader reader, boolean recording) {
     this(new State(partitionId), partitionCount, reader, recording);
@@ -108,6 +111,19 @@ public final class Engine {
     this.state = state;
     state.use(reader);
     turn = new Turn(state, reader, partitionCount, outcome, recording);
+  }
+
+  /// Has a new engine count its keys and positions behind a number.
+  ///
+  /// @param base see [io.skep.domain.cluster.layout.PartitionLayout#base]
+  public void beginBehind(long base) {
+    position = base;
+    state.restoreLastKey(Routing.key(state.partitionId(), base));
+  }
+
+  /// How many partitions there are, as far as this one has been told.
+  public int partitionCount() {
+    return turn.partitionCount();
   }
 
   public State state() {
@@ -337,6 +353,7 @@ public final class Engine {
   private void decide(Command command) {
     turn.step(command);
     if (!state.elements().suspended().isEmpty() && SuspensionGate.stops(command, turn)) return;
+    if (Scaling.refuses(command, turn)) return;
     switch (command) {
       case ElementCommand c -> Elements.process(c, turn);
       case AdHocCommand c -> AdHoc.process(c, turn);
@@ -369,6 +386,7 @@ public final class Engine {
       case ClusterVariableCommand c -> ClusterVariables.process(c, turn);
       case PurgeCommand c -> Purges.process(c, turn);
       case BackupCommand c -> Backups.process(c, turn);
+      case ScaleCommand c -> Scaling.process(c, turn);
       case BatchCommand c -> Batches.process(c, turn);
       case GlobalListenerCommand c -> GlobalListeners.process(c, turn);
       case ReadingCommand c -> ReadingCommand.process(c, turn);

@@ -17,6 +17,7 @@ import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
 import io.skep.domain.engine.outbox.OutboxEvent;
 import io.skep.domain.engine.purge.PurgeEvent;
+import io.skep.domain.engine.scale.ScaleEvent;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartTimerEvent;
@@ -50,6 +51,7 @@ public sealed interface Event
         ClusterVariableEvent,
         GlobalListenersChanged,
         BackupEvent,
+        ScaleEvent,
         PurgeEvent {
 
   /// Of the entity it is about, -1 if there is none.

@@ -38,6 +38,8 @@ import io.skep.domain.engine.message.StartLockTable;
 import io.skep.domain.engine.outbox.MailboxTable;
 import io.skep.domain.engine.outbox.OutboxEvent;
 import io.skep.domain.engine.purge.PurgeEvent;
+import io.skep.domain.engine.scale.ScaleEvent;
+import io.skep.domain.engine.scale.ScaleTable;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.signal.SignalSubscriptionTable;
 import io.skep.domain.engine.store.Aggregates;
@@ -67,6 +69,7 @@ public final class State {
   private final PartitionTime time;
   private final GlobalListenerTable globalListeners;
   private final BackupMark backupMark;
+  private final ScaleTable scale;
   private DueIndex due;
   private ProcessTable processes;
   private ResourceTable resources;
@@ -108,6 +111,7 @@ public final class State {
     time = new PartitionTime(journal);
     globalListeners = new GlobalListenerTable(journal);
     backupMark = new BackupMark(journal);
+    scale = new ScaleTable(journal);
     createTables();
     lastKey = Routing.key(partitionId, 0);
     contents = new StateContents(this);
@@ -228,6 +232,10 @@ public final class State {
       case OutboxEvent e -> mailboxes.apply(e);
       case ClockEvent e -> time.apply(e);
       case BackupEvent e -> backupMark.apply(e);
+      case ScaleEvent e -> {
+        scale.apply(e);
+        mailboxes.apply(e);
+      }
       case BatchEvent e -> batches.apply(e);
       case ClusterVariableEvent e -> clusterVariables.apply(e);
       case GlobalListenersChanged e -> globalListeners.apply(e);
@@ -268,6 +276,10 @@ public final class State {
 
   StateContents contents() {
     return contents;
+  }
+
+  public ScaleTable scale() {
+    return scale;
   }
 
   public BackupMark backupMark() {

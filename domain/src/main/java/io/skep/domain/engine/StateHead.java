@@ -9,6 +9,7 @@ import io.skep.domain.engine.clustervariable.ClusterVariableTable;
 import io.skep.domain.engine.listener.GlobalListener;
 import io.skep.domain.engine.listener.GlobalListenerTable;
 import io.skep.domain.engine.outbox.MailboxTable;
+import io.skep.domain.engine.scale.ScaleTable.Scale;
 import io.skep.domain.engine.store.CorruptStateException;
 import io.skep.domain.engine.store.StateReader;
 import io.skep.domain.engine.store.StateWriter;
@@ -21,8 +22,8 @@ import java.util.List;
 /// were left, of which there may be many, never change and are written later, perhaps by another
 /// thread.
 final class StateHead {
-  /// Grows with each change of the format of heads and aggregates. The next is 14, and has all that
-  /// 9 to 13 have.
+  /// Grows with each change of the format of heads and aggregates. The next is 15, and has all that
+  /// 9 to 14 have.
   private static final int FORMAT = 8;
 
   /// With the setting of a clock that was moved. Others are written in the format before, which
@@ -40,6 +41,9 @@ final class StateHead {
 
   /// With the id of the last backup. Likewise.
   private static final int WITH_BACKUP = 13;
+
+  /// With what is known of a cluster that was changed. Likewise.
+  private static final int WITH_SCALE = 14;
 
   /// The oldest format that is still read.
   private static final int OLDEST_FORMAT = 5;
@@ -61,6 +65,7 @@ final class StateHead {
   private final List<ClusterVariable> clusterVariables;
   private final List<GlobalListener> listeners;
   private final long backupId;
+  private final Scale scale;
   private final int format;
 
   private StateHead(State state, long position, long nowMs) {
@@ -69,6 +74,7 @@ final class StateHead {
     clusterVariables = state.clusterVariables().all();
     listeners = state.globalListeners().all();
     backupId = state.backupMark().backupId();
+    scale = state.scale().get();
     format = format();
     int logicVersion = state.logicVersion() == 0 ? Engine.LOGIC_VERSION : state.logicVersion();
     out.writeInt(format).writeInt(logicVersion).writeInt(state.partitionId());
@@ -85,6 +91,7 @@ final class StateHead {
 
   /// The oldest one that has all there is.
   private int format() {
+    if (scale.isChanged()) return WITH_SCALE;
     if (backupId != 0) return WITH_BACKUP;
     if (!listeners.isEmpty()) return WITH_GLOBAL_LISTENERS;
     if (!clusterVariables.isEmpty()) return WITH_CLUSTER_VARIABLES;
@@ -106,6 +113,7 @@ final class StateHead {
     if (format >= WITH_CLUSTER_VARIABLES) ClusterVariableTable.write(clusterVariables, out);
     if (format >= WITH_GLOBAL_LISTENERS) GlobalListenerTable.write(listeners, out);
     if (format >= WITH_BACKUP) out.writeLong(backupId);
+    if (format >= WITH_SCALE) scale.write(out);
     return out.toBytes();
   }
 
@@ -114,7 +122,7 @@ final class StateHead {
     State state = engine.state();
     var in = new StateReader(bytes);
     int format = in.readInt();
-    check("state format", format, OLDEST_FORMAT, WITH_BACKUP);
+    check("state format", format, OLDEST_FORMAT, WITH_SCALE);
     int logicVersion = in.readInt();
     check("logic version", logicVersion, OLDEST_LOGIC, Engine.LOGIC_VERSION);
     state.acted(logicVersion);
@@ -139,6 +147,7 @@ final class StateHead {
     if (format >= WITH_CLUSTER_VARIABLES) state.clusterVariables().read(in);
     if (format >= WITH_GLOBAL_LISTENERS) state.globalListeners().read(in);
     if (format >= WITH_BACKUP) state.backupMark().restore(in.readLong());
+    if (format >= WITH_SCALE) state.scale().read(in);
     if (!in.atEnd())
       throw new CorruptStateException("Expected the end of a state's head, but there is more");
   }

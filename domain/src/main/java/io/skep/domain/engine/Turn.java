@@ -143,7 +143,14 @@ public final class Turn {
     return reader;
   }
 
+  /// How many partitions there are. One that is added is the last, until it hears of more.
   public int partitionCount() {
+    int changed = state.scale().get().partitionCount();
+    return changed > 0 ? changed : Math.max(partitionCount, state.partitionId());
+  }
+
+  /// Over how many partitions correlation keys are spread: those that the cluster began with.
+  public int messagePartitionCount() {
     return partitionCount;
   }
 

@@ -42,6 +42,37 @@ public sealed interface ReadingCommand extends Command {
     }
   }
 
+  /// A broker that gets a replica asks the leader for a piece of the history. Answered with
+  /// [io.skep.domain.engine.Answer.HistoryRead], which is empty behind the end.
+  ///
+  /// @param copyId the same for all pieces of one attempt
+  /// @param offset in bytes; with 0 the copy is made
+  record CopyHistory(int partitionId, long copyId, long offset) implements ReadingCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Asks the leader of the first partition for the cluster's layout. Answered with
+  /// [io.skep.domain.engine.Answer.LayoutRead].
+  record ReadLayout() implements ReadingCommand {
+    private static final CommandKind KIND =
+        CommandKind.to(null, null, _ -> new Destination.Fixed(Routing.DEPLOYMENT_PARTITION));
+
+    @Override
+    public int partitionId() {
+      return Routing.DEPLOYMENT_PARTITION;
+    }
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
   /// Asks to be told when process instances change. Answered with [Changes], after some seconds
   /// also if nothing does.
   ///

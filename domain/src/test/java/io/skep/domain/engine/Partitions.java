@@ -22,6 +22,7 @@ import java.util.List;
 public final class Partitions {
   private final List<EngineFixture> partitions = new ArrayList<>();
   private final EngineFixture.Shared shared;
+  private final int first;
 
   public Partitions(int count) {
     this(count, new Fingerprints());
@@ -30,7 +31,18 @@ public final class Partitions {
   /// @param fingerprints by which indexes know texts
   Partitions(int count, Fingerprints fingerprints) {
     shared = new EngineFixture.Shared(fingerprints);
+    first = count;
     for (int id = 1; id <= count; id++) partitions.add(new EngineFixture(id, count, shared));
+  }
+
+  /// Makes one more, of which the others know nothing.
+  public EngineFixture add() {
+    partitions.add(new EngineFixture(count() + 1, first, shared));
+    return partitions.getLast();
+  }
+
+  public void removeLast() {
+    partitions.removeLast();
   }
 
   public int count() {
@@ -46,7 +58,7 @@ public final class Partitions {
   }
 
   public EngineFixture ofCorrelationKey(String correlationKey) {
-    return get(new Routing(count()).ofCorrelationKey(correlationKey));
+    return get(new Routing(first).ofCorrelationKey(correlationKey));
   }
 
   /// A correlation key that belongs to a partition.

@@ -20,6 +20,7 @@ import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
 import io.skep.domain.engine.outbox.OutboxEvent;
 import io.skep.domain.engine.purge.PurgeEvent;
+import io.skep.domain.engine.scale.ScaleEvent;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartTimerEvent;
@@ -85,6 +86,7 @@ final class Trace {
           ClockEvent _,
           ClusterVariableEvent _,
           BackupEvent _,
+          ScaleEvent _,
           BatchEvent _,
           GlobalListenersChanged _,
           PurgeEvent _ ->

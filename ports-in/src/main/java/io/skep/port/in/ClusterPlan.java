@@ -1,12 +1,12 @@
 package io.skep.port.in;
 
-import io.skep.domain.cluster.PartitionDistribution;
+import io.skep.domain.engine.Answer.LayoutRead;
 
-/// What the cluster should look like, as brokers are told by their configuration.
+/// What the cluster should look like, as far as this broker knows.
 public interface ClusterPlan {
 
   /// Which broker should hold which replica, and who should rather lead.
-  PartitionDistribution distribution();
+  LayoutRead layout();
 
   /// Gives the leads of this broker to those that should rather have them, as far as they have
   /// caught up. Brokers do so by themselves after some seconds; this does not wait. Returns before

@@ -9,4 +9,9 @@ public interface PartitionStatuses {
   /// One for each partition that this broker should hold, in the order of their ids; those that are
   /// not open yet are INACTIVE. Cheap, and called on any thread.
   List<PartitionReport> all();
+
+  /// Whether the broker has started and the cluster has no partition for it.
+  default boolean isSpare() {
+    return false;
+  }
 }

@@ -1,5 +1,6 @@
 package io.skep.port.out;
 
+import io.skep.domain.cluster.layout.ClusterLayout;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -15,7 +16,9 @@ public interface BackupStore {
   List<Long> ids() throws IOException;
 
   /// Notes that a backup is about to be taken. To repeat it changes nothing.
-  void begin(long backupId, int partitionCount) throws IOException;
+  ///
+  /// @param layout of the cluster, `null` if it is as it is configured
+  void begin(long backupId, int partitionCount, ClusterLayout layout) throws IOException;
 
   /// Stores a partition's part of a backup. What it comes to can be seen by [#find], also if this
   /// fails.

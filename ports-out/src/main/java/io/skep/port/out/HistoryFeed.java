@@ -1,7 +1,11 @@
 package io.skep.port.out;
 
 import io.skep.domain.engine.Event;
+import io.skep.domain.search.ReadingCommand.CopyHistory;
+import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /// Takes what happens on the partitions of this broker, for [History].
@@ -36,6 +40,31 @@ public interface HistoryFeed {
   /// @param position of the checkpoint's last record
   /// @param now for the case that it is not known here what was before
   void startAfter(int partitionId, long position, Survey now);
+
+  /// Gives another broker a piece of a copy of a partition's history. Returns at once.
+  ///
+  /// @param position up to which the copy has everything at least
+  /// @return empty behind the end; fails with [HistoryException]
+  default CompletionStage<byte[]> give(CopyHistory wanted, long position, int maxBytes) {
+    return CompletableFuture.completedFuture(new byte[0]);
+  }
+
+  /// Takes such a copy for a partition that is not open, and keeps a history from then on. Does
+  /// nothing if the copy is empty, or history is switched off.
+  default void receive(int partitionId, Pieces copy) throws IOException {}
+
+  /// A partition was closed. It may be opened again.
+  default void close(int partitionId) {}
+
+  /// Deletes the history of a partition that is closed, and held here no more.
+  default void delete(int partitionId) throws IOException {}
+
+  /// A copy of a history on another broker.
+  @FunctionalInterface
+  interface Pieces {
+    /// Waits for the piece that begins at this byte; it is empty behind the end.
+    byte[] at(long offset) throws IOException;
+  }
 
   /// What there is on a partition, told while that goes on.
   interface Survey {

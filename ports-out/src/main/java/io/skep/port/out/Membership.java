@@ -2,6 +2,7 @@ package io.skep.port.out;
 
 import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.Topology;
+import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Engine;
 import java.util.function.Consumer;
 
@@ -15,6 +16,12 @@ public interface Membership {
 
   /// Tells the others what this broker is to a partition now.
   void publish(PartitionState state);
+
+  /// Tells the others of a layout that partition 1 has committed, unless a newer one is known.
+  default void publish(ClusterLayout layout) {}
+
+  /// Tells the others that this broker holds a partition no more.
+  default void withdraw(int partitionId) {}
 
   /// The newest behaviour of the engine that all brokers know: while they are being upgraded, that
   /// of the oldest one. What a broker said last counts also while it is away.

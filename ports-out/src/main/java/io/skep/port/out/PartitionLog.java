@@ -1,5 +1,6 @@
 package io.skep.port.out;
 
+import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -41,6 +42,18 @@ public interface PartitionLog extends AutoCloseable {
   /// If this member leads though another one should rather, and that one has caught up, hands it
   /// the lead soon. Does not wait for it. A log with one member has nothing to do.
   default void rebalance() {}
+
+  /// Says anew which members should lead, and which of them rather than others.
+  default void prefer(Replicas candidates) {}
+
+  /// Has these brokers be the members, if this one leads. Neither blocks nor waits.
+  ///
+  /// @param members one more or less than now at most, and this one among them
+  /// @return completes once a new one has caught up and the change is committed; else fails, and
+  ///   may be repeated
+  default CompletableFuture<Void> changeMembers(Replicas members) {
+    return CompletableFuture.failedFuture(new IOException("the log is opened for one member"));
+  }
 
   /// Copies what makes up the partition as it was after an entry: the newest snapshot from before,
   /// and the log from there on. Takes as long as it takes.

@@ -1,6 +1,7 @@
 package io.skep.port.out;
 
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
+import java.util.Optional;
 
 /// The replicated logs of this broker.
 public interface PartitionLogs {
@@ -12,4 +13,9 @@ public interface PartitionLogs {
   /// @throws LogException if what is on disk cannot be used; the message names the file and the way
   ///   out
   PartitionLog open(Replicas partition, Replica replica);
+
+  /// Empty where nothing outlives the process: such a cluster stays as it is configured.
+  default Optional<Layouts> layouts() {
+    return Optional.empty();
+  }
 }

@@ -39,6 +39,21 @@ public interface RecordSink {
   /// @param directory to copy into, which is there
   default void copy(int partitionId, long position, Path directory) throws IOException {}
 
+  /// Whether this replica has all records that somebody still wants. Begins to fetch what it lacks.
+  ///
+  /// @param restored position of the checkpoint that the partition has gone on from, 0 if none
+  default boolean isWhole(int partitionId, long restored) {
+    return true;
+  }
+
+  /// Whether everybody has all records that were accepted of a partition that this broker leads.
+  default boolean isDelivered(int partitionId) {
+    return true;
+  }
+
+  /// Deletes what is kept of a partition that is closed, and held here no more.
+  default void delete(int partitionId) throws IOException {}
+
   /// Whether anybody wants records at all. If not, none are made.
   boolean isOpen();
 }

@@ -61,6 +61,11 @@ public interface Replica {
   /// Whether so much has changed that a checkpoint should not wait for its time. From any thread.
   boolean wantsCheckpoint();
 
+  /// Whether no checkpoint should begin just now. From any thread.
+  default boolean postponesCheckpoint() {
+    return false;
+  }
+
   /// Replaces the state by what checkpoints have stored. Whatever checkpoint was under way is void.
   /// If this fails, the state is as it was before.
   ///

@@ -2,17 +2,22 @@ package io.skep.adapter.export.host;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /// How far exporters are.
 final class ExporterMeters {
   private final MeterRegistry registry;
+  private final Map<Integer, List<Gauge>> byPartition = new HashMap<>();
 
   ExporterMeters(MeterRegistry registry) {
     this.registry = registry;
   }
 
-  void add(int partitionId, String exporter, PartitionExporters exporters) {
+  synchronized void add(int partitionId, String exporter, PartitionExporters exporters) {
     gauge(
         "zeebe_exporter_last_exported_position",
         "Up to where it has all records, -1 where this broker does not lead",
@@ -43,6 +48,10 @@ final class ExporterMeters {
         PartitionExporters::backlogBytes);
   }
 
+  synchronized void remove(int partitionId) {
+    byPartition.remove(partitionId).forEach(registry::remove);
+  }
+
   private void gauge(
       String name,
       String description,
@@ -50,10 +59,12 @@ final class ExporterMeters {
       String exporter,
       PartitionExporters exporters,
       ToDoubleFunction<PartitionExporters> value) {
-    Gauge.builder(name, exporters, value)
-        .description(description)
-        .tag("partition", Integer.toString(partitionId))
-        .tag("exporter", exporter)
-        .register(registry);
+    Gauge gauge =
+        Gauge.builder(name, exporters, value)
+            .description(description)
+            .tag("partition", Integer.toString(partitionId))
+            .tag("exporter", exporter)
+            .register(registry);
+    byPartition.computeIfAbsent(partitionId, _ -> new ArrayList<>()).add(gauge);
   }
 }

@@ -66,6 +66,20 @@ public final class PartitionExporters {
     working = List.of();
   }
 
+  /// This broker holds the partition no more.
+  public void remove() {
+    close();
+    host.meters().remove(partitionId);
+  }
+
+  /// Whether all that are not disabled work here, and have acknowledged every record.
+  public boolean haveAll() {
+    return host.exporters().stream()
+        .map(ExporterSettings::id)
+        .allMatch(
+            id -> phase(id) == ExportPhase.DISABLED || acknowledged(id) >= files.lastRecord());
+  }
+
   /// Waits until all that were closed have ended, which may take them a while.
   ///
   /// @return those that have not by then

@@ -35,6 +35,10 @@ public final class Database {
     this.file = file;
   }
 
+  Path file() {
+    return file;
+  }
+
   public boolean exists() {
     return Files.exists(file);
   }
@@ -70,7 +74,7 @@ public final class Database {
   }
 
   /// SQLite gives the files beside it the same permissions.
-  private void prepareFile() throws IOException {
+  void prepareFile() throws IOException {
     Files.createDirectories(file.getParent(), ownerOnly("rwx------"));
     NativeLibrary.load(file.getParent());
     if (!Files.exists(file)) Files.createFile(file, ownerOnly("rw-------"));

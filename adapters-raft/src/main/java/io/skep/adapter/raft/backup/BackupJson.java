@@ -20,7 +20,11 @@ final class BackupJson {
   private BackupJson() {}
 
   /// The file `backup.json`, which is there before anything else.
-  record Beginning(int format, long backupId, int partitionCount, String createdAt) {}
+  ///
+  /// @param layout see [io.skep.domain.cluster.layout.ClusterLayout#toBytes]; `null` if the cluster
+  ///   was as it was configured
+  record Beginning(
+      int format, long backupId, int partitionCount, String createdAt, byte[] layout) {}
 
   static byte[] write(Object file) throws IOException {
     return MAPPER.writeValueAsBytes(file);

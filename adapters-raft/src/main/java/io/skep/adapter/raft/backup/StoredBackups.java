@@ -2,6 +2,8 @@ package io.skep.adapter.raft.backup;
 
 import io.skep.adapter.raft.backup.BackupJson.Beginning;
 import io.skep.adapter.raft.backup.PartFile.StoredFile;
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.engine.store.CorruptStateException;
 import io.skep.port.out.BackupStore;
 import io.skep.port.out.PartitionCopy;
 import io.skep.port.out.PartitionCopy.CopiedFile;
@@ -86,12 +88,29 @@ public final class StoredBackups implements BackupStore {
   }
 
   @Override
-  public void begin(long backupId, int partitionCount) throws IOException {
+  public void begin(long backupId, int partitionCount, ClusterLayout layout) throws IOException {
     String name = directory(backupId) + BEGINNING;
     if (objects.read(name) != null) return;
     var beginning =
-        new Beginning(BackupJson.FORMAT, backupId, partitionCount, clock.instant().toString());
+        new Beginning(
+            BackupJson.FORMAT,
+            backupId,
+            partitionCount,
+            clock.instant().toString(),
+            layout == null ? null : layout.toBytes());
     objects.write(name, BackupJson.write(beginning));
+  }
+
+  /// The layout of the cluster that took a backup, `null` if that was as it was configured.
+  public ClusterLayout layout(long backupId) throws IOException {
+    Beginning beginning = read(directory(backupId) + BEGINNING, Beginning.class);
+    try {
+      return beginning == null || beginning.layout() == null
+          ? null
+          : ClusterLayout.read(beginning.layout());
+    } catch (CorruptStateException e) {
+      throw new IOException(e.getMessage(), e);
+    }
   }
 
   // ---- storing

@@ -42,6 +42,8 @@ final class LockedFiles {
             .setLogCorruptionPolicy(CorruptionPolicy.EXCEPTION)
             .build();
     storage.initialize();
+    // Should the partition get more members again, Ratis must not go by those of long ago.
+    Files.deleteIfExists(log().resolve("raft-meta.conf"));
     store.init(storage);
     guard.inspect(storage);
     TermIndex restored = store.restore(replica);

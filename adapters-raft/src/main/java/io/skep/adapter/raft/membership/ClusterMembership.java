@@ -9,6 +9,9 @@ import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.cluster.gossip.Member;
 import io.skep.domain.cluster.gossip.MemberStatus;
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.Founding;
+import io.skep.domain.cluster.layout.LayoutProgress;
 import io.skep.domain.engine.Engine;
 import io.skep.port.out.Membership;
 import java.util.ArrayList;
@@ -24,6 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +37,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterMembership.class);
 
   private final ClusterView view = new ClusterView();
+  private final KnownLayouts layouts = new KnownLayouts();
   private final Map<String, BrokerProfile> others = new HashMap<>();
   private final Map<String, DataClaim> claims = new HashMap<>();
   private final Map<Integer, Address> internalApis = new ConcurrentHashMap<>();
@@ -83,7 +88,9 @@ public final class ClusterMembership implements Membership, PeerAddresses {
   }
 
   private byte[] word() {
-    return claim == null ? ProfileCodec.encode(self) : ProfileCodec.encode(self, claim);
+    if (claim == null) return ProfileCodec.encode(self);
+    ClusterLayout layout = layouts.own().layout();
+    return ProfileCodec.encode(layout == null ? self : self.in(layout), claim, layouts.own());
   }
 
   /// Changes what this broker says of data directories.
@@ -122,13 +129,50 @@ public final class ClusterMembership implements Membership, PeerAddresses {
 
   @Override
   public void publish(PartitionState state) {
+    if (self == null) {
+      throw new IllegalStateException(
+          "Expected a broker to publish %s, but this is a gateway".formatted(state));
+    }
+    change(() -> self = self.with(state));
+  }
+
+  @Override
+  public void publish(ClusterLayout layout) {
+    change(() -> layouts.offer(layout));
+  }
+
+  @Override
+  public void withdraw(int partitionId) {
+    change(() -> self = self.without(partitionId));
+  }
+
+  /// This broker has data of the cluster that began like this, and follows no layout of another.
+  public void belongTo(Founding founding) {
+    change(() -> layouts.belongTo(founding));
+  }
+
+  /// See [io.skep.port.out.Layouts#report].
+  public void report(LayoutProgress progress) {
+    change(() -> layouts.report(progress));
+  }
+
+  /// See [io.skep.port.out.Layouts#progress].
+  public synchronized Map<Integer, LayoutProgress> progress() {
+    Map<Integer, LayoutProgress> all = layouts.progress();
+    all.put(self.nodeId(), layouts.own().progress());
+    return all;
+  }
+
+  /// What the other brokers that are alive say of themselves.
+  public synchronized List<BrokerProfile> others() {
+    return List.copyOf(others.values());
+  }
+
+  /// Changes what this member says of itself.
+  private void change(Runnable change) {
     synchronized (this) {
-      if (self == null) {
-        throw new IllegalStateException(
-            "Expected a broker to publish %s, but this is a gateway".formatted(state));
-      }
-      self = self.with(state);
-      publisher.accept(word());
+      change.run();
+      if (self != null) publisher.accept(word());
       refresh();
     }
     tell();
@@ -153,8 +197,10 @@ public final class ClusterMembership implements Membership, PeerAddresses {
     boolean claimed;
     synchronized (this) {
       BrokerProfile profile = member.status().isPresent() ? profileOf(member) : null;
-      if (profile == null) others.remove(member.id());
-      else warnOfDifference(others.put(member.id(), profile), profile);
+      BrokerProfile known =
+          profile == null ? others.remove(member.id()) : others.put(member.id(), profile);
+      hearLayout(member, known, profile);
+      if (profile != null) warnOfDifference(known, profile);
       DataClaim said = profile == null ? null : claimOf(member);
       DataClaim before = said == null ? claims.remove(member.id()) : claims.put(member.id(), said);
       claimed = !Objects.equals(before, said);
@@ -168,6 +214,22 @@ public final class ClusterMembership implements Membership, PeerAddresses {
     if (moved) addressListeners.forEach(Runnable::run);
     if (claimed) claimListener.run();
     tell();
+  }
+
+  /// @param known what it had said of itself; as `profile`, `null` if it is no broker that is there
+  private void hearLayout(Member member, BrokerProfile known, BrokerProfile profile) {
+    LayoutWord before = layouts.own();
+    try {
+      if (profile != null) layouts.heard(profile.nodeId(), ProfileCodec.layout(member.profile()));
+      else if (known != null) layouts.gone(known.nodeId());
+    } catch (MalformedException e) {
+      LOG.warn(
+          "Expected to understand what member '{}' says of the cluster, but: {}",
+          member.id(),
+          e.getMessage());
+    }
+    if (self == null) layouts.forgetUnsaid();
+    else if (layouts.own() != before) publisher.accept(word());
   }
 
   /// @return `null` if it says nothing, or may be dead
@@ -200,7 +262,10 @@ public final class ClusterMembership implements Membership, PeerAddresses {
       for (int known : logicVersions.values()) common = Math.min(common, known);
       return common;
     }
-    for (int id = 0; id < self.clusterSize(); id++)
+    ClusterLayout layout = topology.layout();
+    List<Integer> brokers =
+        layout == null ? IntStream.range(0, self.clusterSize()).boxed().toList() : layout.brokers();
+    for (int id : brokers)
       if (id != self.nodeId()) common = Math.min(common, logicVersions.getOrDefault(id, ofSilent));
     return common;
   }
@@ -225,6 +290,10 @@ public final class ClusterMembership implements Membership, PeerAddresses {
   /// Brokers that have been told different things of the cluster disagree on where keys belong.
   private void warnOfDifference(BrokerProfile before, BrokerProfile other) {
     if (self == null || before != null || self.hasSameClusterAs(other)) return;
+    // Then the configuration does not count, or one of the two waits to be added.
+    if (layouts.own().layout() != null
+        || Math.max(self.nodeId(), other.nodeId())
+            >= Math.min(self.clusterSize(), other.clusterSize())) return;
     LOG.error(
         "Expected all brokers to have the same clusterSize, partitionsCount and replicationFactor,"
             + " but broker {} has {}, {} and {}, and this one {}, {} and {}. Correct the one that is"
@@ -276,7 +345,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
       present.removeIf(other -> other.nodeId() == self.nodeId());
       present.add(self);
     }
-    view.report(present);
+    view.report(present, layouts.own().layout());
     Topology changed = view.topology(nowMs());
     if (changed.equals(topology)) return;
     topology = changed;

@@ -7,7 +7,10 @@ import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.BrokerProfile;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.PartitionState;
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.LayoutProgress;
 import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.store.CorruptStateException;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,6 +21,7 @@ import java.util.UUID;
 public final class ProfileCodec {
   private static final int BROKER = 1;
   private static final int GATEWAY = 2;
+  private static final int MAX_REASON_CHARS = 400;
   private static final PartitionRole[] ROLES = PartitionRole.values();
 
   private ProfileCodec() {}
@@ -54,12 +58,41 @@ public final class ProfileCodec {
     return out.u8(Engine.LOGIC_VERSION).bytes();
   }
 
+  /// With what it says of changes of the cluster as well.
+  static byte[] encode(BrokerProfile profile, DataClaim claim, LayoutWord word) {
+    var out = new Writer().raw(encode(profile, claim));
+    if (word.layout() == null) return out.bytes();
+    String waitingFor = word.progress().waitingFor();
+    return out.block(word.layout().toBytes())
+        .i64(word.progress().version())
+        .text(waitingFor.substring(0, Math.min(waitingFor.length(), MAX_REASON_CHARS)))
+        .bytes();
+  }
+
+  /// What a broker says of changes of the cluster.
+  ///
+  /// @throws MalformedException if it cannot be read
+  static LayoutWord layout(byte[] bytes) throws MalformedException {
+    var in = new Reader(bytes);
+    if (logicVersion(in) == 0 || in.isAtEnd()) return LayoutWord.NONE;
+    try {
+      return new LayoutWord(
+          ClusterLayout.read(in.block("a layout")),
+          new LayoutProgress(in.i64("a version"), in.text("what it waits for")));
+    } catch (CorruptStateException e) {
+      throw new MalformedException(e.getMessage());
+    }
+  }
+
   /// The newest behaviour of the engine that a broker knows.
   ///
   /// @return 0 if it has not said it yet, or is none
   /// @throws MalformedException if it cannot be read
   static int logicVersion(byte[] bytes) throws MalformedException {
-    var in = new Reader(bytes);
+    return logicVersion(new Reader(bytes));
+  }
+
+  private static int logicVersion(Reader in) throws MalformedException {
     if (profile(in) == null || in.isAtEnd()) return 0;
     claim(in);
     // The first versions say nothing of it.

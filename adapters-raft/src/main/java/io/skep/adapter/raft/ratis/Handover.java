@@ -39,7 +39,7 @@ final class Handover {
 
   private final RatisGroup group;
   private final Replica replica;
-  private final Replicas replicas;
+  private volatile Replicas replicas;
   private final int self;
   private final long electionTimeoutMs;
   private int better = -1;
@@ -80,6 +80,11 @@ final class Handover {
 
   private boolean isTime(long now) {
     return now - betterSince >= PATIENCE_NANOS && now - notBefore >= 0;
+  }
+
+  /// See [io.skep.port.out.PartitionLog#prefer].
+  void prefer(Replicas candidates) {
+    replicas = candidates;
   }
 
   /// Has the next look not wait for anything. From any thread.

@@ -3,6 +3,7 @@ package io.skep.adapter.raft.ratis;
 import io.skep.adapter.raft.ratis.Proposals.Pending;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -16,7 +17,9 @@ import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
@@ -156,6 +159,23 @@ final class RatisGroup {
     return server.snapshotManagementAsync(
         SnapshotManagementRequest.newCreate(
             administrator, server.getId(), id, callIds.incrementAndGet(), SNAPSHOT_TIMEOUT_MS));
+  }
+
+  /// See [io.skep.port.out.PartitionLog#changeMembers].
+  CompletableFuture<Void> setMembers(Collection<RaftPeer> members) {
+    var request =
+        new SetConfigurationRequest(
+            administrator, server.getId(), id, callIds.incrementAndGet(), List.copyOf(members));
+    try {
+      return server
+          .setConfigurationAsync(request)
+          .thenAccept(
+              reply -> {
+                if (!reply.isSuccess()) throw new CompletionException(reply.getException());
+              });
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 
   /// Hands over the lead.

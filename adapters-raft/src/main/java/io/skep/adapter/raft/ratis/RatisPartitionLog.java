@@ -36,6 +36,7 @@ public final class RatisPartitionLog implements MemberLog {
   private static final long SNAPSHOT_REST_NANOS = 2_000_000_000;
 
   private final Replicas partition;
+  private final UUID uuid;
   private final InternalApiSettings settings;
   private final RunningApi api;
   private final Proposals proposals = new Proposals();
@@ -66,7 +67,7 @@ public final class RatisPartitionLog implements MemberLog {
     this.settings = settings;
     this.api = api;
     int id = partition.partitionId();
-    UUID uuid = api.marker().groupOf(id);
+    uuid = api.marker().groupOf(id);
     var ratisGroup = RatisServer.group(uuid, settings.clusterName(), partition);
     api.marker().expectLog(id, uuid);
 
@@ -89,7 +90,7 @@ public final class RatisPartitionLog implements MemberLog {
     try {
       group = api.server().join(ratisGroup, machine);
     } catch (IOException e) {
-      throw refused(uuid, e);
+      throw refused(e);
     }
     api.marker().remember(id, uuid);
     watchdog = new Watchdog(group, machine, proposals, id, settings);
@@ -105,7 +106,7 @@ public final class RatisPartitionLog implements MemberLog {
             api.housekeeping().every(LogGuard.LOOK_MS, this::rememberSynced));
   }
 
-  private LogException refused(UUID uuid, IOException e) {
+  private LogException refused(IOException e) {
     machine.abandon();
     if (machine.refusal() != null) return machine.refusal();
     return LostState.cannotOpen(api.marker().logOf(uuid), partition.partitionId(), e);
@@ -157,8 +158,26 @@ public final class RatisPartitionLog implements MemberLog {
   }
 
   @Override
+  public void prefer(Replicas candidates) {
+    handover.prefer(candidates);
+    succession.prefer(candidates);
+  }
+
+  @Override
+  public CompletableFuture<Void> changeMembers(Replicas members) {
+    return group
+        .setMembers(RatisServer.group(uuid, settings.clusterName(), members).getPeers())
+        // A leader of the past agrees that nothing has to change, by what it knew.
+        .thenCompose(_ -> confirmLead())
+        .thenAccept(
+            leads -> {
+              if (!leads) throw new IllegalStateException("the lead was lost");
+            });
+  }
+
+  @Override
   public PartitionCopy copy(long index, PartitionCopy.Addition records) throws IOException {
-    UUID uuid = api.marker().groupOf(partition.partitionId());
+
     return CopiedPartition.make(
         api.marker().logOf(uuid), uuid, index, settings.segmentBytes(), records);
   }
@@ -237,7 +256,7 @@ public final class RatisPartitionLog implements MemberLog {
 
   private void leave() {
     try {
-      api.server().leave(RaftGroupId.valueOf(api.marker().groupOf(partition.partitionId())));
+      api.server().leave(RaftGroupId.valueOf(uuid));
     } catch (IOException e) {
       // It has left before.
       LOG.debug("Partition {}: not left", partition.partitionId(), e);

@@ -24,7 +24,7 @@ public final class Succession {
   private static final long LOOK_MS = 10;
 
   private final RatisGroup group;
-  private final Replicas replicas;
+  private volatile Replicas replicas;
   private final int self;
   private final long electionTimeoutMs;
   private final long silenceMs;
@@ -36,6 +36,11 @@ public final class Succession {
     this.electionTimeoutMs = settings.electionTimeoutMin().toMillis();
     // Ratis lets leaders speak twice in an election time-out.
     this.silenceMs = electionTimeoutMs / 2 + MARGIN_MS;
+  }
+
+  /// See [io.skep.port.out.PartitionLog#prefer].
+  void prefer(Replicas candidates) {
+    replicas = candidates;
   }
 
   /// A broker's process has ended, as far as can be told.

@@ -66,6 +66,7 @@ public final class Snapshots {
 
   public boolean isDue(long now) {
     if (busy.get() || closed || entries == 0 || now - notBefore < 0) return false;
+    if (replica.postponesCheckpoint()) return false;
     return entries >= entriesBetween
         // Not if the log has grown by less than the last one took: that would be more writing than
         // reading the log.

@@ -28,7 +28,7 @@ class StoredBackupsTest {
   void shouldTakeAPartForFailedWhoseBrokerIsSilent() throws Exception {
     // given
     StoredBackups backups = backups();
-    backups.begin(1, 1);
+    backups.begin(1, 1, null);
     new DirectoryStore(directory.resolve("store"))
         .write("1/partition-1.json", BackupJson.write(new PartFile(1, 100, 0, "1", now)));
     assertEquals(Progress.IN_PROGRESS, backups.find(1).parts().getFirst().progress());
@@ -46,7 +46,7 @@ class StoredBackupsTest {
     Path file = Files.writeString(directory.resolve("state.1"), "damaged");
     var copied = new CopiedFile("sm/state.1", file, 7, 7, 4711);
     StoredBackups backups = backups();
-    backups.begin(1, 1);
+    backups.begin(1, 1, null);
 
     // when
     var failure =

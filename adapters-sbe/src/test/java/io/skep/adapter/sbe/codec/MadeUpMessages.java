@@ -54,7 +54,7 @@ public final class MadeUpMessages {
   private Object value(Type type) {
     if (type instanceof ParameterizedType list) return list(list.getActualTypeArguments()[0]);
     if (type == long.class || type == Long.class) return values.number();
-    if (type == int.class) return (int) values.number();
+    if (type == int.class || type == Integer.class) return (int) values.number();
     if (type == boolean.class) return values.flag();
     if (type == String.class) return values.text();
     if (type == byte[].class) return values.bytes();

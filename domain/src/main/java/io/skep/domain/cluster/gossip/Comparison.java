@@ -54,6 +54,13 @@ final class Comparison {
             random);
     if (partner.isEmpty()) {
       contactPoints.forEach(point -> compareWith(new ToAddress(point), List.of()));
+      // The brokers at the contact points may have been removed from the cluster.
+      for (Member lost : members.all()) {
+        if (!lost.status().isPresent()
+            && lost.address() != null
+            && !contactPoints.contains(lost.address()))
+          compareWith(Standpoint.to(lost), List.of(lost));
+      }
       nextAtMs = nowMs + joinRetryMs;
       joinRetryMs = Math.min(2 * joinRetryMs, MOST_JOIN_RETRY_MS);
       return;

@@ -26,7 +26,10 @@ public final class Distribution extends Row {
 
   /// Whether a partition has all of its messages up to a number, this one among them.
   boolean waitsFor(int partitionId, long upToNumber) {
-    return outstanding[partitionId] != 0 && outstanding[partitionId] <= upToNumber;
+    // A partition may have been added since.
+    return partitionId < outstanding.length
+        && outstanding[partitionId] != 0
+        && outstanding[partitionId] <= upToNumber;
   }
 
   boolean isComplete() {

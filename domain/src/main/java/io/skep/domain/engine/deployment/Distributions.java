@@ -10,6 +10,7 @@ import io.skep.domain.engine.outbox.Mail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 
 /// Brings to every partition what partition 1 has decided, and answers once they have it.
 public final class Distributions {
@@ -19,6 +20,9 @@ public final class Distributions {
 
   /// How much of files goes into one message to another partition, unless a single one is larger.
   static final int MESSAGE_BYTES = 512 << 10;
+
+  /// So many versions go to a new partition in one turn at most. Each may have to be read again.
+  private static final int SHARED_AT_ONCE = 16;
 
   private Distributions() {}
 
@@ -67,6 +71,32 @@ public final class Distributions {
     turn.append(
         new DistributionStarted(key, turn.request(), answer, last, turn.after(MAX_WAIT_MS)));
     turn.answerLater();
+  }
+
+  /// Leaves the next few versions of all that is deployed for a partition that was added. Later
+  /// deployments and deletions reach it as they reach the others.
+  ///
+  /// @return the key of the last one, 0 if there is none behind `afterKey`
+  public static long share(int partitionId, long afterKey, Turn turn) {
+    ProcessTable processes = turn.state().processes();
+    ResourceTable resources = turn.state().resources();
+    long[] keys =
+        LongStream.concat(processes.keys(), resources.keys())
+            .filter(key -> key > afterKey)
+            .sorted()
+            .limit(SHARED_AT_ONCE)
+            .toArray();
+    for (long key : keys) {
+      ProcessDefinition process = processes.get(key);
+      DeployedResource resource = resources.get(key);
+      Mail.send(
+          partitionId,
+          process != null
+              ? new DistributeDeployment(process.deploymentKey(), List.of(process.deployed()))
+              : new DistributeResources(resource.deploymentKey(), List.of(resource)),
+          turn);
+    }
+    return keys.length == 0 ? 0 : keys[keys.length - 1];
   }
 
   static void noteDelivery(int partitionId, long upToNumber, Turn turn) {

@@ -16,6 +16,7 @@ import io.skep.domain.engine.store.Table;
 import io.skep.domain.expression.ProcessReader;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /// All versions of all processes. Only [io.skep.domain.engine.State#apply] calls apply.
 ///
@@ -99,6 +100,11 @@ public final class ProcessTable implements Journal.Undoable {
   /// The version of a process that is deployed next, also if others were deleted.
   public int nextVersion(String bpmnProcessId, String tenantId) {
     return versions.next(Tenants.qualify(bpmnProcessId, tenantId));
+  }
+
+  /// The keys of all that were not deleted, in no particular order.
+  LongStream keys() {
+    return versions.keys();
   }
 
   /// How many there are that were not deleted.

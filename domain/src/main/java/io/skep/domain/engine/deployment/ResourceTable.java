@@ -20,6 +20,7 @@ import io.skep.domain.expression.ProcessReader;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 
 /// All versions of deployed files that are no processes: decisions, forms, and any others. Only
 /// [io.skep.domain.engine.State#apply] calls apply.
@@ -139,6 +140,11 @@ public final class ResourceTable {
 
   int nextDecisionVersion(String decisionId, String tenantId) {
     return decisionVersions.next(Tenants.qualify(decisionId, tenantId));
+  }
+
+  /// The keys of all versions, in no particular order.
+  LongStream keys() {
+    return versions.values().stream().flatMapToLong(Versions::keys);
   }
 
   /// How many versions there are.

@@ -6,6 +6,7 @@ import io.skep.domain.engine.store.StateWriter;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /// The versions there are of everything of one kind, by id. Their numbers are not used again.
 ///
@@ -37,6 +38,11 @@ final class Versions implements Journal.Undoable {
 
   int size() {
     return size;
+  }
+
+  /// The keys of all, in no particular order.
+  LongStream keys() {
+    return byId.values().stream().flatMap(each -> each.values().stream()).mapToLong(Version::key);
   }
 
   /// The key of the newest version, 0 if there is none.

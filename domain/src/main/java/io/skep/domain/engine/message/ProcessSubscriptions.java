@@ -49,7 +49,7 @@ public final class ProcessSubscriptions {
   }
 
   private static int partitionOf(Start start, Turn turn) {
-    return new Routing(turn.partitionCount()).ofCorrelationKey(start.correlationKey());
+    return new Routing(turn.messagePartitionCount()).ofCorrelationKey(start.correlationKey());
   }
 
   static void confirm(long key, int partitionId, Turn turn) {

@@ -5,6 +5,8 @@ import io.skep.domain.engine.purge.PurgeCommand.SentUpTo;
 import io.skep.domain.engine.purge.PurgeCommand.SkipMessage;
 import io.skep.domain.engine.purge.PurgeEvent;
 import io.skep.domain.engine.purge.PurgeEvent.PartitionPurged;
+import io.skep.domain.engine.scale.ScaleEvent;
+import io.skep.domain.engine.scale.ScaleEvent.PartitionCountSet;
 import io.skep.domain.engine.store.Journal;
 import io.skep.domain.engine.store.KeptCommand;
 import io.skep.domain.engine.store.StateReader;
@@ -43,6 +45,11 @@ public final class MailboxTable {
       case MessageReceived(_, int fromPartition, long number) ->
           edit(fromPartition).lastReceived = number;
     }
+  }
+
+  public void apply(ScaleEvent event) {
+    if (!(event instanceof PartitionCountSet(_, int count))) return;
+    for (long partitionId : rows.sortedKeys()) if (partitionId > count) rows.remove(partitionId);
   }
 
   /// Goes on where another table was purged. Messages that are not acknowledged are replaced by

@@ -5,11 +5,11 @@ import static io.skep.domain.engine.Events.message;
 import io.skep.domain.engine.ModelBuilder;
 
 /// Processes with elements that wait for messages, with the variable `id` as correlation key.
-final class MessageModels {
+public final class MessageModels {
   private MessageModels() {}
 
   /// Waits for `paid` between its events.
-  static ModelBuilder waiting(String process) {
+  public static ModelBuilder waiting(String process) {
     return ModelBuilder.process(process)
         .start("start")
         .waitFor("wait", message("paid", "id"))

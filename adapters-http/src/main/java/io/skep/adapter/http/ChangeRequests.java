@@ -1,0 +1,138 @@
+package io.skep.adapter.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.skep.domain.cluster.layout.ChangeRequest;
+import io.skep.domain.json.Json;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.json.JsonSyntaxException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Reads what is asked of a cluster. Nothing is passed over: a misspelt word must not move
+/// partitions. Fails with an [IllegalArgumentException] that says what was expected.
+final class ChangeRequests {
+  private static final String DRY_RUN = "dryRun";
+  private static final String FORCE = "force";
+  private static final String FACTOR = "replicationFactor";
+  private static final int MOST_BROKERS = 1_000;
+
+  private final Map<String, List<String>> query;
+
+  /// Of the query, `null` if it has none.
+  private final Integer replicationFactor;
+
+  /// @param target of the request, with its query
+  ChangeRequests(String target) {
+    query = new QueryStringDecoder(target).parameters();
+    for (String name : query.keySet()) expectOneOf(name, "the query", DRY_RUN, FORCE, FACTOR);
+    replicationFactor =
+        query.containsKey(FACTOR) ? number(query.get(FACTOR).getFirst(), FACTOR) : null;
+    if (flag(FORCE))
+      throw new IllegalArgumentException(
+          "Expected a change without force. A lost broker is removed like any other while its partitions have a majority; if they have none, restore a backup");
+  }
+
+  boolean isDryRun() {
+    return flag(DRY_RUN);
+  }
+
+  private boolean flag(String name) {
+    String value = query.getOrDefault(name, List.of("false")).getFirst();
+    expectOneOf(value, name, "true", "false");
+    return value.equals("true");
+  }
+
+  /// @param body such as `[0, 1, 2]`
+  ChangeRequest ofBrokers(byte[] body) {
+    return new ChangeRequest(
+        ids(new String(body, UTF_8)), List.of(), List.of(), null, replicationFactor);
+  }
+
+  ChangeRequest ofBroker(String id, boolean isAdded) {
+    List<Integer> one = List.of(number(id, "a broker's id"));
+    return new ChangeRequest(
+        null, isAdded ? one : List.of(), isAdded ? List.of() : one, null, replicationFactor);
+  }
+
+  /// @param body such as `{"brokers": {"add": [3]}, "partitions": {"count": 6}}`
+  ChangeRequest ofPatch(byte[] body) {
+    var patch = members(new String(body, UTF_8), "the body", "brokers", "partitions");
+    if (patch.isEmpty())
+      throw new IllegalArgumentException(
+          "Expected brokers or partitions in the body, but there is neither");
+    var brokers = members(patch.getOrDefault("brokers", "{}"), "brokers", "add", "remove", "count");
+    var partitions = members(patch.getOrDefault("partitions", "{}"), "partitions", "count", FACTOR);
+    List<Integer> added = ids(brokers.getOrDefault("add", "[]"));
+    List<Integer> removed = ids(brokers.getOrDefault("remove", "[]"));
+    if (!Collections.disjoint(added, removed))
+      throw new IllegalArgumentException(
+          "Expected each broker to be added or removed, but got %s and %s"
+              .formatted(added, removed));
+    return new ChangeRequest(
+        firstIds(number(brokers.get("count"), "the count of brokers")),
+        added,
+        removed,
+        number(partitions.get("count"), "the count of partitions"),
+        partitions.containsKey(FACTOR)
+            ? number(partitions.get(FACTOR), FACTOR)
+            : replicationFactor);
+  }
+
+  private static List<Integer> firstIds(Integer count) {
+    if (count == null) return null;
+    if (count <= MOST_BROKERS) return IntStream.range(0, count).boxed().toList();
+    throw new IllegalArgumentException(
+        "Expected %d brokers at most, but got %d".formatted(MOST_BROKERS, count));
+  }
+
+  /// The members of a JSON object as text, without those that are `null`.
+  private static Map<String, String> members(String text, String where, String... names) {
+    JsonObject object;
+    try {
+      object = JsonObject.parse(text.getBytes(UTF_8));
+    } catch (JsonSyntaxException e) {
+      throw new IllegalArgumentException(
+          "Expected a JSON object with some of %s for %s, but: %s"
+              .formatted(String.join(", ", names), where, e.getMessage()),
+          e);
+    }
+    var members = new HashMap<String, String>();
+    for (int i = 0; i < object.size(); i++) {
+      expectOneOf(object.name(i), where, names);
+      if (!object.hasValue(i, Json.nullValue()))
+        members.put(object.name(i), new String(object.value(i), UTF_8));
+    }
+    return members;
+  }
+
+  private static void expectOneOf(String given, String where, String... expected) {
+    if (!List.of(expected).contains(given))
+      throw new IllegalArgumentException(
+          "Expected one of %s in %s, but got '%s'"
+              .formatted(String.join(", ", expected), where, given));
+  }
+
+  private static List<Integer> ids(String array) {
+    String text = array.strip();
+    if (!text.startsWith("[") || !text.endsWith("]"))
+      throw new IllegalArgumentException(
+          "Expected ids of brokers such as [0, 1, 2], but got '%s'".formatted(text));
+    String items = text.substring(1, text.length() - 1);
+    if (items.isBlank()) return List.of();
+    return Stream.of(items.split(",", -1)).map(id -> number(id.strip(), "a broker's id")).toList();
+  }
+
+  /// @return `null` if there is no text
+  static Integer number(String text, String what) {
+    if (text == null) return null;
+    if (text.matches("[0-9]{1,9}")) return Integer.valueOf(text);
+    throw new IllegalArgumentException(
+        "Expected a whole number of 0 or more for %s, but got '%s'".formatted(what, text));
+  }
+}

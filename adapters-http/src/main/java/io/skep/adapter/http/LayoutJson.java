@@ -1,0 +1,104 @@
+package io.skep.adapter.http;
+
+import io.skep.domain.cluster.PartitionDistribution.Replica;
+import io.skep.domain.cluster.layout.ChangeStep;
+import io.skep.domain.cluster.layout.ChangeStep.Operation;
+import io.skep.domain.cluster.layout.ClusterChange;
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.PartitionLayout;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Layouts and their changes, in the form that Zeebe's management endpoint has.
+final class LayoutJson {
+  private LayoutJson() {}
+
+  /// @param waitingFor empty if nothing is known
+  static Map<String, Object> cluster(ClusterLayout layout, String waitingFor) {
+    var page = new LinkedHashMap<String, Object>();
+    page.put("version", layout.version());
+    page.put("brokers", brokers(layout));
+    ClusterChange change = layout.change();
+    if (change == null) return page;
+
+    var fields = new LinkedHashMap<String, Object>();
+    boolean isOver = layout.step() == null;
+    fields.put("id", change.id());
+    fields.put(
+        "status", !isOver ? "IN_PROGRESS" : change.isCancelled() ? "CANCELLED" : "COMPLETED");
+    fields.put("startedAt", Instant.ofEpochMilli(change.startedAtMs()).toString());
+    if (isOver) {
+      fields.put("completedAt", Instant.ofEpochMilli(change.updatedAtMs()).toString());
+    } else {
+      fields.put("completed", steps(change.completed()));
+      fields.put("pending", steps(change.pending()));
+      if (!waitingFor.isEmpty()) fields.put("waitingFor", waitingFor);
+    }
+    page.put(isOver ? "lastChange" : "pendingChange", fields);
+    return page;
+  }
+
+  /// @param begun with which a change begins, or without a step if none is needed
+  static Map<String, Object> plan(ClusterLayout begun) {
+    ClusterChange change = begun.change();
+    var page = new LinkedHashMap<String, Object>();
+    page.put("changeId", change == null ? 0 : change.id());
+    page.put("currentTopology", brokers(begun.begin(List.of(), 0)));
+    page.put("plannedChanges", steps(change == null ? List.of() : change.pending()));
+    page.put("expectedTopology", brokers(begun.expected()));
+    return page;
+  }
+
+  private static List<Map<String, Object>> brokers(ClusterLayout layout) {
+    return layout.brokers().stream().map(nodeId -> broker(layout, nodeId)).toList();
+  }
+
+  private static Map<String, Object> broker(ClusterLayout layout, int nodeId) {
+    var broker = new LinkedHashMap<String, Object>();
+    broker.put("id", nodeId);
+    broker.put("state", "ACTIVE");
+    broker.put("version", layout.version());
+    broker.put(
+        "partitions",
+        layout.heldBy(nodeId).stream().map(held -> replica(layout, held, nodeId)).toList());
+    return broker;
+  }
+
+  private static Map<String, Object> replica(
+      ClusterLayout layout, PartitionLayout held, int nodeId) {
+    int id = held.partitionId();
+    boolean joins = layout.isAt(Operation.PARTITION_JOIN, id) && layout.step().brokerId() == nodeId;
+    boolean leaves =
+        layout.isAt(Operation.PARTITION_LEAVE, id) && layout.step().brokerId() == nodeId;
+    var replica = new LinkedHashMap<String, Object>();
+    replica.put("id", id);
+    replica.put("state", joins ? "JOINING" : leaves ? "LEAVING" : "ACTIVE");
+    replica.put("priority", priority(joins ? layout.step().members() : held.members(), nodeId));
+    return replica;
+  }
+
+  /// 0 if it is none of them.
+  private static int priority(List<Replica> members, int nodeId) {
+    return members.stream()
+        .filter(each -> each.nodeId() == nodeId)
+        .mapToInt(Replica::priority)
+        .findAny()
+        .orElse(0);
+  }
+
+  private static List<Map<String, Object>> steps(List<ChangeStep> steps) {
+    return steps.stream().map(LayoutJson::step).toList();
+  }
+
+  private static Map<String, Object> step(ChangeStep step) {
+    var fields = new LinkedHashMap<String, Object>();
+    fields.put("operation", step.operation().name());
+    if (step.brokerId() >= 0) fields.put("brokerId", step.brokerId());
+    if (step.partitionId() > 0) fields.put("partitionId", step.partitionId());
+    if (step.operation() == Operation.PARTITION_JOIN)
+      fields.put("priority", priority(step.members(), step.brokerId()));
+    return fields;
+  }
+}

@@ -1,0 +1,92 @@
+package io.skep.adapter.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class ClusterPagesTest {
+  private static final String PATCH =
+      "{\"brokers\":{\"add\":[3],\"remove\":[0]},\"partitions\":{\"count\":4,\"replicationFactor\":3}}";
+
+  private final MonitoringFixture server = new MonitoringFixture();
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  @Test
+  void shouldPlanWithoutChanging() throws Exception {
+    var plan = server.send("POST", "/actuator/cluster/brokers?dryRun=true", "[0, 1, 2, 3]");
+
+    assertEquals(202, plan.statusCode());
+    assertTrue(
+        plan.body().contains("\"plannedChanges\":[{\"operation\":\"BROKER_ADD\",\"brokerId\":3}"),
+        plan.body());
+    assertNull(server.plan.layout.change());
+  }
+
+  @Test
+  void shouldShowAChangeUntilItIsCancelled() throws Exception {
+    // given
+    assertEquals(202, server.send("PATCH", "/actuator/cluster", PATCH).statusCode());
+    assertEquals(List.of(1, 2, 3), server.plan.layout.expected().brokers());
+    server.plan.waitingFor = "broker 3 to start";
+
+    // when
+    String pending = server.send("GET", "/actuator/cluster").body();
+    String cancelled = server.send("DELETE", "/actuator/cluster/changes/2").body();
+
+    // then
+    assertTrue(pending.contains("\"pendingChange\":{\"id\":2,\"status\":\"IN_PROGRESS\""), pending);
+    assertTrue(pending.contains("\"waitingFor\":\"broker 3 to start\""), pending);
+    assertTrue(cancelled.contains("\"lastChange\":{\"id\":2,\"status\":\"CANCELLED\""), cancelled);
+  }
+
+  @Test
+  void shouldRemoveOneBroker() throws Exception {
+    server.send("DELETE", "/actuator/cluster/brokers/1?replicationFactor=1");
+
+    assertEquals(List.of(0, 2), server.plan.layout.expected().brokers());
+    assertEquals(1, server.plan.layout.expected().replicationFactor());
+  }
+
+  @Test
+  void shouldChangeNothingIfAWordIsNotUnderstood() throws Exception {
+    for (String query :
+        List.of("dryrun=true", "dryRun=yes", "dryRun", "force=true", "replicationFactor=-1"))
+      assertEquals(
+          400, server.send("PATCH", "/actuator/cluster?" + query, PATCH).statusCode(), query);
+    for (String body :
+        List.of(
+            "",
+            "[]",
+            "{\"broker\":{}}",
+            "{\"brokers\":[3]}",
+            "{\"brokers\":{\"add\":[3],\"remove\":[3]}}"))
+      assertEquals(400, server.send("PATCH", "/actuator/cluster", body).statusCode(), body);
+    assertEquals(405, server.send("GET", "/actuator/cluster/brokers/1").statusCode());
+    assertNull(server.plan.layout.change());
+  }
+
+  @Test
+  void shouldReadOrExplainWhateverComes() {
+    var random = new SplittableRandom(34);
+    var requests = new ChangeRequests("/");
+    for (int i = 0; i < 5_000; i++) {
+      byte[] body = PATCH.getBytes(UTF_8);
+      body[random.nextInt(body.length)] = (byte) random.nextInt(256);
+      try {
+        assertTrue(requests.ofPatch(body).partitionCount() >= 0);
+      } catch (IllegalArgumentException e) {
+        assertTrue(e.getMessage().startsWith("Expected"), e.getMessage());
+      }
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package io.skep.adapter.raft;
+
+import io.skep.adapter.raft.disk.Directories;
+import io.skep.adapter.raft.disk.Disk;
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.LayoutProgress;
+import io.skep.port.out.Layouts;
+import io.skep.port.out.LogException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Layouts in the [BrokerMarker], and progress by gossip.
+final class BrokerLayouts implements Layouts {
+  private static final Logger LOG = LoggerFactory.getLogger(BrokerLayouts.class);
+
+  private final BrokerInternalApi api;
+
+  /// The version that is known to be on disk.
+  private long kept;
+
+  BrokerLayouts(BrokerInternalApi api) {
+    this.api = api;
+  }
+
+  private BrokerMarker marker() {
+    return api.running().marker();
+  }
+
+  @Override
+  public ClusterLayout await(ClusterLayout configured) {
+    ClusterLayout layout = api.running().admission().await();
+    if (layout == null) return configured;
+    if (layout.step() == null && layout.brokers().size() > configured.brokers().size())
+      LOG.warn(
+          "The cluster has grown to {} brokers, {} partitions and {} replicas of each. Configure this broker with these numbers and"
+              + " with contact points: should it lose its disk, it would found a cluster of its own",
+          layout.brokers().size(),
+          layout.partitionCount(),
+          layout.replicationFactor());
+    return layout;
+  }
+
+  @Override
+  public void keep(ClusterLayout layout) {
+    if (layout.version() != kept) api.running().admission().keep(layout);
+    kept = layout.version();
+  }
+
+  @Override
+  public boolean holds(int partitionId) {
+    return marker().holds(partitionId);
+  }
+
+  @Override
+  public Set<Integer> dropped() {
+    return marker().dropped().keySet();
+  }
+
+  @Override
+  public void delete(int partitionId) {
+    BrokerMarker marker = marker();
+    Path log = marker.logOf(marker.dropped().get(partitionId));
+    try {
+      Directories.deleteAll(log);
+      Disk.REAL.syncDirectory(log.getParent());
+    } catch (IOException e) {
+      throw new LogException(
+          "Expected to delete '%s', but: %s. Check the disk".formatted(log, e), e);
+    }
+    marker.deleted(partitionId);
+  }
+
+  @Override
+  public void report(LayoutProgress progress) {
+    api.membership().report(progress);
+  }
+
+  @Override
+  public Map<Integer, LayoutProgress> progress() {
+    return api.membership().progress();
+  }
+}

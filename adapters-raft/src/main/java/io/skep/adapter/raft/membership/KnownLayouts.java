@@ -1,0 +1,78 @@
+package io.skep.adapter.raft.membership;
+
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.Founding;
+import io.skep.domain.cluster.layout.LayoutProgress;
+import java.util.Map;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What members say of the cluster's layout. Not safe for use by several threads.
+final class KnownLayouts {
+  private static final Logger LOG = LoggerFactory.getLogger(KnownLayouts.class);
+
+  /// Of the brokers that are alive, by node id.
+  private final Map<Integer, LayoutWord> others = new TreeMap<>();
+
+  /// Of the cluster that this member has data of; `null` if it has none, and goes with any.
+  private Founding founding;
+
+  private LayoutWord own = LayoutWord.NONE;
+
+  LayoutWord own() {
+    return own;
+  }
+
+  /// From now on layouts of other clusters count for nothing.
+  void belongTo(Founding cluster) {
+    founding = cluster;
+    if (own.layout() != null && isForeign(own.layout())) own = LayoutWord.NONE;
+  }
+
+  private boolean isForeign(ClusterLayout layout) {
+    return founding != null && !founding.equals(layout.founding());
+  }
+
+  /// Takes a layout if it is newer than the one that is known.
+  void offer(ClusterLayout layout) {
+    if (layout == null || isForeign(layout)) return;
+    if (own.layout() == null || layout.version() > own.layout().version())
+      own = new LayoutWord(layout, own.progress());
+  }
+
+  void report(LayoutProgress progress) {
+    own = new LayoutWord(own.layout(), progress);
+  }
+
+  void heard(int nodeId, LayoutWord word) {
+    LayoutWord before = others.put(nodeId, word);
+    boolean isFirst = before == null || before.layout() == null;
+    if (isFirst && word.layout() != null && isForeign(word.layout()))
+      LOG.error(
+          "Expected broker {} to be of this cluster, which began as {}, but its cluster began as {}. Start a broker that is to be"
+              + " added with an empty data directory, while the others are up",
+          nodeId,
+          founding,
+          word.layout().founding());
+    offer(word.layout());
+  }
+
+  void gone(int nodeId) {
+    others.remove(nodeId);
+  }
+
+  /// A gateway may outlive a cluster, and serve the next one: it knows what brokers say, and no
+  /// more.
+  void forgetUnsaid() {
+    own = LayoutWord.NONE;
+    others.values().forEach(word -> offer(word.layout()));
+  }
+
+  /// Of the others.
+  Map<Integer, LayoutProgress> progress() {
+    var progress = new TreeMap<Integer, LayoutProgress>();
+    others.forEach((nodeId, word) -> progress.put(nodeId, word.progress()));
+    return progress;
+  }
+}

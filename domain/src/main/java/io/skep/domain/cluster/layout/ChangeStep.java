@@ -1,0 +1,80 @@
+package io.skep.domain.cluster.layout;
+
+import io.skep.domain.cluster.PartitionDistribution.Replica;
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.store.Numbered;
+import java.util.List;
+
+/// One step of a [ClusterChange]. To take it again does no harm.
+///
+/// @param partitionId 0 if it is about a broker alone
+/// @param brokerId -1 if it is about a partition alone
+/// @param members of the partition after it; empty if it leaves them as they are
+public record ChangeStep(
+    Operation operation, int partitionId, int brokerId, List<Replica> members) {
+
+  /// What is done, under the name that the monitoring API gives it.
+  public enum Operation implements Numbered {
+    BROKER_ADD(1),
+    BROKER_REMOVE(2),
+    /// A broker gets a replica, which votes once it has caught up.
+    PARTITION_JOIN(3),
+    /// A replica loses its vote, and is deleted.
+    PARTITION_LEAVE(4),
+    PARTITION_RECONFIGURE_PRIORITY(5),
+    /// A new partition elects its first leader.
+    PARTITION_BOOTSTRAP(6),
+    /// The other partitions learn of it, and it gets all that is deployed.
+    PARTITION_ACTIVATE(7),
+    /// A partition gets no new instances, and those that it has end.
+    PARTITION_DRAIN(8),
+    /// It refuses instances for good, and settles its mail and its exporters.
+    PARTITION_RETIRE(9),
+    /// The other partitions forget it, and its replicas are deleted.
+    PARTITION_DELETE(10);
+
+    private final int number;
+
+    Operation(int number) {
+      this.number = number;
+    }
+
+    @Override
+    public int number() {
+      return number;
+    }
+  }
+
+  static ChangeStep ofBroker(Operation operation, int brokerId) {
+    return new ChangeStep(operation, 0, brokerId, List.of());
+  }
+
+  static ChangeStep ofPartition(Operation operation, int partitionId) {
+    return new ChangeStep(operation, partitionId, -1, List.of());
+  }
+
+  /// The partition whose leader takes the step.
+  public int takenBy() {
+    return switch (operation) {
+      case PARTITION_JOIN,
+          PARTITION_LEAVE,
+          PARTITION_BOOTSTRAP,
+          PARTITION_DRAIN,
+          PARTITION_RETIRE ->
+          partitionId;
+      case BROKER_ADD,
+          BROKER_REMOVE,
+          PARTITION_RECONFIGURE_PRIORITY,
+          PARTITION_ACTIVATE,
+          PARTITION_DELETE ->
+          Routing.DEPLOYMENT_PARTITION;
+    };
+  }
+
+  /// For people.
+  public String describe() {
+    return operation
+        + (partitionId > 0 ? ", partition " + partitionId : "")
+        + (brokerId >= 0 ? ", broker " + brokerId : "");
+  }
+}

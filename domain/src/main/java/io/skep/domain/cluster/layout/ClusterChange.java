@@ -1,0 +1,38 @@
+package io.skep.domain.cluster.layout;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The way from one layout to another.
+///
+/// @param id the version of the layout that it began with
+/// @param done how many of the steps are
+/// @param startedAtMs epoch milliseconds
+/// @param updatedAtMs when a step ended last, epoch milliseconds
+public record ClusterChange(
+    long id,
+    List<ChangeStep> steps,
+    int done,
+    boolean isCancelled,
+    long startedAtMs,
+    long updatedAtMs) {
+
+  public List<ChangeStep> completed() {
+    return steps.subList(0, done);
+  }
+
+  /// What is left, beginning with the step under way.
+  public List<ChangeStep> pending() {
+    return steps.subList(done, steps.size());
+  }
+
+  ClusterChange advanced(long nowMs) {
+    return new ClusterChange(id, steps, done + 1, isCancelled, startedAtMs, nowMs);
+  }
+
+  /// @param rest what has to be done nevertheless
+  ClusterChange cancelled(List<ChangeStep> rest, long nowMs) {
+    var all = Stream.concat(completed().stream(), rest.stream()).toList();
+    return new ClusterChange(id, all, done, true, startedAtMs, nowMs);
+  }
+}

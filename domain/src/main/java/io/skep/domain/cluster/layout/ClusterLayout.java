@@ -1,0 +1,201 @@
+package io.skep.domain.cluster.layout;
+
+import io.skep.domain.cluster.PartitionDistribution;
+import io.skep.domain.cluster.PartitionDistribution.Replicas;
+import io.skep.domain.cluster.layout.ChangeStep.Operation;
+import io.skep.domain.engine.store.CorruptStateException;
+import io.skep.domain.engine.store.RecordForm;
+import io.skep.domain.engine.store.StateReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/// Which brokers and partitions a cluster has, and who holds what. The first layout follows from
+/// the configuration; each later one is committed by partition 1 before anybody acts on it.
+///
+/// @param version counts from [#FIRST_VERSION]
+/// @param brokers node ids, rising
+/// @param partitions in the order of their ids, from 1; as they are before the step under way
+/// @param nextBase see [PartitionLayout#base]
+/// @param change the one under way or else the last one, `null` if there was none
+public record ClusterLayout(
+    long version,
+    Founding founding,
+    List<Integer> brokers,
+    List<PartitionLayout> partitions,
+    long nextBase,
+    ClusterChange change) {
+
+  public static final long FIRST_VERSION = 1;
+
+  /// More records than a partition makes between the last look at its position and its deletion.
+  private static final long BASE_MARGIN = 1_000_000_000;
+
+  /// That of a cluster that begins empty.
+  public static ClusterLayout first(int clusterSize, PartitionDistribution distribution) {
+    var partitions =
+        distribution.partitions().stream()
+            .map(each -> new PartitionLayout(each.partitionId(), each.members(), 0, ""))
+            .toList();
+    return first(new Founding(clusterSize, partitions.size(), 0), partitions, 0);
+  }
+
+  /// That of a cluster that begins with these partitions.
+  public static ClusterLayout first(
+      Founding founding, List<PartitionLayout> partitions, long nextBase) {
+    var brokers = IntStream.range(0, founding.brokers()).boxed().toList();
+    return new ClusterLayout(FIRST_VERSION, founding, brokers, partitions, nextBase, null);
+  }
+
+  /// @throws CorruptStateException if it is not what [#toBytes] gives
+  public static ClusterLayout read(byte[] bytes) {
+    ClusterLayout layout = RecordForm.of(ClusterLayout.class).read(new StateReader(bytes));
+    if (layout == null || layout.founding == null || layout.partitions.isEmpty())
+      throw new CorruptStateException("Expected a layout with partitions, but it has none");
+    return layout;
+  }
+
+  public byte[] toBytes() {
+    return RecordForm.of(ClusterLayout.class).toBytes(this);
+  }
+
+  /// The step under way, `null` if nothing changes.
+  public ChangeStep step() {
+    return change == null || change.pending().isEmpty() ? null : change.pending().getFirst();
+  }
+
+  /// Whether the step under way does this to that partition.
+  public boolean isAt(Operation operation, int partitionId) {
+    ChangeStep step = step();
+    return step != null && step.operation() == operation && step.partitionId() == partitionId;
+  }
+
+  /// How many partitions clients see.
+  public int partitionCount() {
+    int last = partitions.size();
+    return isAt(Operation.PARTITION_DELETE, last) ? last - 1 : last;
+  }
+
+  /// How many partitions take new instances, from 1 on.
+  public int openPartitionCount() {
+    int last = partitions.size();
+    return isUnsettled() || isAt(Operation.PARTITION_DRAIN, last) ? last - 1 : last;
+  }
+
+  /// Whether partitions may disagree on how many they are, so that they make no backup together.
+  public boolean isUnsettled() {
+    int last = partitions.size();
+    return isAt(Operation.PARTITION_ACTIVATE, last)
+        || isAt(Operation.PARTITION_RETIRE, last)
+        || isAt(Operation.PARTITION_DELETE, last);
+  }
+
+  /// How many replicas each partition has at least.
+  public int replicationFactor() {
+    return partitions.stream().mapToInt(each -> each.members().size()).min().orElseThrow();
+  }
+
+  /// A partition, also one that is being made; `null` if there is none.
+  public PartitionLayout partition(int partitionId) {
+    if (partitionId >= 1 && partitionId <= partitions.size())
+      return partitions.get(partitionId - 1);
+    if (!isAt(Operation.PARTITION_BOOTSTRAP, partitionId)) return null;
+    return new PartitionLayout(partitionId, step().members(), nextBase, "");
+  }
+
+  /// The brokers that need a replica of a partition, with one that is joining or leaving.
+  public Set<Integer> holders(int partitionId) {
+    var holders = new TreeSet<Integer>();
+    PartitionLayout partition = partition(partitionId);
+    if (partition != null) holders.addAll(partition.replicas().nodeIds());
+    if (isAt(Operation.PARTITION_JOIN, partitionId) || isAt(Operation.PARTITION_LEAVE, partitionId))
+      holders.add(step().brokerId());
+    return holders;
+  }
+
+  /// The partitions that a broker needs a replica of, in the order of their ids.
+  public List<PartitionLayout> heldBy(int nodeId) {
+    return IntStream.rangeClosed(1, partitions.size() + 1)
+        .filter(id -> holders(id).contains(nodeId))
+        .mapToObj(this::partition)
+        .toList();
+  }
+
+  /// The members of a partition that may lead it: none that is joining or leaving.
+  public Replicas candidates(int partitionId) {
+    return isAt(Operation.PARTITION_LEAVE, partitionId)
+        ? new Replicas(partitionId, step().members())
+        : partition(partitionId).replicas();
+  }
+
+  /// With a change that begins.
+  ///
+  /// @param nowMs epoch milliseconds
+  public ClusterLayout begin(List<ChangeStep> steps, long nowMs) {
+    var begun = new ClusterChange(version + 1, steps, 0, false, nowMs, nowMs);
+    return new ClusterLayout(version + 1, founding, brokers, partitions, nextBase, begun);
+  }
+
+  /// After the step under way.
+  ///
+  /// @param position of the last record of the partition that has taken it
+  /// @param nowMs epoch milliseconds
+  public ClusterLayout advance(long position, long nowMs) {
+    ChangeStep step = step();
+    int id = step.partitionId();
+    var nodes = new TreeSet<>(brokers);
+    var all = new ArrayList<>(partitions);
+    long base = nextBase;
+    switch (step.operation()) {
+      case BROKER_ADD -> nodes.add(step.brokerId());
+      case BROKER_REMOVE -> nodes.remove(step.brokerId());
+      case PARTITION_JOIN, PARTITION_LEAVE, PARTITION_RECONFIGURE_PRIORITY ->
+          all.set(id - 1, partition(id).with(step.members()));
+      case PARTITION_BOOTSTRAP -> all.add(partition(id));
+      case PARTITION_RETIRE -> base = Math.max(base, position) + BASE_MARGIN;
+      case PARTITION_DELETE -> all.removeLast();
+      case PARTITION_ACTIVATE, PARTITION_DRAIN -> {}
+    }
+    return new ClusterLayout(
+        version + 1, founding, List.copyOf(nodes), List.copyOf(all), base, change.advanced(nowMs));
+  }
+
+  /// Who will hold what once all steps are taken.
+  public ClusterLayout expected() {
+    ClusterLayout layout = this;
+    while (layout.step() != null) layout = layout.advance(0, change.updatedAtMs());
+    return layout;
+  }
+
+  /// Without the steps that have not begun. The one under way is undone if it can be, else
+  /// finished.
+  ///
+  /// @param nowMs epoch milliseconds
+  public ClusterLayout cancel(long nowMs) {
+    ChangeStep step = step();
+    int id = step.partitionId();
+    List<ChangeStep> rest =
+        switch (step.operation()) {
+          case BROKER_ADD,
+              BROKER_REMOVE,
+              PARTITION_RECONFIGURE_PRIORITY,
+              PARTITION_BOOTSTRAP,
+              PARTITION_DRAIN ->
+              List.of();
+          // It may have its vote already.
+          case PARTITION_JOIN ->
+              List.of(
+                  new ChangeStep(
+                      Operation.PARTITION_LEAVE, id, step.brokerId(), partition(id).members()));
+          case PARTITION_LEAVE, PARTITION_ACTIVATE, PARTITION_DELETE -> List.of(step);
+          case PARTITION_RETIRE ->
+              List.of(step, ChangeStep.ofPartition(Operation.PARTITION_DELETE, id));
+        };
+    // Replicas that were made for it must not be taken for those of a later attempt.
+    long base = isAt(Operation.PARTITION_BOOTSTRAP, id) ? nextBase + BASE_MARGIN : nextBase;
+    return new ClusterLayout(
+        version + 1, founding, brokers, partitions, base, change.cancelled(rest, nowMs));
+  }
+}

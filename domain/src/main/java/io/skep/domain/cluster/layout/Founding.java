@@ -1,0 +1,8 @@
+package io.skep.domain.cluster.layout;
+
+/// How a cluster began. It tells clusters apart whose layouts must not be mixed up.
+///
+/// @param brokers how many there were, 1 or more
+/// @param partitions how many there were, 1 or more. Messages are routed over these for good
+/// @param backupId of the backup that it was restored from, 0 if it began empty
+public record Founding(int brokers, int partitions, long backupId) {}

@@ -1,0 +1,9 @@
+package io.skep.domain.cluster.layout;
+
+/// How far a broker is with a change.
+///
+/// @param version of the newest layout that its replicas are ready for, 0 if there is none
+/// @param waitingFor what keeps it from going on, for people; empty if nothing does
+public record LayoutProgress(long version, String waitingFor) {
+  public static final LayoutProgress NONE = new LayoutProgress(0, "");
+}

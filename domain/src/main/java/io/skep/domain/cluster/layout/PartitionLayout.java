@@ -1,0 +1,21 @@
+package io.skep.domain.cluster.layout;
+
+import io.skep.domain.cluster.PartitionDistribution.Replica;
+import io.skep.domain.cluster.PartitionDistribution.Replicas;
+import java.util.List;
+
+/// Where a partition lies, and what a broker has to know to make a replica of it.
+///
+/// @param base behind which its keys and positions count: 0, or more than any that a deleted
+///   partition of the same id has used
+/// @param logId what its log is called if it came from a backup, else empty
+public record PartitionLayout(int partitionId, List<Replica> members, long base, String logId) {
+
+  public Replicas replicas() {
+    return new Replicas(partitionId, members);
+  }
+
+  PartitionLayout with(List<Replica> others) {
+    return new PartitionLayout(partitionId, others, base, logId);
+  }
+}

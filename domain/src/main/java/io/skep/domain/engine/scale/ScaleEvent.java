@@ -1,0 +1,16 @@
+package io.skep.domain.engine.scale;
+
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.engine.Event;
+
+/// What a partition has learnt of the cluster's size. Keys are -1.
+public sealed interface ScaleEvent extends Event {
+
+  record LayoutReplaced(long key, ClusterLayout layout) implements ScaleEvent {}
+
+  /// Mail to and from partitions beyond the count is forgotten.
+  record PartitionCountSet(long key, int count) implements ScaleEvent {}
+
+  /// @param unflushed how many partitions may still send it something that needs an answer
+  record PartitionRetired(long key, int unflushed) implements ScaleEvent {}
+}

@@ -1,0 +1,143 @@
+package io.skep.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Brokers that come and go, each with an exporter to a file, and a gateway before them.
+final class GrowingCluster implements AutoCloseable {
+  private static final int MOST_BROKERS = 4;
+  private static final Duration PATIENCE = Duration.ofSeconds(180);
+
+  final List<SkepProcess> brokers = new ArrayList<>();
+  final SkepProcess gateway;
+
+  private final Path directory;
+
+  /// Nothing is started yet.
+  GrowingCluster(Path directory) {
+    this.directory = directory;
+    for (int id = 0; id < MOST_BROKERS; id++)
+      brokers.add(SkepProcess.broker(directory.resolve("broker-" + id)));
+    String contacts =
+        brokers.stream()
+            .map(each -> "127.0.0.1:" + each.ports.internal())
+            .collect(Collectors.joining(","));
+    for (int id = 0; id < MOST_BROKERS; id++)
+      withStore(brokers.get(id))
+          .with("ZEEBE_BROKER_GATEWAY_ENABLE", false)
+          .with("ZEEBE_BROKER_CLUSTER_NODEID", id)
+          .with("ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS", contacts)
+          // New replicas begin with a snapshot.
+          .with("SKEP_BROKER_STATE_RESIDENTINSTANCES", 8)
+          .with("SKEP_BROKER_RECORDLOG_FILE", records(id));
+    gateway = SkepProcess.gateway(directory.resolve("gateway"), brokers.getFirst());
+  }
+
+  SkepProcess withStore(SkepProcess skep) {
+    return skep.with("ZEEBE_BROKER_DATA_BACKUP_STORE", "FILESYSTEM")
+        .with("ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH", directory.resolve("backups"));
+  }
+
+  private Path records(int nodeId) {
+    return directory.resolve("records-" + nodeId + ".jsonl");
+  }
+
+  /// Starts brokers that are configured with these numbers, and waits until they are ready.
+  void start(int size, int partitions, int replicas, int... nodeIds) {
+    for (int id : nodeIds)
+      brokers
+          .get(id)
+          .with("ZEEBE_BROKER_CLUSTER_CLUSTERSIZE", size)
+          .with("ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT", partitions)
+          .with("ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR", replicas)
+          .launch();
+    for (int id : nodeIds) brokers.get(id).awaitReady();
+  }
+
+  /// Runs a command of the command line, which has to succeed.
+  void run(String line) {
+    try (var command = SkepProcess.of(directory.resolve("terminal"), line.split(" "))) {
+      command
+          .with("SKEP_MONITORING_ADDRESS", "http://127.0.0.1:" + gateway.ports.monitoring())
+          .launch();
+      assertEquals(0, command.exitCode(), command::log);
+    }
+  }
+
+  /// Changes the cluster, and waits until that is done.
+  void scale(String options) {
+    run("scale --no-wait " + options);
+    awaitLayout("\"status\":\"COMPLETED\"");
+  }
+
+  void awaitLayout(String text) {
+    await(text, () -> layout().contains(text));
+  }
+
+  private String layout() {
+    return gateway.page("/actuator/cluster").body();
+  }
+
+  void await(String what, BooleanSupplier condition) {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (!condition.getAsBoolean()) {
+      assertTrue(
+          System.nanoTime() < deadline, () -> "Expected %s, but: %s".formatted(what, layout()));
+      SkepProcess.pause(100);
+    }
+  }
+
+  /// What the REST API says of a process instance.
+  String instance(long key) throws IOException, InterruptedException {
+    var uri =
+        URI.create("http://127.0.0.1:" + gateway.ports.rest() + "/v2/process-instances/" + key);
+    try (var http = HttpClient.newHttpClient()) {
+      return http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
+          .body();
+    }
+  }
+
+  /// Keys of the process instances whose creation any broker has exported.
+  Set<Long> exported() {
+    var key = Pattern.compile("\"processInstanceKey\":(\\d+)");
+    var keys = new HashSet<Long>();
+    for (int id = 0; id < MOST_BROKERS; id++) {
+      if (!Files.exists(records(id))) continue;
+      try (Stream<String> lines = Files.lines(records(id))) {
+        lines
+            .filter(line -> line.contains("PROCESS_INSTANCE_CREATION"))
+            .map(key::matcher)
+            .filter(Matcher::find)
+            .forEach(found -> keys.add(Long.valueOf(found.group(1))));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return keys;
+  }
+
+  @Override
+  public void close() {
+    gateway.close();
+    brokers.forEach(SkepProcess::close);
+  }
+}

@@ -1,0 +1,144 @@
+package io.skep.partition;
+
+import io.skep.domain.cluster.layout.ChangeStep.Operation;
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.PartitionLayout;
+import io.skep.port.out.Layouts;
+import io.skep.port.out.LogException;
+import io.skep.port.out.PartitionLog;
+import io.skep.port.out.PartitionLogs;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/// The replicas of this broker: opens and closes them as the layout says. Read by any thread.
+final class HeldReplicas {
+  private static final long LOOK_MS = 5;
+
+  private final PartitionEnvironment environment;
+  private final PartitionLogs logs;
+  private final int self;
+  private final Map<Integer, PartitionReplica> replicas = new ConcurrentSkipListMap<>();
+
+  /// Partitions whose logs were opened for one member.
+  private final Set<Integer> alone = new HashSet<>();
+
+  private boolean isClosed;
+
+  HeldReplicas(PartitionEnvironment environment, PartitionLogs logs) {
+    this.environment = environment;
+    this.logs = logs;
+    this.self = environment.settings().nodeId();
+  }
+
+  /// `null` if there is none here.
+  PartitionReplica get(int partitionId) {
+    return replicas.get(partitionId);
+  }
+
+  /// In the order of their ids.
+  Collection<PartitionReplica> all() {
+    return replicas.values();
+  }
+
+  Set<Integer> ids() {
+    return replicas.keySet();
+  }
+
+  /// Opens what the broker holds as a member. What it is joining needs the others: see [#follow].
+  void open(ClusterLayout layout) {
+    try {
+      if (logs.layouts().isPresent()) deleteDropped(logs.layouts().get());
+    } catch (IOException e) {
+      throw new LogException("Expected to delete partitions that have moved away, but: " + e, e);
+    }
+    for (PartitionLayout partition : layout.heldBy(self))
+      if (partition.replicas().nodeIds().contains(self)) open(layout, partition);
+  }
+
+  /// Has the replicas be those of a layout. May be repeated, by one thread at a time.
+  ///
+  /// @throws IOException if that cannot be done yet; the message says why
+  void follow(ClusterLayout layout, Layouts layouts) throws IOException {
+    synchronized (this) {
+      if (isClosed) return;
+      layouts.keep(layout);
+      deleteDropped(layouts);
+    }
+    for (PartitionLayout partition : layout.heldBy(self)) {
+      int id = partition.partitionId();
+      if (layout.isAt(Operation.PARTITION_JOIN, id) && !layouts.holds(id))
+        HistoryCopies.fetch(id, environment);
+      open(layout, partition);
+    }
+  }
+
+  private synchronized void open(ClusterLayout layout, PartitionLayout partition) {
+    if (isClosed) return;
+    int id = partition.partitionId();
+    boolean isAlone = layout.holders(id).size() == 1;
+    // A log with one member is of another kind than one with several.
+    if (isAlone != alone.contains(id)) close(id);
+    if (!replicas.containsKey(id)) {
+      var replica = new PartitionReplica(PartitionOrigin.in(layout, id), environment);
+      PartitionLog log = logs.open(partition.replicas(), replica);
+      replicas.put(id, replica);
+      if (isAlone) alone.add(id);
+      replica.opened(log);
+    }
+    replicas.get(id).log().prefer(layout.candidates(id));
+  }
+
+  private void deleteDropped(Layouts layouts) throws IOException {
+    for (int id : layouts.dropped()) {
+      close(id);
+      environment.membership().withdraw(id);
+      environment.records().delete(id);
+      environment.feed().delete(id);
+      layouts.delete(id);
+      environment.log().info("Partition %d is deleted on this broker".formatted(id));
+    }
+  }
+
+  private void close(int partitionId) {
+    PartitionReplica replica = replicas.get(partitionId);
+    if (replica == null) return;
+    close(List.of(replica));
+    replicas.remove(partitionId);
+    alone.remove(partitionId);
+    environment.feed().close(partitionId);
+  }
+
+  /// Closes all, for good.
+  synchronized void close() {
+    isClosed = true;
+    close(all());
+  }
+
+  private void close(Collection<PartitionReplica> closing) {
+    closing.forEach(PartitionReplica::stopIntake);
+    try {
+      awaitAnswers(closing);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    // Each takes a while, since it hands over its lead.
+    var threads = closing.stream().map(each -> Thread.startVirtualThread(each::close)).toList();
+    try {
+      for (Thread thread : threads) thread.join();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void awaitAnswers(Collection<PartitionReplica> closing) throws InterruptedException {
+    long deadline =
+        environment.clock().nanoTime() + environment.settings().drainTimeout().toNanos();
+    while (environment.clock().nanoTime() < deadline
+        && closing.stream().anyMatch(replica -> replica.inFlight() > 0)) Thread.sleep(LOOK_MS);
+  }
+}

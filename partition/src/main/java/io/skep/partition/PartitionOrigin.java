@@ -1,0 +1,15 @@
+package io.skep.partition;
+
+import io.skep.domain.cluster.layout.ClusterLayout;
+
+/// What a partition's engine begins with, before the first entry of its log.
+///
+/// @param messagePartitions how many partitions the cluster began with
+/// @param base see [io.skep.domain.cluster.layout.PartitionLayout#base]
+record PartitionOrigin(int partitionId, int messagePartitions, long base) {
+
+  static PartitionOrigin in(ClusterLayout layout, int partitionId) {
+    return new PartitionOrigin(
+        partitionId, layout.founding().partitions(), layout.partition(partitionId).base());
+  }
+}

@@ -1,0 +1,34 @@
+package io.skep.partition;
+
+import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.scale.ScaleTable.Scale;
+import io.skep.port.out.Membership;
+import java.util.function.Consumer;
+
+/// Acts on what a partition that this broker leads has learnt of the cluster's size. In turn only.
+final class ScaleNews {
+  private final Membership membership;
+  private final MailSender mail;
+
+  private Scale seen;
+
+  ScaleNews(Membership membership, MailSender mail) {
+    this.membership = membership;
+    this.mail = mail;
+  }
+
+  /// Begins anew as leader: the one before may have told nobody.
+  void reset() {
+    seen = null;
+  }
+
+  /// @param whenCommitted does something once what has been applied so far is committed
+  void look(Engine engine, Consumer<Withheld.News> whenCommitted) {
+    Scale now = engine.state().scale().get();
+    if (now == seen) return;
+    if (seen == null || now.partitionCount() != seen.partitionCount())
+      mail.reset(engine.partitionCount());
+    if (now.layout() != null) whenCommitted.accept(() -> membership.publish(now.layout()));
+    seen = now;
+  }
+}
