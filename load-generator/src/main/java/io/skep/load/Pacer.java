@@ -12,11 +12,14 @@ final class Pacer implements AutoCloseable {
   private final Gateway gateway;
   private final Load load;
   private final double nanosEach;
+  private final long began;
   private final AtomicBoolean isWaking = new AtomicBoolean();
   private final Thread thread = Thread.ofPlatform().daemon().name("pace").unstarted(this::run);
   private volatile boolean isClosed;
 
-  Pacer(Gateway gateway, Load load, double perSecond) {
+  /// @param beganNanos from when operations are due: out of step with that, each would start late
+  Pacer(Gateway gateway, Load load, double perSecond, long beganNanos) {
+    this.began = beganNanos;
     this.gateway = gateway;
     this.load = load;
     this.nanosEach = 1e9 / perSecond;
@@ -28,7 +31,7 @@ final class Pacer implements AutoCloseable {
   }
 
   private void run() {
-    long began = System.nanoTime();
+
     while (!isClosed) {
       long now = System.nanoTime();
       if (isWaking.compareAndSet(false, true)) gateway.loop().execute(this::wake);

@@ -62,7 +62,7 @@ final class Run {
           return null;
         });
     if (options.pace() instanceof Pace.Open(double perSecond, _)) {
-      try (var _ = new Pacer(gateway, load, perSecond).start()) {
+      try (var _ = new Pacer(gateway, load, perSecond, beganNanos).start()) {
         follow();
       }
     } else {
