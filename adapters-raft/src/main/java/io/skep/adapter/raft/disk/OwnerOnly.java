@@ -48,7 +48,8 @@ public final class OwnerOnly {
     // One that is there and is no directory has a message of its own.
     if (missing.isEmpty()) return Files.createDirectories(directory);
     for (Path next : missing) {
-      Files.createDirectory(next, attributes("rwx------"));
+      // Brokers that start at once may share those above their own.
+      Files.createDirectories(next, attributes("rwx------"));
       disk.syncDirectory(next.getParent());
     }
     return directory;

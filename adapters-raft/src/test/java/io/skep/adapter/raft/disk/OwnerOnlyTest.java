@@ -70,4 +70,23 @@ class OwnerOnlyTest {
     // then
     assertEquals("rw-------", permissions(root.resolve("new")));
   }
+
+  @Test
+  void shouldTakeADirectoryThatAnotherBrokerMakesMeanwhile() throws IOException {
+    // given
+    Path shared = root.resolve("var/skep");
+    var disk =
+        new Disk() {
+          @Override
+          public void syncDirectory(Path directory) throws IOException {
+            Files.createDirectories(shared);
+          }
+        };
+
+    // when
+    Path own = OwnerOnly.createDirectories(disk, shared.resolve("broker-0"));
+
+    // then
+    assertEquals("rwx------", permissions(own));
+  }
 }
