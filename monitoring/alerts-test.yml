@@ -95,12 +95,13 @@ tests:
               summary: "45 more incidents than a quarter of an hour ago"
 
   - name: no backup for days
-    interval: 1h
+    # Prometheus forgets a series after five minutes without a sample.
+    interval: 1m
     input_series:
       - series: 'skep_backup_last_completed_timestamp_seconds{instance="a"}'
-        values: "0x72"
+        values: "0x3060"
       - series: 'skep_backup_last_completed_timestamp_seconds{instance="b"}'
-        values: "3600x72"
+        values: "3600x3060"
     alert_rule_test:
       - eval_time: 47h
         alertname: SkepBackupOld

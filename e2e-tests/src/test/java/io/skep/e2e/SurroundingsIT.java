@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// A broker that runs its log again under another language, with another stack or another JVM than
 /// before: what it finds must be what it left.
+@Tag("surroundings")
 class SurroundingsIT {
   private static final String ARABIC = "-Duser.language=ar -Duser.country=EG";
 
