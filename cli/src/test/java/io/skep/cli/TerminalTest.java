@@ -57,6 +57,34 @@ class TerminalTest {
   }
 
   @Test
+  void shouldAskForAChangeOfTheClusterAndShowItsSteps() throws IOException {
+    // given
+    api.answers(
+        "PATCH /actuator/cluster?dryRun=true",
+        "{\"plannedChanges\": [{\"operation\": \"PARTITION_JOIN\", \"brokerId\": 3, \"partitionId\": 2}]}");
+
+    // when
+    Result result = api.type("scale", "--add", "3,4", "--replicas", "3", "--dry-run");
+
+    // then
+    assertEquals("PARTITION_JOIN, partition 2, broker 3\n", result.out());
+    assertEquals("[3,4]", api.requests.getFirst().json().at("/brokers/add").toString());
+    assertEquals(3, api.requests.getFirst().json().at("/partitions/replicationFactor").asInt());
+  }
+
+  @Test
+  void shouldFailIfItsChangeIsCancelled() {
+    // given
+    api.answers(
+        "PATCH /actuator/cluster?dryRun=false", "{\"changeId\": 2, \"plannedChanges\": [{}]}");
+    api.answers(
+        "GET /actuator/cluster", "{\"lastChange\": {\"id\": 2, \"status\": \"CANCELLED\"}}");
+
+    // when, then
+    assertEquals(1, api.type("scale", "--partitions", "1").code());
+  }
+
+  @Test
   void shouldFailIfABackupDoes() {
     // given
     api.answers("GET /actuator/backups/7", "{\"backupId\": 7, \"state\": \"FAILED\"}");

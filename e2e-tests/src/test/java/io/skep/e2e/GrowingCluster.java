@@ -107,12 +107,14 @@ final class GrowingCluster implements AutoCloseable {
   }
 
   /// What the REST API says of a process instance.
-  String instance(long key) throws IOException, InterruptedException {
+  String instance(long key) {
     var uri =
         URI.create("http://127.0.0.1:" + gateway.ports.rest() + "/v2/process-instances/" + key);
     try (var http = HttpClient.newHttpClient()) {
       return http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
           .body();
+    } catch (IOException | InterruptedException e) {
+      throw new AssertionError(e);
     }
   }
 

@@ -63,6 +63,8 @@ class ScalingIT {
         cluster.start(3, 2, 3, 1, 2);
         cluster.scale("--add 1,2 --replicas 3 --partitions 2");
         awaitWork(cluster, load);
+        cluster.await(
+            "an answer from three replicas", () -> cluster.instance(ended).contains("TERMINATED"));
         cluster.scale("--remove 0,1 --replicas 1");
         cluster.await("no replicas", () -> first.log().contains("Partition 2 is deleted"));
         first.terminate();

@@ -16,9 +16,10 @@ class UpgradeIT {
   @TempDir Path directory;
 
   /// Each directory was left by the test below, run with `-Dkeep=DIRECTORY` and a build of that
-  /// commit in `-Dskep.home`.
+  /// commit in `-Dskep.home`. That of 113b288 then got a second partition, a snapshot, and lost the
+  /// partition again.
   @ParameterizedTest
-  @ValueSource(strings = {"b8e8248", "7c45524"})
+  @ValueSource(strings = {"b8e8248", "7c45524", "113b288"})
   void shouldGoOnWithWhatAFormerVersionHasStored(String commit) throws IOException {
     // given
     Unpacked.resource("/data-of-" + commit + ".zip", directory.resolve("data"));

@@ -56,7 +56,7 @@ public final class ChangePlan {
           "Expected one broker or more, with ids of 0 or more, but they would be %s", brokers);
     if (replicationFactor < 1 || replicationFactor > brokers.size())
       throw refusal(
-          "Expected a replication factor of 1 to %d for the brokers %s, but it would be %d. Give a replicationFactor as well",
+          "Expected a replication factor of 1 to %d for the brokers %s, but it would be %d. Ask for more brokers, or another number of replicas",
           brokers.size(), brokers, replicationFactor);
     int first = from.founding().partitions();
     if (partitionCount < first || partitionCount > Routing.MAX_PARTITIONS)
