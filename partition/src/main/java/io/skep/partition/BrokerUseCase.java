@@ -2,6 +2,7 @@ package io.skep.partition;
 
 import static java.util.Objects.requireNonNull;
 
+import io.skep.domain.cluster.AppendEntries;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Answer.LayoutRead;
@@ -93,7 +94,8 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
               -1));
       return;
     }
-    if (command instanceof ReadLayout && replica.isLeading())
+    if (command instanceof AppendEntries entries) replica.log().append(entries, listener);
+    else if (command instanceof ReadLayout && replica.isLeading())
       listener.onReply(new Reply.Answered(layout()));
     else replica.submit(command, encoded, requireNonNull(session), listener);
   }
@@ -124,10 +126,7 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
 
   @Override
   public void rebalance() {
-    replicas.all().stream()
-        .map(PartitionReplica::log)
-        .filter(Objects::nonNull)
-        .forEach(PartitionLog::rebalance);
+    replicas.all().stream().map(PartitionReplica::log).forEach(PartitionLog::rebalance);
   }
 
   @Override

@@ -5,7 +5,6 @@ import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.PartitionLayout;
 import io.skep.port.out.Layouts;
 import io.skep.port.out.LogException;
-import io.skep.port.out.PartitionLog;
 import io.skep.port.out.PartitionLogs;
 import java.io.IOException;
 import java.util.Collection;
@@ -85,10 +84,9 @@ final class HeldReplicas {
     if (isAlone != alone.contains(id)) close(id);
     if (!replicas.containsKey(id)) {
       var replica = new PartitionReplica(PartitionOrigin.in(layout, id), environment);
-      PartitionLog log = logs.open(partition.replicas(), replica);
+      replica.opened(logs.open(partition.replicas(), replica));
       replicas.put(id, replica);
       if (isAlone) alone.add(id);
-      replica.opened(log);
     }
     replicas.get(id).log().prefer(layout.candidates(id));
   }

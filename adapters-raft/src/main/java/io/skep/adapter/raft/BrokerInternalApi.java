@@ -5,6 +5,8 @@ import io.skep.adapter.raft.membership.AddressBook;
 import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.adapter.raft.membership.GossipNode;
 import io.skep.adapter.raft.membership.PeerAddresses;
+import io.skep.adapter.raft.ratis.DirectLines;
+import io.skep.adapter.raft.ratis.FollowerCalls;
 import io.skep.adapter.raft.ratis.Inspections;
 import io.skep.adapter.raft.ratis.PeerNames;
 import io.skep.adapter.raft.ratis.Promises;
@@ -13,6 +15,7 @@ import io.skep.adapter.raft.ratis.ReplicationGate;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Broker;
 import io.skep.port.in.DiskRoom;
+import io.skep.port.out.BrokerClient;
 import io.skep.port.out.LogException;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -29,16 +32,39 @@ public final class BrokerInternalApi implements InternalApi {
   private final PeerAddresses addresses;
   private final DiskRoom disk;
   private final Promises promises;
+  private final FollowerCalls followers;
   private RunningApi running;
   private boolean abandoned;
 
   @Inject
+  BrokerInternalApi(
+      InternalApiSettings settings,
+      ClusterMembership membership,
+      PeerAddresses addresses,
+      DiskRoom disk,
+      BrokerClient brokers) {
+    this(
+        settings,
+        membership,
+        addresses,
+        disk,
+        new Promises(Disk.REAL::syncDirectory),
+        FollowerCalls.over(brokers, membership));
+  }
+
+  /// Without the Command API.
   public BrokerInternalApi(
       InternalApiSettings settings,
       ClusterMembership membership,
       PeerAddresses addresses,
       DiskRoom disk) {
-    this(settings, membership, addresses, disk, new Promises(Disk.REAL::syncDirectory));
+    this(
+        settings,
+        membership,
+        addresses,
+        disk,
+        new Promises(Disk.REAL::syncDirectory),
+        FollowerCalls.NONE);
   }
 
   public BrokerInternalApi(
@@ -46,12 +72,14 @@ public final class BrokerInternalApi implements InternalApi {
       ClusterMembership membership,
       PeerAddresses addresses,
       DiskRoom disk,
-      Promises promises) {
+      Promises promises,
+      FollowerCalls followers) {
     this.settings = settings;
     this.membership = membership;
     this.addresses = addresses;
     this.disk = disk;
     this.promises = promises;
+    this.followers = followers;
   }
 
   @Override
@@ -73,8 +101,10 @@ public final class BrokerInternalApi implements InternalApi {
       var doorkeeper =
           new Doorkeeper(gossip.links(), new ReplicationGate(disk), promises, inspections);
       var partitions = BrokerMarker.partitionsIn(directory);
-      var server = new RatisServer(settings, partitions, doorkeeper, promises, inspections);
-      running = new RunningApi(marker, admission, server, gossip, new Housekeeping());
+      var housekeeping = new Housekeeping();
+      var lines = new DirectLines(followers, housekeeping, settings);
+      var server = new RatisServer(settings, partitions, doorkeeper, promises, inspections, lines);
+      running = new RunningApi(marker, admission, server, gossip, housekeeping, disk);
     } catch (IOException e) {
       throw new LogException(
           "Expected to start the internal API on '%s', but: %s. Check the data directory's disk and permissions"

@@ -1,5 +1,6 @@
 package io.skep.adapter.raft;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -26,8 +27,17 @@ public final class Housekeeping implements AutoCloseable {
   /// Has something done at regular times until it is cancelled. If it takes longer than the period,
   /// it is not done twice at a time. It may block, others do not wait for it.
   ///
-  /// @param periodMs 1 or more; also before the first time
+  /// @param periodMs 1 or more
   public Cancellable every(long periodMs, Runnable task) {
+    return every(periodMs, task, Thread::startVirtualThread);
+  }
+
+  /// The same for something that never waits, without another thread.
+  public Cancellable everyBriefly(long periodMs, Runnable task) {
+    return every(periodMs, task, Runnable::run);
+  }
+
+  private Cancellable every(long periodMs, Runnable task, Executor executor) {
     var running = new AtomicBoolean();
     var failures = new AtomicInteger();
     Runnable once =
@@ -47,9 +57,12 @@ public final class Housekeeping implements AutoCloseable {
         };
     Runnable start =
         () -> {
-          if (running.compareAndSet(false, true)) Thread.startVirtualThread(once);
+          if (running.compareAndSet(false, true)) executor.execute(once);
         };
-    var future = clock.scheduleAtFixedRate(start, periodMs, periodMs, TimeUnit.MILLISECONDS);
+    // All at the same moments: to wake a thread costs more than most of them.
+    long periodNanos = TimeUnit.MILLISECONDS.toNanos(periodMs);
+    long firstNanos = periodNanos - Math.floorMod(System.nanoTime(), periodNanos);
+    var future = clock.scheduleAtFixedRate(start, firstNanos, periodNanos, TimeUnit.NANOSECONDS);
     return () -> future.cancel(false);
   }
 

@@ -3,6 +3,7 @@ package io.skep.adapter.raft;
 import io.skep.adapter.raft.log.MemberLog;
 import io.skep.adapter.raft.membership.GossipNode;
 import io.skep.adapter.raft.ratis.RatisServer;
+import io.skep.port.in.DiskRoom;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -21,6 +22,7 @@ public record RunningApi(
     RatisServer server,
     GossipNode gossip,
     Housekeeping housekeeping,
+    DiskRoom room,
     Set<MemberLog> logs)
     implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningApi.class);
@@ -31,8 +33,9 @@ public record RunningApi(
       Admission admission,
       RatisServer server,
       GossipNode gossip,
-      Housekeeping housekeeping) {
-    this(marker, admission, server, gossip, housekeeping, ConcurrentHashMap.newKeySet());
+      Housekeeping housekeeping,
+      DiskRoom room) {
+    this(marker, admission, server, gossip, housekeeping, room, ConcurrentHashMap.newKeySet());
     admission.onNewDirectory(() -> logs.forEach(MemberLog::writeNothing));
   }
 

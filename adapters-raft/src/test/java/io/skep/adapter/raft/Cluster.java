@@ -53,6 +53,9 @@ public final class Cluster implements AutoCloseable {
   /// Where logs are that Ratis does not write.
   public Disk disk = Disk.REAL;
 
+  /// What carries entries to followers that have caught up.
+  public final FakeCommandApi commandApi = new FakeCommandApi(this);
+
   enum Kind {
     SINGLE_REPLICA,
     RATIS
@@ -136,6 +139,7 @@ public final class Cluster implements AutoCloseable {
   @Override
   public void close() {
     List.copyOf(brokers.values()).parallelStream().forEach(Broker::stop);
+    commandApi.close();
     for (RecordingReplica replica : all)
       if (replica.misled != null) throw new AssertionError(replica.misled);
   }
@@ -161,7 +165,8 @@ public final class Cluster implements AutoCloseable {
               new ClusterMembership(ClusterMembership.profile(settings)),
               addresses,
               room,
-              new Promises(sync.apply(nodeId)));
+              new Promises(sync.apply(nodeId)),
+              commandApi);
       api.start();
       brokers.put(nodeId, this);
       addresses.put(nodeId, api.port());

@@ -1,5 +1,6 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.cluster.AppendEntries;
 import io.skep.domain.engine.backup.BackupCommand;
 import io.skep.domain.engine.batch.BatchCommand;
 import io.skep.domain.engine.clock.ClockCommand;
@@ -64,6 +65,7 @@ public sealed interface Command
         GlobalListenerCommand,
         BackupCommand,
         ScaleCommand,
+        AppendEntries,
         ReadingCommand {
 
   /// As bytes, in the state and between members.

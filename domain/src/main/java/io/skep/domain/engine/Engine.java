@@ -1,5 +1,6 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.cluster.AppendEntries;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.backup.BackupCommand;
@@ -382,6 +383,8 @@ public final class Engine {
       case AttributedCommand c ->
           throw new IllegalArgumentException(
               "Expected a command itself, but it comes with a name: " + c);
+      case AppendEntries _ ->
+          throw new IllegalArgumentException("Expected a command, but got entries for the log");
       case ClockCommand c -> Clocks.process(c, turn);
       case ClusterVariableCommand c -> ClusterVariables.process(c, turn);
       case PurgeCommand c -> Purges.process(c, turn);

@@ -1,5 +1,6 @@
 package io.skep.port.out;
 
+import io.skep.domain.cluster.AppendEntries;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,13 @@ public interface PartitionLog extends AutoCloseable {
   ///
   /// @param content not to be written to afterwards; at most [#maxEntryBytes]
   void propose(byte[] content, Proposal proposal);
+
+  /// Takes what the leader has sent over the Command API. Neither blocks nor waits.
+  default void append(AppendEntries entries, Reply.Listener leader) {
+    leader.onReply(
+        new Reply.Refused(
+            Reply.Reason.NOT_LEADER, "Expected a follower, but this member is alone", -1));
+  }
 
   /// Whether entries of this member are applied before they are written. Then [Replica#apply] may
   /// write to their content.

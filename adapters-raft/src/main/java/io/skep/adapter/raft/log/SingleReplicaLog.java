@@ -147,7 +147,7 @@ public final class SingleReplicaLog implements MemberLog {
     api.logs().add(this);
     care =
         List.of(
-            api.housekeeping().every(CHECKPOINT_LOOK_MS, this::look),
+            api.housekeeping().everyBriefly(CHECKPOINT_LOOK_MS, this::look),
             // By itself: it may have to wait for the disk.
             api.housekeeping().every(LogGuard.LOOK_MS, this::rememberSynced));
     thread.start();

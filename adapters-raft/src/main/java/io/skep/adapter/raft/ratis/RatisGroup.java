@@ -25,6 +25,7 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.DivisionPropertiesImpl;
 import org.apache.ratis.server.impl.LeadCheck;
+import org.apache.ratis.server.impl.SteadyState;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.LifeCycle;
@@ -56,6 +57,10 @@ final class RatisGroup {
     // in flight. Its divisions take requests on the caller's thread, but do not say so in their
     // type.
     this.entrance = division instanceof RaftClientAsynchronousProtocol direct ? direct : server;
+  }
+
+  SteadyState steadyState() {
+    return new SteadyState(division);
   }
 
   RaftGroupId id() {
@@ -106,33 +111,22 @@ final class RatisGroup {
   /// Completes with `true` once a majority has answered the leader's heartbeats, and this member
   /// has applied what was committed by then.
   CompletableFuture<Boolean> awaitQuorum() {
-    var request =
-        request(administrator, callIds.incrementAndGet(), Message.EMPTY)
-            .setType(RaftClientRequest.readRequestType())
-            .build();
-    try {
-      return entrance
-          .submitClientRequestAsync(request)
-          .handle((reply, error) -> error == null && reply.isSuccess())
-          // A refusal counts as an answer, and ends the lead a moment later: so it asks twice.
-          .thenApplyAsync(
-              isApplied -> isApplied && isConfirmed() && isConfirmed(), Thread::startVirtualThread);
-    } catch (IOException | RuntimeException e) {
-      return CompletableFuture.completedFuture(false);
-    }
+    long committed = committedIndex();
+    // A refusal counts as an answer, and ends the lead a moment later: so it asks twice.
+    return CompletableFuture.supplyAsync(
+        () -> isConfirmed(committed) && isConfirmed(committed), Thread::startVirtualThread);
   }
 
-  private RaftClientRequest.Builder write(ClientId client, long callId, Message message) {
-    return request(client, callId, message).setType(RaftClientRequest.writeRequestType());
-  }
-
-  private boolean isConfirmed() {
+  /// @param index up to which entries have to be applied
+  private boolean isConfirmed(long index) {
     LeadCheck check = LeadCheck.begin(division);
     if (check == null) return false;
     long deadline = System.nanoTime() + longestTimeoutMs() * 1_000_000;
     try {
-      while (check.isOpen() && System.nanoTime() - deadline < 0) {
-        if (check.isConfirmed()) return true;
+      while (check.isOpen()) {
+        boolean isFollowed = check.isConfirmed();
+        if (isFollowed && appliedIndex() >= index) return true;
+        if (!isFollowed && System.nanoTime() - deadline >= 0) return false;
         Thread.sleep(LOOK_MS);
       }
     } catch (InterruptedException e) {
@@ -141,13 +135,14 @@ final class RatisGroup {
     return false;
   }
 
-  private RaftClientRequest.Builder request(ClientId client, long callId, Message message) {
+  private RaftClientRequest.Builder write(ClientId client, long callId, Message message) {
     return RaftClientRequest.newBuilder()
         .setClientId(client)
         .setServerId(server.getId())
         .setGroupId(id)
         .setCallId(callId)
-        .setMessage(message);
+        .setMessage(message)
+        .setType(RaftClientRequest.writeRequestType());
   }
 
   private static Throwable cause(Throwable e) {

@@ -9,10 +9,12 @@ import io.skep.adapter.raft.log.MemberLog;
 import io.skep.adapter.raft.state.LostState;
 import io.skep.adapter.raft.state.SnapshotStore;
 import io.skep.adapter.raft.state.Snapshots;
+import io.skep.domain.cluster.AppendEntries;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.port.out.LogException;
 import io.skep.port.out.PartitionCopy;
 import io.skep.port.out.Replica;
+import io.skep.port.out.Reply;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -44,6 +46,7 @@ public final class RatisPartitionLog implements MemberLog {
   private final Snapshots snapshots;
   private final ReplicaStateMachine machine;
   private final RatisGroup group;
+  private final DirectIntake intake;
   private final Watchdog watchdog;
   private final Handover handover;
   private final Succession succession;
@@ -87,12 +90,14 @@ public final class RatisPartitionLog implements MemberLog {
             api.server().promises(),
             api.server().inspections(),
             this::leaveSoon);
+    api.server().lines().open(uuid, new DirectLines.Partition(id, this::writeNothing));
     try {
       group = api.server().join(ratisGroup, machine);
     } catch (IOException e) {
       throw refused(e);
     }
     api.marker().remember(id, uuid);
+    intake = new DirectIntake(group, api.room());
     watchdog = new Watchdog(group, machine, proposals, id, settings);
     handover = new Handover(group, replica, partition, settings);
     succession = new Succession(group, partition, settings);
@@ -122,6 +127,11 @@ public final class RatisPartitionLog implements MemberLog {
     }
     var pending = proposals.begin(content, proposal);
     if (!pending.hasEnded()) group.submit(pending, proposals.forgettable());
+  }
+
+  @Override
+  public void append(AppendEntries entries, Reply.Listener leader) {
+    intake.append(entries, leader);
   }
 
   @Override
@@ -245,6 +255,7 @@ public final class RatisPartitionLog implements MemberLog {
     proposals.close();
     rememberSynced();
     leave();
+    api.server().lines().close(uuid);
     api.logs().remove(this);
   }
 

@@ -54,9 +54,6 @@ public final class RatisProperties {
     // A server that is built with this lets leaders step down when their process stood still for so
     // long. If another leads by now they hear of it from the others, and if not they may go on.
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, TimeDuration.ONE_DAY);
-    // A read waits until a majority has confirmed the leader. Without a lease: members that have
-    // just started may vote sooner than it ends.
-    RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
   }
 
   /// How long members wait for a leader, or for votes, until their group has had a leader since

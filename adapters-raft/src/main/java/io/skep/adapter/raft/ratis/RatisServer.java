@@ -38,6 +38,7 @@ public final class RatisServer implements AutoCloseable {
   private final RaftServer server;
   private final Promises promises;
   private final Inspections inspections;
+  private final DirectLines lines;
   private final RaftPeerId self;
   private final ClientId client = ClientId.randomId();
   private final Map<RaftGroupId, StateMachine> machines = new ConcurrentHashMap<>();
@@ -52,10 +53,12 @@ public final class RatisServer implements AutoCloseable {
       Path partitions,
       GrpcServices.Customizer customizer,
       Promises promises,
-      Inspections inspections)
+      Inspections inspections,
+      DirectLines lines)
       throws IOException {
     this.promises = promises;
     this.inspections = inspections;
+    this.lines = lines;
     probe(settings);
     RaftProperties properties = RatisProperties.of(settings);
     // A server opens the groups that it finds on disk when it is built, which is before anybody has
@@ -65,6 +68,7 @@ public final class RatisServer implements AutoCloseable {
     var parameters = new Parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(parameters, customizer);
     parameters.put(Promises.PARAMETER, promises, Promises.class);
+    parameters.put(DirectLines.PARAMETER, lines, DirectLines.class);
     RaftConfigKeys.Rpc.setType(properties, new PromisingRpc());
     if (settings.credentials() != null) InternalTls.require(parameters, settings.credentials());
     self = peer(settings.nodeId());
@@ -171,6 +175,10 @@ public final class RatisServer implements AutoCloseable {
 
   Promises promises() {
     return promises;
+  }
+
+  DirectLines lines() {
+    return lines;
   }
 
   Inspections inspections() {

@@ -173,12 +173,6 @@ final class ReplicaStateMachine extends BaseStateMachine {
     return DONE;
   }
 
-  /// Only says that this member leads, see [RatisGroup#awaitQuorum].
-  @Override
-  public CompletableFuture<Message> query(Message request) {
-    return DONE;
-  }
-
   private void apply(LogEntryProto entry, byte[] content, Proposal own) {
     replica.apply(entry.getIndex(), content, own);
     replica.committed(entry.getIndex());
