@@ -43,11 +43,17 @@ final class CommonLogic {
   /// @param encoded the command as it goes into the log
   Answer refusal(Command command, byte[] encoded) {
     if (acted == Engine.LOGIC_VERSION) return null;
-    boolean isOfFirst = codec.isReadByFirst(encoded) && !(command instanceof DeployResources);
-    if (isOfFirst || version() > FIRST) return null;
+    int needed = logicNeeded(command, encoded);
+    if (needed == FIRST || version() >= needed) return null;
     return new Rejection(
         Rejection.Reason.INVALID_STATE,
         "Expected all brokers to run this version of Skep before a %s, but some run an older one or have not been heard of: upgrade them, then try again"
             .formatted(command.itself().getClass().getSimpleName()));
+  }
+
+  private int logicNeeded(Command command, byte[] encoded) {
+    // Each version takes files that those before refuse.
+    if (command.itself() instanceof DeployResources) return Engine.LOGIC_VERSION;
+    return codec.isReadByFirst(encoded) ? FIRST : FIRST + 1;
   }
 }

@@ -81,4 +81,15 @@ class CommonLogicTest {
     // then
     assertNull(refusal(DEPLOYMENT));
   }
+
+  @Test
+  void shouldHaveDeploymentsWaitForBrokersOfTheVersionBefore() {
+    // given
+    logic.acted(Engine.LOGIC_VERSION - 1);
+    membership.commonLogicVersion = Engine.LOGIC_VERSION - 1;
+
+    // then
+    assertNull(refusal(new ResolveIncident(1)));
+    assertInstanceOf(Rejection.class, refusal(DEPLOYMENT));
+  }
 }

@@ -79,7 +79,7 @@ import java.util.List;
 public final class Engine {
   /// The newest behaviour that this program knows. Commands in a log of before run as they ran
   /// then: where that differs, deciders ask [Turn#hasLogic].
-  public static final int LOGIC_VERSION = 2;
+  public static final int LOGIC_VERSION = 3;
 
   /// How many follow-ups one turn may do. What exceeds them goes on in a later log entry. In the
   /// worst case each third of them reads an instance from the disk, which takes 0.06 ms there, and

@@ -122,10 +122,10 @@ class EngineCheckpointTest {
       assertEquals(1, read.processes().size());
       assertEquals(version, read.logicVersion());
     }
-    parts.getFirst()[1] = new StateWriter().writeInt(3).toBytes()[0];
+    parts.getFirst()[1] = new StateWriter().writeInt(4).toBytes()[0];
     var e = assertThrows(CorruptStateException.class, () -> read(parts, 1, reader));
     assertEquals(
-        "Expected logic version 1 to 2, but it is 3: it was written by a newer version",
+        "Expected logic version 1 to 3, but it is 4: it was written by a newer version",
         e.getMessage());
   }
 
