@@ -4,6 +4,7 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.batch.BatchCommand.CreateBatch;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.Membership;
@@ -54,6 +55,7 @@ final class CommonLogic {
   private int logicNeeded(Command command, byte[] encoded) {
     // Each version takes files that those before refuse.
     if (command.itself() instanceof DeployResources) return Engine.LOGIC_VERSION;
+    if (command.itself() instanceof CreateBatch create && create.work().needsLogic3()) return 3;
     return codec.isReadByFirst(encoded) ? FIRST : FIRST + 1;
   }
 }

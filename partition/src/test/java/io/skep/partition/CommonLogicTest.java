@@ -9,6 +9,9 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.batch.BatchCommand.CreateBatch;
+import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.engine.batch.BatchWork;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
 import io.skep.port.out.FakeMembership;
@@ -91,5 +94,20 @@ class CommonLogicTest {
     // then
     assertNull(refusal(new ResolveIncident(1)));
     assertInstanceOf(Rejection.class, refusal(DEPLOYMENT));
+  }
+
+  @Test
+  void shouldHaveBatchesWaitThatOlderBrokersCannotRead() {
+    // given
+    logic.acted(2);
+    membership.commonLogicVersion = 2;
+    var cancel = BatchWork.of(BatchType.CANCEL_PROCESS_INSTANCE);
+    var suspend = BatchWork.of(BatchType.SUSPEND_PROCESS_INSTANCE);
+
+    // then
+    assertNull(refusal(new CreateBatch(1, 0, cancel, List.of())));
+    assertInstanceOf(Rejection.class, refusal(new CreateBatch(1, 0, suspend, List.of())));
+    assertInstanceOf(
+        Rejection.class, refusal(new CreateBatch(1, 0, cancel.referenced(1), List.of())));
   }
 }

@@ -1064,6 +1064,58 @@ paths:
                   batchOperationType: {type: string}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/suspension:
+    post:
+      tags: [batches]
+      operationId: suspendMany
+      summary: Suspend all active instances that a filter finds
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of process instances"}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [batchOperationKey, batchOperationType]
+                properties:
+                  batchOperationKey: {$ref: '#/components/schemas/Key'}
+                  batchOperationType: {type: string}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/resumption:
+    post:
+      tags: [batches]
+      operationId: resumeMany
+      summary: Resume all suspended instances that a filter finds
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of process instances"}
+      responses:
+        '200':
+          description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [batchOperationKey, batchOperationType]
+                properties:
+                  batchOperationKey: {$ref: '#/components/schemas/Key'}
+                  batchOperationType: {type: string}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/deletion:
     post:
       tags: [batches]

@@ -132,7 +132,9 @@ final class Choices {
           "DELETE_DECISION_INSTANCE",
           "DELETE_DECISION_DEFINITION",
           "ADD_VARIABLE",
-          "UPDATE_VARIABLE");
+          "UPDATE_VARIABLE",
+          "SUSPEND_PROCESS_INSTANCE",
+          "RESUME_PROCESS_INSTANCE");
 
   static final List<String> WAIT_STATES =
       List.of("JOB", "USER_TASK", "MESSAGE", "TIMER", "SIGNAL", "CONDITION");

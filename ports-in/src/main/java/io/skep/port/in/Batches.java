@@ -9,7 +9,8 @@ import java.util.concurrent.CompletionStage;
 /// Has partitions deal with many things, in the background. Answers fail with [ReadingException].
 public interface Batches {
 
-  /// Begins a batch. If a partition cannot be reached, others may have begun with theirs.
+  /// Begins a batch. If it has begun on some partitions only, the failure says that nobody knows
+  /// what was run, and names the key.
   ///
   /// @param items of any partitions
   /// @param tenantIds whose things it may deal with; empty for all tenants

@@ -54,6 +54,8 @@ final class BatchRoutes implements RouteTable.Source {
         .post(many + "{key}/incident-resolution", ReadCall.of(this::resolveOfOne))
         .post(many + "migration", ReadCall.of(this::migrate))
         .post(many + "modification", ReadCall.of(this::modify))
+        .post(many + "suspension", ReadCall.of(this::suspend))
+        .post(many + "resumption", ReadCall.of(this::resume))
         .post(many + "deletion", ReadCall.of(this::delete))
         .post(one + "cancellation", ReadCall.of(request -> change(request, BatchStatus.CANCELED)))
         .post(one + "suspension", ReadCall.of(request -> change(request, BatchStatus.SUSPENDED)))
@@ -75,6 +77,20 @@ final class BatchRoutes implements RouteTable.Source {
         request,
         BatchWork.of(BatchType.CANCEL_PROCESS_INSTANCE),
         Condition.all(Lookup.RUNNING, OUTERMOST, filter));
+  }
+
+  private CompletionStage<Response> suspend(Request request) {
+    return toInstances(
+        request,
+        BatchWork.of(BatchType.SUSPEND_PROCESS_INSTANCE),
+        Condition.all(Condition.equal(INSTANCE, "state", "ACTIVE"), filter(request, "")));
+  }
+
+  private CompletionStage<Response> resume(Request request) {
+    return toInstances(
+        request,
+        BatchWork.of(BatchType.RESUME_PROCESS_INSTANCE),
+        Condition.all(Condition.equal(INSTANCE, "state", "SUSPENDED"), filter(request, "")));
   }
 
   private CompletionStage<Response> delete(Request request) {

@@ -51,7 +51,9 @@ final class BatchStart {
 
   /// Begins a batch in the name of the caller.
   CompletionStage<Long> begin(Request request, BatchWork work, List<BatchItem> items) {
-    return batches.create(work, items, request.tenants().tenantIds(), request.caller().name());
+    long reference = request.body().number("operationReference", 0);
+    return batches.create(
+        work.referenced(reference), items, request.tenants().tenantIds(), request.caller().name());
   }
 
   /// Keeps the keys alone: so many hits with all their texts may not fit into memory.

@@ -7,6 +7,7 @@ import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.http.TestClient;
 import io.skep.domain.engine.batch.BatchItem;
 import io.skep.domain.engine.batch.BatchStatus;
+import io.skep.domain.engine.batch.BatchType;
 import io.skep.domain.engine.batch.BatchWork;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Hit;
@@ -27,6 +28,7 @@ class BatchRoutesTest {
   private static final Entity INSTANCE = Entity.PROCESS_INSTANCE;
 
   private final List<BatchItem> begun = new ArrayList<>();
+  private final List<BatchWork> works = new ArrayList<>();
 
   /// Ends all running instances, of which there are so many.
   private String cancel(int instances) {
@@ -53,11 +55,28 @@ class BatchRoutesTest {
     assertEquals(List.of(), begun);
   }
 
+  @Test
+  void shouldSuspendAndResumeUnderTheReferenceOfTheClient() {
+    var table = new RouteTable();
+    new BatchRoutes(new Lookups(new ManyInstances(1)), new Recorded()).addTo(table);
+    String body = "{\"filter\":{},\"operationReference\":42}";
+
+    TestClient.send(table, "POST /v2/process-instances/suspension", body).answer();
+    TestClient.send(table, "POST /v2/process-instances/resumption", body).answer();
+
+    assertEquals(
+        List.of(
+            BatchWork.of(BatchType.SUSPEND_PROCESS_INSTANCE).referenced(42),
+            BatchWork.of(BatchType.RESUME_PROCESS_INSTANCE).referenced(42)),
+        works);
+  }
+
   private final class Recorded implements Batches {
     @Override
     public CompletionStage<Long> create(
         BatchWork work, List<BatchItem> items, List<String> tenantIds, String username) {
       begun.addAll(items);
+      works.add(work);
       return CompletableFuture.completedFuture(7L);
     }
 

@@ -11,7 +11,9 @@ public enum BatchType implements Numbered {
   /// Has the history forget an instance that has ended.
   DELETE_PROCESS_INSTANCE(5),
   /// Has the history forget a decision that was evaluated.
-  DELETE_DECISION_INSTANCE(6);
+  DELETE_DECISION_INSTANCE(6),
+  SUSPEND_PROCESS_INSTANCE(7),
+  RESUME_PROCESS_INSTANCE(8);
 
   private final int number;
 

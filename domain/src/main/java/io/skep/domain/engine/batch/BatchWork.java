@@ -10,11 +10,34 @@ import java.util.List;
 /// @param targetDefinitionKey for migrations, else 0
 /// @param mappings for migrations
 /// @param moves for modifications
+/// @param operationReference goes into the records of all items; 0 if the client gave none
 public record BatchWork(
-    BatchType type, long targetDefinitionKey, List<Mapping> mappings, List<Move> moves) {
+    BatchType type,
+    long targetDefinitionKey,
+    List<Mapping> mappings,
+    List<Move> moves,
+    long operationReference) {
+
+  /// Work without a reference.
+  public BatchWork(
+      BatchType type, long targetDefinitionKey, List<Mapping> mappings, List<Move> moves) {
+    this(type, targetDefinitionKey, mappings, moves, 0);
+  }
 
   /// Work that needs no more than its type.
   public static BatchWork of(BatchType type) {
     return new BatchWork(type, 0, List.of(), List.of());
+  }
+
+  /// The same work under another reference, 0 for none.
+  public BatchWork referenced(long reference) {
+    return new BatchWork(type, targetDefinitionKey, mappings, moves, reference);
+  }
+
+  /// Whether brokers before logic version 3 cannot read it.
+  public boolean needsLogic3() {
+    return operationReference != 0
+        || type == BatchType.SUSPEND_PROCESS_INSTANCE
+        || type == BatchType.RESUME_PROCESS_INSTANCE;
   }
 }

@@ -18,6 +18,8 @@ import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.instance.SuspensionCommand.ResumeProcessInstance;
+import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
 import io.skep.domain.engine.job.Job;
 import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
 import java.util.List;
@@ -91,6 +93,8 @@ public final class Batches {
       case MODIFY_PROCESS_INSTANCE ->
           List.of(
               new ModifyProcessInstance(instance, List.of(), List.of(), List.of(), work.moves()));
+      case SUSPEND_PROCESS_INSTANCE -> List.of(new SuspendProcessInstance(instance));
+      case RESUME_PROCESS_INSTANCE -> List.of(new ResumeProcessInstance(instance));
       case DELETE_PROCESS_INSTANCE, DELETE_DECISION_INSTANCE -> List.of();
     };
   }

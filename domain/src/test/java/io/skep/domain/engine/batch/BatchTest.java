@@ -147,4 +147,33 @@ class BatchTest {
     // then
     assertEquals(1, partition.activate("work").retries());
   }
+
+  @Test
+  void shouldSuspendAndResumeInstances() {
+    // given
+    List<Long> instances = instances(2);
+
+    // when
+    create(BatchWork.of(BatchType.SUSPEND_PROCESS_INSTANCE), instances);
+    partition.process(new ContinueBatches());
+    create(BatchWork.of(BatchType.RESUME_PROCESS_INSTANCE), instances.subList(0, 1));
+    partition.process(new ContinueBatches());
+
+    // then
+    assertFalse(partition.state().elements().get(instances.get(0)).isSuspended());
+    assertTrue(partition.state().elements().get(instances.get(1)).isSuspended());
+  }
+
+  @Test
+  void shouldGiveItsReferenceToTheRecordsOfItsItems() {
+    // given
+    create(CANCEL.referenced(42), instances(1));
+    partition.restart();
+
+    // when
+    var records = partition.process(new ContinueBatches()).records();
+
+    // then
+    assertEquals(42, records.getLast().operationReference());
+  }
 }
