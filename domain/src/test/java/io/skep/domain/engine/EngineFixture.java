@@ -125,7 +125,7 @@ public final class EngineFixture {
   }
 
   /// Commands come from a log of this logic version from now on.
-  void follow(int logicVersion) {
+  public void follow(int logicVersion) {
     engine.follow(logicVersion);
   }
 

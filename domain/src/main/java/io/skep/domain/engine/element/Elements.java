@@ -374,6 +374,15 @@ public final class Elements {
       else TaskListeners.resume(self, turn);
     }
     if (isDoomed(self, turn)) return;
+    if (self.isActive() && turn.hasLogic(3)) {
+      boolean hasOwnSteps =
+          self.element() instanceof MultiInstance
+              || self.element() instanceof AdHocSubProcess
+              || self.element() instanceof NativeUserTask;
+      if (!self.isInterrupted()) Subscriptions.openMissing(self, !hasOwnSteps, turn);
+      if (!hasOwnSteps) return;
+      self = turn.state().elements().get(key);
+    }
     if (self.state() == ElementState.ACTIVATING) resumeBeginning(self, turn);
     else if (self.state() == ElementState.COMPLETING) resumeEnd(self, turn);
     else if (self.element() instanceof MultiInstance) Loops.goOn(key, turn);

@@ -1,5 +1,7 @@
 package io.skep.domain.engine.element;
 
+import io.skep.domain.engine.element.ElementEvent.TokensSpent;
+import java.util.List;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementCommand.EnterElement;
 import io.skep.domain.engine.element.ElementEvent.Cause;
@@ -32,10 +34,19 @@ public final class Insertions {
       return;
     }
     Element element = scope.definition().model().element(index);
+    if (element.isJoin() && turn.hasLogic(3)) takeAlong(element, scope, turn);
     Place place = Elements.placeIn(scope, element, turn);
     turn.append(new ElementActivating(place, Cause.TOKEN));
     Variables.setLocal(place.key(), place.processInstanceKey(), variables, turn);
     Elements.begin(turn.state().elements().get(place.key()), turn);
+  }
+
+  /// A token that is put on a join stands for those that are missing: one of each flow that waits
+  /// there goes on with it.
+  private static void takeAlong(Element join, ElementInstance scope, Turn turn) {
+    List<Flow> arrived =
+        join.node().incoming().stream().filter(flow -> scope.tokensOn(flow) > 0).toList();
+    if (!arrived.isEmpty()) turn.append(new TokensSpent(scope.key(), arrived));
   }
 
   /// Makes an instance of a container for what is to live in it: it does not begin by itself, and

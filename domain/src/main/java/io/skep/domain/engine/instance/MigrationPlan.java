@@ -1,5 +1,6 @@
 package io.skep.domain.engine.instance;
 
+import io.skep.domain.engine.element.ElementCommand.ActivateElement;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.Element;
@@ -35,22 +36,26 @@ final class MigrationPlan {
   /// Ids of target elements by those of their sources.
   private final Map<String, String> targets;
 
+  private final MappedEvents events;
   private final Turn turn;
   private final List<Move> moves = new ArrayList<>();
 
   MigrationPlan(ProcessDefinition target, Map<String, String> targets, Turn turn) {
     this.target = target;
     this.targets = targets;
+    this.events = new MappedEvents(target.model(), targets);
     this.turn = turn;
   }
 
   /// @param kept subscriptions that stay, with their events
   /// @param closed places of parts that are no longer waited for
+  /// @param spent indexes of the events of `to` that cannot occur any more
   private record Move(
       ElementInstance instance,
       Element to,
       List<MovedEvent> kept,
       List<Subscription<?>> closed,
+      Set<Integer> spent,
       List<Long> countedTokens) {}
 
   /// Plans for an instance and all that lives in it.
@@ -63,8 +68,10 @@ final class MigrationPlan {
   private String add(ElementInstance instance, Element to) {
     if (instance.endedBy() >= 0 || instance.isInterrupted())
       return "element with id '%s' is about to end. Try again.".formatted(instance.element().id());
-    var move = new Move(instance, to, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    String problem = mapEvents(move);
+    Set<Integer> spent = turn.hasLogic(3) ? events.spent(instance, to, turn) : Set.of();
+    var move = new Move(instance, to, new ArrayList<>(), new ArrayList<>(), spent, new ArrayList<>());
+    String problem = turn.hasLogic(3) ? events.problemOf(instance, to) : null;
+    if (problem == null) problem = mapEvents(move);
     if (problem == null) problem = mapTokens(move);
     if (problem != null) return problem;
     moves.add(move);
@@ -173,9 +180,9 @@ final class MigrationPlan {
 
   /// What is waited for from then on that was not before.
   private List<AwaitedEvent> added(Move move) {
-    Set<Integer> kept = new HashSet<>();
-    for (MovedEvent event : move.kept()) kept.add(event.event());
-    return eventsOf(move.to()).stream().filter(each -> !kept.contains(each.index())).toList();
+    Set<Integer> known = new HashSet<>(move.spent());
+    for (MovedEvent event : move.kept()) known.add(event.event());
+    return eventsOf(move.to()).stream().filter(each -> !known.contains(each.index())).toList();
   }
 
   private String mapTokens(Move move) {
@@ -183,27 +190,57 @@ final class MigrationPlan {
     if (!move.instance().hasOnlyCountedTokens())
       return "a token is on its way in element with id '%s'. Try again."
           .formatted(move.instance().element().id());
+    var taken = new HashSet<Integer>();
     for (int i = 0; i < waiting.size(); i += 2) {
       Flow flow = move.instance().definition().model().flows().get(waiting.get(i).intValue());
-      Flow to = sameFlow(flow);
+      Flow to = flowToJoin(targets.getOrDefault(flow.id(), flow.id()));
       if (to == null)
-        return "a token waits at a join behind sequence flow '%s', and there is no such flow to a join in the target process."
+        return "a token waits at a join behind sequence flow '%s', and there is no such flow to a join in the target process. Map it to one."
             .formatted(flow.id());
+      String problem = turn.hasLogic(3) ? problemOf(move, flow, to, taken) : null;
+      if (problem != null) return problem;
       move.countedTokens().add((long) to.index());
       move.countedTokens().add(waiting.get(i + 1));
     }
     return null;
   }
 
-  private Flow sameFlow(Flow flow) {
+  /// @param taken indexes of the flows that other tokens of the scope go to
+  private String problemOf(Move move, Flow flow, Flow to, Set<Integer> taken) {
+    Element join = target.model().element(to.target());
+    String before = move.instance().definition().model().element(flow.target()).id();
+    if (join.node().scope() != move.to().index())
+      return "a token waits behind sequence flow '%s' in '%s', and sequence flow '%s' lies in another scope. The flow scope of a token cannot be changed."
+          .formatted(flow.id(), move.instance().element().id(), to.id());
+    if (!targets.getOrDefault(before, join.id()).equals(join.id()))
+      return "a token waits behind sequence flow '%s' at '%s', which is mapped to '%s', but sequence flow '%s' leads to '%s'. Tokens must stay with their gateway."
+          .formatted(flow.id(), before, targets.get(before), to.id(), join.id());
+    if (!taken.add(to.index()))
+      return "tokens wait behind several sequence flows that are mapped to '%s'. Sequence flows cannot be merged."
+          .formatted(to.id());
+    return null;
+  }
+
+  private Flow flowToJoin(String id) {
     for (Flow other : target.model().flows())
-      if (other.id().equals(flow.id()) && target.model().element(other.target()).isJoin())
+      if (other.id().equals(id) && target.model().element(other.target()).isJoin())
         return other;
     return null;
   }
 
   void run() {
     for (Move move : moves) run(move);
+    if (turn.hasLogic(3)) moves.forEach(this::lookAtJoins);
+  }
+
+  /// What a join has waited for may be gone from the model. One that still waits does nothing.
+  private void lookAtJoins(Move move) {
+    List<Long> waiting = move.countedTokens();
+    for (int i = 0; i < waiting.size(); i += 2) {
+      Flow flow = target.model().flows().get(waiting.get(i).intValue());
+      for (long left = waiting.get(i + 1); left > 0; left--)
+        turn.then(new ActivateElement(move.instance().key(), flow.target(), flow.index()));
+    }
   }
 
   private void run(Move move) {
@@ -222,6 +259,8 @@ final class MigrationPlan {
       turn.append(new IncidentMigrated(incident, of.type(), of.message(), key, of.jobKey(), place));
     }
     // What has not begun to wait does so when its incident is resolved.
-    if (migrated.isActive()) Subscriptions.open(migrated, added(move), turn);
+    if (!migrated.isActive()) return;
+    if (turn.hasLogic(3)) MappedEvents.prolong(key, move.kept(), turn);
+    Subscriptions.open(turn.state().elements().get(key), added(move), turn);
   }
 }

@@ -1,5 +1,8 @@
 package io.skep.domain.engine.instance;
 
+import io.skep.domain.engine.element.Flow;
+import java.util.stream.Collectors;
+import java.util.Set;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Tenants;
@@ -35,7 +38,7 @@ final class Migrations {
               .formatted(command.targetDefinitionKey()));
       return;
     }
-    String wrong = problemOf(command, root.definition().model(), target.model());
+    String wrong = problemOf(command, root.definition().model(), target.model(), turn);
     if (wrong != null) {
       reject(root, Reason.INVALID_ARGUMENT, wrong, turn);
       return;
@@ -62,20 +65,31 @@ final class Migrations {
   }
 
   private static String problemOf(
-      MigrateProcessInstance command, ProcessModel source, ProcessModel target) {
+      MigrateProcessInstance command, ProcessModel source, ProcessModel target, Turn turn) {
+    Set<String> sourceFlows = flowIds(source);
+    Set<String> targetFlows = flowIds(target);
     var sources = new TreeSet<String>();
     var twice = new TreeSet<String>();
     for (Mapping mapping : command.mappings()) {
-      if (Modifications.find(source, mapping.sourceId()) == null)
+      boolean isFromFlow = turn.hasLogic(3) && sourceFlows.contains(mapping.sourceId());
+      boolean isToFlow = turn.hasLogic(3) && targetFlows.contains(mapping.targetId());
+      if (!isFromFlow && Modifications.find(source, mapping.sourceId()) == null)
         return "mapping instructions contain a non-existing source element id '%s'. Elements provided in mapping instructions must exist in the source process definition."
             .formatted(mapping.sourceId());
-      if (Modifications.find(target, mapping.targetId()) == null)
+      if (!isToFlow && Modifications.find(target, mapping.targetId()) == null)
         return "mapping instructions contain a non-existing target element id '%s'. Elements provided in mapping instructions must exist in the target process definition."
             .formatted(mapping.targetId());
+      if (isFromFlow != isToFlow)
+        return "mapping instructions map '%s' to '%s', of which only one is a sequence flow. Sequence flows must be mapped to sequence flows."
+            .formatted(mapping.sourceId(), mapping.targetId());
       if (!sources.add(mapping.sourceId())) twice.add(mapping.sourceId());
     }
     return twice.isEmpty()
         ? null
         : "the mapping instructions contain duplicate source element ids '%s'.".formatted(twice);
+  }
+
+  private static Set<String> flowIds(ProcessModel model) {
+    return model.flows().stream().map(Flow::id).collect(Collectors.toSet());
   }
 }

@@ -1,5 +1,7 @@
 package io.skep.domain.engine.instance;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static io.skep.domain.engine.EngineFixture.assertRejected;
 import static io.skep.domain.engine.EngineFixture.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -272,5 +274,28 @@ class ModificationTest {
     assertInstanceOf(
         Answer.Done.class,
         partition.process(new ModifyProcessInstance(instance, activations, terminations)).answer());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 3, 1, false", "false, 3, 1, false", "true, 2, 2, false", "false, 2, 1, true"})
+  void shouldTakeAlongWhatWaitsAtAJoinFromTheThirdLogicOn(
+      boolean isInclusive, int logic, int jobs, boolean isStuck) {
+    // given
+    partition.follow(logic);
+    var model = ModelBuilder.process("both").start("start").parallel("fork").task("a");
+    (isInclusive ? model.inclusive("join") : model.parallel("join")).task("after");
+    partition.deploy(model.at("fork").task("b").to("join"));
+    long instance = partition.create("both");
+    partition.work("a");
+
+    // when
+    var activation = new Activation("join", -1, List.of());
+    modify(instance, List.of(activation), List.of(partition.element("b").key()));
+
+    // then
+    var after = partition.activate("after", 5);
+    assertEquals(jobs, after.size());
+    after.forEach(job -> partition.complete(job, "{}"));
+    assertEquals(isStuck, partition.isRunning(instance));
   }
 }

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.element.event;
 
+import io.skep.domain.engine.element.container.EventSubProcess;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.condition.ConditionSubscription;
 import io.skep.domain.engine.condition.Conditions;
@@ -78,6 +79,32 @@ public final class Subscriptions {
         .filter(awaited -> !there.contains(awaited.index()))
         .filter(awaited -> !isThrown(awaited.definition()))
         .toList();
+  }
+
+  /// Starts to wait for what is [#missing] because of an incident. Not for the event sub-processes
+  /// of a scope that is taken over, and not if only timers are missing that may have run out.
+  ///
+  /// @param isSure whether the incident cannot have been about anything else
+  public static void openMissing(ElementInstance self, boolean isSure, Turn turn) {
+    ProcessModel model = self.definition().model();
+    var missing = new ArrayList<>(missing(self, turn.state().elements()));
+    if (!missing.isEmpty() && isTakenOver(self, turn))
+      missing.removeIf(each -> model.element(each.index()) instanceof HandlerStartEvent);
+    if (isSure || !missing.stream().allMatch(Subscriptions::mayHaveRunOut))
+      open(self, missing, turn);
+  }
+
+  private static boolean mayHaveRunOut(AwaitedEvent event) {
+    return event.definition() instanceof TimerDefinition && !event.interrupting();
+  }
+
+  /// Whether an event sub-process runs in a scope that has ended everything else in it.
+  public static boolean isTakenOver(ElementInstance scope, Turn turn) {
+    if (!scope.hasChildren()) return false;
+    ElementInstance first = turn.state().elements().get(scope.firstChild());
+    return first.element() instanceof EventSubProcess handler
+        && scope.definition().model().element(handler.startEvent()) instanceof HandlerStartEvent start
+        && start.interrupting();
   }
 
   private static boolean isThrown(EventDefinition event) {
