@@ -1,10 +1,15 @@
 package io.skep.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,10 +60,17 @@ final class Values {
 
   private static String file(String name) {
     try {
-      return Files.readString(Path.of(name));
+      return text(Files.readAllBytes(Path.of(name)));
     } catch (IOException e) {
       throw new Problem.Misuse("Expected variables in '%s', but: %s".formatted(name, e));
     }
+  }
+
+  /// Editors on Windows begin a file with a byte-order mark, and PowerShell writes UTF-16.
+  private static String text(byte[] file) throws CharacterCodingException {
+    boolean isUtf16 = file.length > 1 && (file[0] == (byte) 0xff || file[0] == (byte) 0xfe);
+    String text = (isUtf16 ? UTF_16 : UTF_8).newDecoder().decode(ByteBuffer.wrap(file)).toString();
+    return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 
   static JsonNode value(String text) {

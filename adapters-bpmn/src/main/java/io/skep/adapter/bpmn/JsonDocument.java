@@ -6,6 +6,7 @@ import io.skep.domain.engine.deployment.ResourceKind;
 import io.skep.domain.expression.ProcessReader.Document;
 import io.skep.domain.expression.ProcessReader.Reading;
 import io.skep.domain.expression.ProcessReader.Unreadable;
+import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.json.JsonReader;
 import io.skep.domain.json.JsonSyntaxException;
@@ -19,18 +20,28 @@ final class JsonDocument {
   private JsonDocument() {}
 
   static Reading read(ResourceKind kind, byte[] content) {
+    boolean isMarked = Json.hasByteOrderMark(content);
     JsonObject document;
     try {
       document = JsonObject.parse(content);
     } catch (JsonSyntaxException e) {
-      boolean isObject = new String(content, UTF_8).stripLeading().startsWith("{");
+      if (isUtf16(content))
+        return new Unreadable("Expected a file in UTF-8, but it is in UTF-16: save it as UTF-8");
+      String text = new String(content, UTF_8).substring(isMarked ? 1 : 0);
+      boolean isObject = text.stripLeading().startsWith("{");
       return new Unreadable(isObject ? e.getMessage() : NO_ID);
     }
     String id = text(document, "id");
     if (id == null) return new Unreadable(NO_ID);
     if (id.isBlank()) return new Unreadable("Expected the 'id' to be filled, but it is blank");
     String versionTag = text(document, "versionTag");
-    return new Document(kind, id, versionTag == null ? "" : versionTag);
+    return new Document(kind, id, versionTag == null ? "" : versionTag, isMarked ? 3 : 1);
+  }
+
+  private static boolean isUtf16(byte[] content) {
+    if (content.length < 2) return false;
+    int mark = (content[0] & 0xff) << 8 | content[1] & 0xff;
+    return mark == 0xfeff || mark == 0xfffe;
   }
 
   /// The member as text, `null` if there is none or it is neither text nor number.

@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -118,5 +119,23 @@ class ResourceReaderTest {
       // then
       for (var reading : readings) assertTrue(reading.get());
     }
+  }
+
+  @Test
+  void shouldTakeFormsWithAByteOrderMarkFromTheThirdLogicOn() {
+    // when
+    var reading = reader.read("a.form", "\uFEFF{\"id\":\"ask\"}".getBytes(UTF_8));
+
+    // then
+    assertEquals(new Document(ResourceKind.FORM, "ask", "", 3), reading);
+  }
+
+  @Test
+  void shouldSayThatAFormIsInUtf16() {
+    // when
+    var reading = reader.read("a.form", "{\"id\":\"ask\"}".getBytes(UTF_16));
+
+    // then
+    assertTrue(assertInstanceOf(Unreadable.class, reading).problems().contains("save it as UTF-8"));
   }
 }

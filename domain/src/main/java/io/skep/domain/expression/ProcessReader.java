@@ -24,22 +24,32 @@ public interface ProcessReader {
   sealed interface Reading {}
 
   /// @param processes the executable processes of the file in document order, one at least
-  /// @param objection why the file is not deployed any more, text as in [Unreadable]; empty for
-  ///   nearly all. What was deployed from it before goes on
-  /// @param isLater whether logic version 1 refuses the file
-  record Readable(List<ProcessModel> processes, String objection, boolean isLater)
+  /// @param objections why the file is not deployed any more; none for nearly all. What was
+  ///   deployed from it before goes on
+  /// @param sinceLogic the first logic version that takes the file
+  record Readable(List<ProcessModel> processes, List<Objection> objections, int sinceLogic)
       implements Reading {
     public Readable(List<ProcessModel> processes) {
-      this(processes, "", false);
+      this(processes, List.of(), 1);
     }
   }
+
+  /// @param sinceLogic the first logic version that refuses a file for it
+  /// @param text as in [Unreadable]
+  record Objection(int sinceLogic, String text) {}
 
   record Decisions(DecisionModel model) implements Reading {}
 
   /// A file that the engine keeps without running it.
   ///
   /// @param versionTag empty if it has none
-  record Document(ResourceKind kind, String id, String versionTag) implements Reading {}
+  /// @param sinceLogic the first logic version that takes the file
+  record Document(ResourceKind kind, String id, String versionTag, int sinceLogic)
+      implements Reading {
+    public Document(ResourceKind kind, String id, String versionTag) {
+      this(kind, id, versionTag, 1);
+    }
+  }
 
   /// @param problems text for the person who deployed it: each problem with the id of its element
   record Unreadable(String problems) implements Reading {}

@@ -129,4 +129,12 @@ public final class Json {
       default -> letter;
     };
   }
+
+  /// Whether a text begins with the three bytes by which some editors mark UTF-8.
+  public static boolean hasByteOrderMark(byte[] text) {
+    return text.length >= 3
+        && text[0] == (byte) 0xef
+        && text[1] == (byte) 0xbb
+        && text[2] == (byte) 0xbf;
+  }
 }

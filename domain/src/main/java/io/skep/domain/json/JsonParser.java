@@ -31,6 +31,10 @@ final class JsonParser {
   }
 
   private JsonObject root() {
+    if (Json.hasByteOrderMark(in)) {
+      at = 3;
+      text.leaveOut(0, at);
+    }
     skipSpace();
     if (at == in.length) return JsonObject.empty();
     switch (in[at]) {

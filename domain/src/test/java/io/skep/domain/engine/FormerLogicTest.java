@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.deployment.Binding;
+import io.skep.domain.engine.deployment.ResourceKind;
 import io.skep.domain.engine.element.Listener;
 import io.skep.domain.engine.element.PartKind;
 import io.skep.domain.engine.element.task.Assignment;
@@ -19,6 +20,8 @@ import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.ScopeVariables;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.expression.ProcessReader.Document;
+import io.skep.domain.expression.ProcessReader.Objection;
 import io.skep.domain.expression.ProcessReader.Readable;
 import io.skep.domain.expression.StaticText;
 import java.util.List;
@@ -281,9 +284,11 @@ class FormerLogicTest {
     var models = List.of(ModelBuilder.process("order").start("start").build());
 
     // then
-    Answer later = partition.deploy(partition.file("a.bpmn", new Readable(models, "", true)));
+    Answer later = partition.deploy(partition.file("a.bpmn", new Readable(models, List.of(), 2)));
     assertRejected(Reason.INVALID_ARGUMENT, later);
-    var objected = partition.file("a.bpmn", new Readable(models, "nobody publishes it", false));
+    var objected =
+        partition.file(
+            "a.bpmn", new Readable(models, List.of(new Objection(2, "nobody publishes it")), 1));
     assertInstanceOf(Answer.ResourcesDeployed.class, partition.deploy(objected));
 
     // when
@@ -330,5 +335,30 @@ class FormerLogicTest {
   private void modify(long instance, Activation... activations) {
     assertInstanceOf(
         Answer.Done.class, partition.process(modification(instance, activations)).answer());
+  }
+
+  @Test
+  void shouldJudgeFilesAsTheSecondLogicDid() {
+    // given
+    var models = List.of(ModelBuilder.process("order").start("start").build());
+    var foreign = new Readable(models, List.of(new Objection(3, "for another engine")), 1);
+    var objected = partition.file("a.bpmn", foreign);
+    var later = partition.file("b.bpmn", new Readable(models, List.of(), 3));
+    var form = partition.file("c.form", new Document(ResourceKind.FORM, "ask", "", 3));
+
+    // when
+    partition.follow(2);
+
+    // then
+    assertInstanceOf(Answer.ResourcesDeployed.class, partition.deploy(objected));
+    assertRejected(Reason.INVALID_ARGUMENT, partition.deploy(later));
+    assertRejected(Reason.INVALID_ARGUMENT, partition.deploy(form));
+
+    // when
+    partition.follow(3);
+
+    // then
+    assertRejected(Reason.INVALID_ARGUMENT, partition.deploy(objected));
+    assertInstanceOf(Answer.ResourcesDeployed.class, partition.deploy(later, form));
   }
 }

@@ -298,4 +298,14 @@ class JsonObjectTest {
   private static byte[] bytes(String text) {
     return text.getBytes(UTF_8);
   }
+
+  @Test
+  void shouldLeaveOutAByteOrderMark() {
+    // when
+    var object = JsonObject.parse("\uFEFF{\"amount\":7}\r\n".getBytes(UTF_8));
+
+    // then
+    assertEquals("{\"amount\":7}", object.toString());
+    assertEquals("7", new String(object.value(0), UTF_8));
+  }
 }

@@ -70,10 +70,10 @@ public final class DmnFile {
     for (Decision decision : model.getModelElementsByType(Decision.class)) check(decision);
     if (problems.isEmpty()) Requirements.check(model, problems);
     // The parser relies on all that.
-    if (!problems.isEmpty()) throw new UnreadableModelException(problems.text());
+    if (!problems.isEmpty()) throw new UnreadableModelException(problems.text(content));
 
     ParsedDmn parsed = parse(content);
-    if (!problems.isEmpty()) throw new UnreadableModelException(problems.text());
+    if (!problems.isEmpty()) throw new UnreadableModelException(problems.text(content));
     return new DmnDecisions(
         parsed, definitions, decisions(definitions), namesOf(model, FormalParameter.class));
   }

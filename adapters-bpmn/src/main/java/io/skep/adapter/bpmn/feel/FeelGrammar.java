@@ -78,7 +78,8 @@ final class FeelGrammar {
     Object parsed = package$.MODULE$.parse(input, grammar, false, 0, null);
     return switch (parsed) {
       case Parsed.Success<?> success -> (Exp) success.value();
-      case Parsed.Failure failure -> throw failure(text, failure.trace(false).aggregateMsg());
+      case Parsed.Failure failure ->
+          throw failure(text, failure.trace(false).aggregateMsg() + JavaHabits.hint(text));
       default -> throw new IllegalStateException("Expected a parser's result, but got " + parsed);
     };
   }

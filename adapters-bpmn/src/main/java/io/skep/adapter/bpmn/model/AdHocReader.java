@@ -71,8 +71,8 @@ final class AdHocReader {
 
   /// What can be begun, as JSON.
   private static byte[] activities(int inner, ProcessOutline outline) {
-    return outline.nodes().stream()
-        .filter(placed -> placed.scope() == inner && isFirst(placed, outline))
+    return outline.nodesIn(inner).stream()
+        .filter(placed -> isFirst(placed, outline))
         .map(placed -> describe(placed.node()).toString())
         .collect(Collectors.joining(",", "[", "]"))
         .getBytes(UTF_8);
@@ -81,7 +81,7 @@ final class AdHocReader {
   private static boolean isFirst(Placed placed, ProcessOutline outline) {
     return !(placed.node() instanceof BoundaryEvent)
         && !(placed.node() instanceof Activity activity && activity.isForCompensation())
-        && outline.flows().stream().noneMatch(flow -> flow.target() == placed);
+        && !outline.hasFlowsTo(placed);
   }
 
   private static JsonObject describe(FlowNode node) {

@@ -3,6 +3,7 @@ package io.skep.adapter.bpmn.model;
 import io.camunda.zeebe.model.bpmn.BpmnModelInstance;
 import io.camunda.zeebe.model.bpmn.instance.Process;
 import io.skep.domain.engine.element.ProcessModel;
+import io.skep.domain.expression.ProcessReader.Objection;
 import io.skep.domain.expression.ProcessReader.Readable;
 import io.skep.domain.expression.ProcessReader.Reading;
 import io.skep.domain.expression.ProcessReader.Unreadable;
@@ -28,21 +29,44 @@ public final class BpmnFile {
   }
 
   private static Reading readInEitherOrder(byte[] content) {
-    BpmnModelInstance model;
-    boolean isLater = false;
     try {
-      model = BpmnXml.parse(content);
+      return read(BpmnXml.parse(content), content, 1);
     } catch (UnreadableModelException e) {
-      model = DocumentedOrder.parse(content);
-      if (model == null) return new Unreadable(e.getMessage());
-      isLater = true;
+      BpmnModelInstance model = DocumentedOrder.parse(content);
+      if (model != null) return read(model, content, 2);
+      String faults = faultsAgainstSchema(content);
+      return new Unreadable(faults.isEmpty() ? e.getMessage() : faults);
     }
-    return read(model, isLater);
   }
 
-  /// @param isLater whether logic version 1 of the engine refuses the file
-  private static Reading read(BpmnModelInstance model, boolean isLater) {
+  /// @param sinceLogic the first logic version of the engine that can parse the file
+  private static Reading read(BpmnModelInstance model, byte[] content, int sinceLogic) {
     var problems = new Problems();
+    List<ProcessOutline> outlines = outlines(model, problems);
+    if (outlines.isEmpty()) return new Unreadable(problems.text(content));
+    if (!problems.isEmpty()) problems.noteBroken();
+    boolean wereFlowsUnlisted = DesignChecks.listFlows(outlines, problems);
+    List<ProcessModel> processes = compile(model, outlines, problems);
+
+    var unpublished = new Problems();
+    for (var outline : outlines) problems.check(() -> Extensions.checkThrown(outline, unpublished));
+    var foreign = new Problems();
+    OtherEngines.check(BpmnXml.root(model), foreign);
+    if (!problems.isEmpty()) {
+      // That a model is for another engine explains the rest.
+      foreign.addAll(problems);
+      foreign.addAll(unpublished);
+      return new Unreadable(foreign.text(content));
+    }
+
+    var objections = new ArrayList<Objection>();
+    if (!foreign.isEmpty()) objections.add(new Objection(3, foreign.text(content)));
+    if (!unpublished.isEmpty()) objections.add(new Objection(2, unpublished.text(content)));
+    boolean hasLater = outlines.stream().anyMatch(Extensions::hasLater);
+    return new Readable(processes, objections, wereFlowsUnlisted ? 3 : hasLater ? 2 : sinceLogic);
+  }
+
+  private static List<ProcessOutline> outlines(BpmnModelInstance model, Problems problems) {
     var outlines = new ArrayList<ProcessOutline>();
     for (var process : model.getDefinitions().getChildElementsByType(Process.class)) {
       if (process.isExecutable()) outlines.add(ProcessOutline.of(process, problems));
@@ -51,20 +75,38 @@ public final class BpmnFile {
       problems.add(model.getDefinitions(), "Must contain at least one executable process");
     }
     for (var outline : outlines) KnownChoices.check(outline, problems);
-    // The checks that follow rely on references that lead to elements of the right kind, and on
-    // names that the library knows.
-    if (!problems.isEmpty()) return new Unreadable(problems.text());
+    return outlines;
+  }
 
-    DesignChecks.check(model, outlines, problems);
+  /// Models that must not be used if there are problems.
+  private static List<ProcessModel> compile(
+      BpmnModelInstance model, List<ProcessOutline> outlines, Problems problems) {
+    problems.check(() -> DesignChecks.check(model, outlines, problems));
     List<ProcessModel> processes = new ArrayList<>();
     for (var outline : outlines) {
-      Extensions.check(outline, problems);
-      processes.add(new ProcessCompiler(outline, problems).compile());
+      problems.check(() -> Extensions.check(outline, problems));
+      problems.check(() -> processes.add(new ProcessCompiler(outline, problems).compile()));
     }
-    if (!problems.isEmpty()) return new Unreadable(problems.text());
-    var objections = new Problems();
-    for (var outline : outlines) Extensions.checkThrown(outline, objections);
-    boolean hasLater = isLater || outlines.stream().anyMatch(Extensions::hasLater);
-    return new Readable(processes, objections.text(), hasLater);
+    return processes;
+  }
+
+  /// All that can be found in a file that the schema refuses; empty if the parser has said all.
+  private static String faultsAgainstSchema(byte[] content) {
+    var faults = SchemaFaults.of(content);
+    if (faults == null) return "";
+    var problems = new Problems();
+    problems.noteBroken();
+    OtherEngines.check(BpmnXml.root(faults.model()), problems);
+    // Beside references that lead nowhere it is a model, of which more can be said.
+    if (faults.text().isEmpty())
+      problems.check(
+          () -> {
+            List<ProcessOutline> outlines = outlines(faults.model(), problems);
+            DesignChecks.listFlows(outlines, problems);
+            compile(faults.model(), outlines, problems);
+          });
+    faults.addReferences(problems);
+    boolean hasBoth = !faults.text().isEmpty() && !problems.isEmpty();
+    return Problems.cut(faults.text() + (hasBoth ? "\n" : "") + problems.text(content));
   }
 }

@@ -1,10 +1,10 @@
 package io.skep.adapter.bpmn.model;
 
 import io.camunda.zeebe.model.bpmn.BpmnModelInstance;
+import io.camunda.zeebe.model.bpmn.instance.EventBasedGateway;
 import io.camunda.zeebe.model.bpmn.instance.Process;
 import io.camunda.zeebe.model.bpmn.traversal.ModelWalker;
 import io.camunda.zeebe.model.bpmn.validation.ValidationVisitor;
-import io.camunda.zeebe.model.bpmn.validation.zeebe.ZeebeDesignTimeValidators;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,9 +29,31 @@ final class DesignChecks {
   static void check(BpmnModelInstance model, List<ProcessOutline> outlines, Problems problems) {
     var checks = new DesignChecks(problems);
     outlines.forEach(checks::refuseUnsupported);
-    var visitor = new ValidationVisitor(ZeebeDesignTimeValidators.VALIDATORS);
+    var visitor = new ValidationVisitor(LibraryCheck.all(outlines, problems));
     new ModelWalker(model).walk(visitor);
     checks.addAll(model.getDefinitions(), visitor.getValidationResult());
+  }
+
+  /// Lists the flows of event-based gateways in their `outgoing`, which BPMN leaves open and the
+  /// checks of the library count. Only where these would refuse the gateway for it: a model that
+  /// they have taken has to be read as it was.
+  ///
+  /// @return whether there was such a gateway
+  static boolean listFlows(List<ProcessOutline> outlines, Problems problems) {
+    boolean wasUnlisted = false;
+    for (var outline : outlines) {
+      for (var placed : outline.nodes()) {
+        if (!(placed.node() instanceof EventBasedGateway gateway)) continue;
+        DomElement written = gateway.getDomElement();
+        var listed = written.getChildElementsByNameNs(BpmnXml.NAMESPACE, "outgoing");
+        if (listed.size() >= 2) continue;
+        wasUnlisted = true;
+        listed.forEach(written::removeChild);
+        for (var flow : outline.flowsFrom(placed))
+          problems.check(() -> gateway.getOutgoing().add(flow.flow()));
+      }
+    }
+    return wasUnlisted;
   }
 
   private void refuseUnsupported(ProcessOutline outline) {

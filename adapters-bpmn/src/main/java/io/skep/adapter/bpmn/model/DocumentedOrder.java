@@ -20,8 +20,6 @@ import org.xml.sax.SAXException;
 /// Reads files whose conditional events have their extension elements behind the condition, as the
 /// examples in Zeebe's documentation do. BPMN's schema wants them before it.
 final class DocumentedOrder {
-  private static final String BPMN = "http://www.omg.org/spec/BPMN/20100524/MODEL";
-
   private DocumentedOrder() {}
 
   /// @param content what cannot be read as it is
@@ -59,7 +57,8 @@ final class DocumentedOrder {
   }
 
   private static boolean reorder(Document document) {
-    var definitions = document.getElementsByTagNameNS(BPMN, "conditionalEventDefinition");
+    var definitions =
+        document.getElementsByTagNameNS(BpmnXml.NAMESPACE, "conditionalEventDefinition");
     var misplaced = new ArrayList<Element>();
     for (int i = 0; i < definitions.getLength(); i++) {
       boolean isBehind = false;

@@ -38,8 +38,11 @@ import io.skep.domain.expression.Expression;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.camunda.bpm.model.xml.instance.DomElement;
 
 /// Makes an element of a node: what its kind has beyond what all have.
@@ -48,6 +51,9 @@ final class ElementCompiler {
   private final EventReader events;
   private final ThrowEventReader throwEvents;
   private final ActivityReader activities;
+
+  /// To find the extension elements of a process, the library goes through all that lies in it.
+  private final Map<BaseElement, Optional<DomElement>> priorities = new HashMap<>();
 
   ElementCompiler(Expressions expressions, EventReader events, ThrowEventReader throwEvents) {
     this.expressions = expressions;
@@ -160,10 +166,21 @@ final class ElementCompiler {
   }
 
   private Expression jobPriority(FlowNode task) {
-    DomElement said = Extensions.jobPriority(task);
+    DomElement said = priorityOf(task).orElse(null);
     return said == null
         ? null
         : expressions.wholeNumberOr(said.getAttribute("priority"), said.getModelElementInstance());
+  }
+
+  /// What an element says of it, or else what it lies in.
+  private Optional<DomElement> priorityOf(BaseElement element) {
+    Optional<DomElement> said = priorities.get(element);
+    if (said != null) return said;
+    said = Optional.ofNullable(Extensions.jobPriority(element));
+    if (said.isEmpty() && element.getParentElement() instanceof BaseElement outer)
+      said = priorityOf(outer);
+    priorities.put(element, said);
+    return said;
   }
 
   private List<LinkedFile> linkedFiles(FlowNode task) {

@@ -22,7 +22,7 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 /// Finds the extension elements of Zeebe's namespace, and checks them: those that the engine knows,
 /// and those that mean nothing to it, are let pass.
 final class Extensions {
-  private static final String NAMESPACE = "http://camunda.org/schema/zeebe/1.0";
+  static final String NAMESPACE = "http://camunda.org/schema/zeebe/1.0";
   private static final String RESERVED_HEADERS = "io.camunda.zeebe:";
   private static final Set<String> KNOWN =
       Set.of(
@@ -122,13 +122,13 @@ final class Extensions {
         || element instanceof ThrowEvent;
   }
 
-  /// What is said of the priority of an element's jobs, by itself or else by its process.
+  /// What is said of the priority of an element's jobs, by itself.
   ///
   /// @return `null` if nothing is said
   static DomElement jobPriority(BaseElement element) {
     for (var extension : of(element))
       if (extension.getLocalName().equals(JOB_PRIORITY)) return extension;
-    return element.getParentElement() instanceof BaseElement outer ? jobPriority(outer) : null;
+    return null;
   }
 
   /// Those of one kind, in document order.

@@ -106,10 +106,10 @@ final class FlowReader {
     }
     if (!isChoice(node.node()) || flows.size() < 2) return;
     var defaultFlow = node.node().getAttributeValue("default");
-    for (var placed : outline.flows()) {
+    for (var placed : outline.flowsFrom(node)) {
       boolean isOpen =
           placed.flow().getConditionExpression() == null && !placed.id().equals(defaultFlow);
-      if (placed.source() == node && isOpen) {
+      if (isOpen) {
         problems.add(placed.flow(), "Must have a condition or be default flow");
       }
     }

@@ -4,25 +4,42 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import org.camunda.bpm.model.xml.impl.instance.DomElementImpl;
 import org.camunda.bpm.model.xml.instance.DomElement;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
+import org.w3c.dom.Element;
 
-/// What is wrong with a model, each with the element that a person has to look at.
+/// What is wrong with a model, each with the element that a person has to look at and its line.
 public final class Problems {
   /// A message that clients show to people need not be longer.
   private static final int MAX_CHARACTERS = 12 * 1024;
 
-  private final Map<String, Set<String>> byPlace = new LinkedHashMap<>();
+  private record Place(String kind, DomElement element) {}
+
+  private final Map<Place, Set<String>> byPlace = new LinkedHashMap<>();
+  private boolean isBroken;
 
   public void add(ModelElementInstance element, String text) {
-    addAt("Element: " + name(element), text);
+    addAt(new Place("Element", element.getDomElement()), text);
   }
 
-  void addToProcess(String bpmnProcessId, String text) {
-    addAt("Process: " + bpmnProcessId, text);
+  void add(Element element, String text) {
+    addAt(placeOf(element), text);
   }
 
-  private void addAt(String place, String text) {
+  void addToProcess(ModelElementInstance process, String text) {
+    addAt(new Place("Process", process.getDomElement()), text);
+  }
+
+  void addAll(Problems others) {
+    others.byPlace.forEach((place, texts) -> texts.forEach(text -> addAt(place, text)));
+  }
+
+  private static Place placeOf(Element element) {
+    return new Place("Element", new DomElementImpl(element));
+  }
+
+  private void addAt(Place place, String text) {
     byPlace.computeIfAbsent(place, _ -> new LinkedHashSet<>()).add(text);
   }
 
@@ -30,23 +47,45 @@ public final class Problems {
     return byPlace.isEmpty();
   }
 
-  public String text() {
+  boolean has(Element element) {
+    return byPlace.containsKey(placeOf(element));
+  }
+
+  /// The model is refused for something that further checks rely on: references that lead to
+  /// elements of the right kind, and names that the library knows.
+  void noteBroken() {
+    isBroken = true;
+  }
+
+  /// Runs a check. In a broken model it may fail, and has then found what it could.
+  void check(Runnable check) {
+    try {
+      check.run();
+    } catch (RuntimeException e) {
+      if (!isBroken) throw e;
+    }
+  }
+
+  /// @param content the file that the model was read from
+  public String text(byte[] content) {
+    if (isEmpty()) return "";
+    var lines = SourceLines.of(content);
     var text = new StringBuilder();
-    byPlace.forEach(
-        (place, problems) -> {
-          text.append("- ").append(place).append('\n');
-          problems.forEach(problem -> text.append("    - ERROR: ").append(problem).append('\n'));
-        });
-    return text.length() <= MAX_CHARACTERS
-        ? text.toString()
-        : text.substring(0, MAX_CHARACTERS) + "...";
+    for (var entry : byPlace.entrySet()) {
+      DomElement element = entry.getKey().element();
+      text.append("- ").append(entry.getKey().kind()).append(": ").append(name(element));
+      for (String problem : entry.getValue()) text.append("\n    - ERROR: ").append(problem);
+      text.append("\n    - Line: ").append(lines.lineOf(element)).append('\n');
+      if (text.length() > MAX_CHARACTERS) break;
+    }
+    return cut(text.toString());
+  }
+
+  static String cut(String text) {
+    return text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + "...";
   }
 
   /// Its id; without one the way to it from the nearest element that has one.
-  static String name(ModelElementInstance element) {
-    return name(element.getDomElement());
-  }
-
   private static String name(DomElement element) {
     var id = element.getAttribute("id");
     if (id != null && !id.isEmpty()) return id;

@@ -1,6 +1,5 @@
 package io.skep.adapter.bpmn.model;
 
-import io.camunda.zeebe.model.bpmn.instance.BoundaryEvent;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeVersionTag;
 import io.skep.adapter.bpmn.model.ProcessOutline.Placed;
 import io.skep.adapter.bpmn.model.ProcessOutline.Role;
@@ -56,9 +55,9 @@ final class ProcessCompiler {
             List.of(),
             listeners.of(outline.process(), Role.ITSELF));
     compiled.add(new ProcessRoot(process, outline.startOf(0), outline.handlersIn(0)));
-    for (var placed : outline.nodes()) compiled.add(compile(placed));
+    for (var placed : outline.nodes()) problems.check(() -> compiled.add(compile(placed)));
     var model = new ProcessModel(id, versionTag(), List.copyOf(compiled), allFlows);
-    if (problems.isEmpty()) StraightThroughLoops.refuse(model, problems);
+    if (problems.isEmpty()) StraightThroughLoops.refuse(model, outline.process(), problems);
     return model;
   }
 
@@ -88,7 +87,7 @@ final class ProcessCompiler {
             List.copyOf(outgoing),
             hasMappings(type) ? inputs : null,
             hasMappings(type) ? outputs : null,
-            boundaryEvents(placed),
+            outline.boundaryEventsOf(placed),
             listeners.of(node, placed.role()));
     return elements.compile(compiled, placed, outline);
   }
@@ -117,15 +116,5 @@ final class ProcessCompiler {
       case INCLUSIVE_GATEWAY, MULTI_INSTANCE_BODY -> false;
       default -> true;
     };
-  }
-
-  private List<Integer> boundaryEvents(Placed activity) {
-    return outline.nodes().stream()
-        .filter(
-            placed ->
-                placed.node() instanceof BoundaryEvent event
-                    && outline.attachedTo(event) == activity)
-        .map(Placed::index)
-        .toList();
   }
 }

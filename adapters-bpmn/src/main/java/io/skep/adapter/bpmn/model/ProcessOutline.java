@@ -16,9 +16,12 @@ import io.camunda.zeebe.model.bpmn.instance.SubProcess;
 import io.skep.domain.engine.element.ElementType;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// The nodes and sequence flows of a process with their places in the model, before anything is
 /// made of them.
@@ -59,6 +62,18 @@ final class ProcessOutline {
   private final List<PlacedFlow> flows = new ArrayList<>();
   private final Map<FlowElement, Integer> scopes = new LinkedHashMap<>();
 
+  // Whatever is asked for each node is looked up, for there may be many thousands.
+  private final Map<Integer, List<Placed>> nodesByScope = new HashMap<>();
+  private final Map<Placed, List<PlacedFlow>> flowsBySource = new HashMap<>();
+  private final Set<Placed> targets = new HashSet<>();
+  private final Map<Placed, List<Integer>> boundaryEvents = new HashMap<>();
+  private final Map<Link, Placed> links = new HashMap<>();
+
+  /// Ids of nodes by those that they are associated with; `null` until one is asked for.
+  private Map<String, String> associations;
+
+  private record Link(String name, int scope) {}
+
   private ProcessOutline(Process process, Problems problems) {
     this.process = process;
     this.problems = problems;
@@ -68,7 +83,7 @@ final class ProcessOutline {
     var outline = new ProcessOutline(process, problems);
     outline.place(process.getFlowElements(), 0);
     outline.placeFlows();
-    outline.nodes.forEach(outline::checkAttachment);
+    outline.nodes.forEach(outline::attach);
     outline.nodes.forEach(outline::checkDefaultFlow);
     outline.nodes.forEach(outline::checkLink);
     return outline;
@@ -89,6 +104,25 @@ final class ProcessOutline {
     return flows;
   }
 
+  /// Those that lie directly in a scope, in document order.
+  List<Placed> nodesIn(int scope) {
+    return nodesByScope.getOrDefault(scope, List.of());
+  }
+
+  /// In document order.
+  List<PlacedFlow> flowsFrom(Placed source) {
+    return flowsBySource.getOrDefault(source, List.of());
+  }
+
+  boolean hasFlowsTo(Placed target) {
+    return targets.contains(target);
+  }
+
+  /// Indexes of the events on the edge of an activity.
+  List<Integer> boundaryEventsOf(Placed activity) {
+    return List.copyOf(boundaryEvents.getOrDefault(activity, List.of()));
+  }
+
   /// The activity that a boundary event is attached to.
   Placed attachedTo(BoundaryEvent event) {
     return nodesById.get(event.getAttributeValue("attachedToRef"));
@@ -97,9 +131,8 @@ final class ProcessOutline {
   /// Index of the start event with which a scope begins of itself, or an event sub-process by its
   /// event; -1 if there is none.
   int startOf(int scope) {
-    for (var placed : nodes) {
-      if (placed.scope() == scope
-          && placed.node() instanceof StartEvent start
+    for (var placed : nodesIn(scope)) {
+      if (placed.node() instanceof StartEvent start
           && (start.getEventDefinitions().isEmpty() || Support.isHandler(start.getParentElement())))
         return placed.index();
     }
@@ -108,8 +141,8 @@ final class ProcessOutline {
 
   /// Indexes of the start events of the event sub-processes in a scope.
   List<Integer> handlersIn(int scope) {
-    return nodes.stream()
-        .filter(placed -> placed.scope() == scope && Support.isHandler(placed.node()))
+    return nodesIn(scope).stream()
+        .filter(placed -> Support.isHandler(placed.node()))
         .map(placed -> startOf(placed.index()))
         .toList();
   }
@@ -121,15 +154,20 @@ final class ProcessOutline {
 
   /// The activity at the other end of an event's association, `null` if there is none.
   Placed associatedWith(BoundaryEvent event) {
+    if (associations == null) associations = associations();
+    String other = associations.get(event.getId());
+    return other == null ? null : nodesById.get(other);
+  }
+
+  private Map<String, String> associations() {
+    var found = new HashMap<String, String>();
     for (var association : process.getModelInstance().getModelElementsByType(Association.class)) {
       var source = association.getAttributeValue("sourceRef");
       var target = association.getAttributeValue("targetRef");
-      if (event.getId().equals(source) && nodesById.containsKey(target))
-        return nodesById.get(target);
-      if (event.getId().equals(target) && nodesById.containsKey(source))
-        return nodesById.get(source);
+      if (nodesById.containsKey(target)) found.putIfAbsent(source, target);
+      if (nodesById.containsKey(source)) found.putIfAbsent(target, source);
     }
-    return null;
+    return found;
   }
 
   /// The node with an id, `null` if there is none.
@@ -139,10 +177,7 @@ final class ProcessOutline {
 
   /// The catch event of a link, `null` if there is none in this scope.
   Placed linkTarget(String name, int scope) {
-    for (var placed : nodes)
-      if (placed.scope() == scope && name != null && name.equals(linkCaughtBy(placed.node())))
-        return placed;
-    return null;
+    return links.get(new Link(name, scope));
   }
 
   /// The name of the link that a node catches, `null` if it catches none.
@@ -182,6 +217,9 @@ final class ProcessOutline {
   private Placed add(FlowNode node, int scope, Role role) {
     var placed = new Placed(nodes.size() + 1, node, scope, role);
     nodes.add(placed);
+    nodesByScope.computeIfAbsent(scope, _ -> new ArrayList<>()).add(placed);
+    String link = linkCaughtBy(node);
+    if (link != null) links.putIfAbsent(new Link(link, scope), placed);
     return placed;
   }
 
@@ -203,8 +241,11 @@ final class ProcessOutline {
   private void place(SequenceFlow flow, int scope) {
     var source = end(flow, "sourceRef", scope);
     var target = end(flow, "targetRef", scope);
-    if (source != null && target != null)
-      flows.add(new PlacedFlow(flows.size(), flow, source, target));
+    if (source == null || target == null) return;
+    var placed = new PlacedFlow(flows.size(), flow, source, target);
+    flows.add(placed);
+    flowsBySource.computeIfAbsent(source, _ -> new ArrayList<>()).add(placed);
+    targets.add(target);
   }
 
   private Placed end(SequenceFlow flow, String attribute, int scope) {
@@ -218,20 +259,21 @@ final class ProcessOutline {
     return null;
   }
 
-  private void checkAttachment(Placed placed) {
+  private void attach(Placed placed) {
     if (!(placed.node() instanceof BoundaryEvent event)) return;
     var activity = attachedTo(event);
     if (activity == null
         || !(activity.node() instanceof Activity)
         || activity.scope() != placed.scope()) {
       problems.add(event, "Must be attached to an activity");
+    } else {
+      boundaryEvents.computeIfAbsent(activity, _ -> new ArrayList<>()).add(placed.index());
     }
   }
 
   private void checkDefaultFlow(Placed placed) {
     var id = FlowReader.isChoice(placed.node()) ? placed.node().getAttributeValue("default") : null;
-    if (id != null
-        && flows.stream().noneMatch(flow -> flow.source() == placed && flow.id().equals(id))) {
+    if (id != null && flowsFrom(placed).stream().noneMatch(flow -> id.equals(flow.id()))) {
       problems.add(placed.node(), "Default flow must start at gateway");
     }
   }

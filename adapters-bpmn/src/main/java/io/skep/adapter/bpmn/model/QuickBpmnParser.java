@@ -3,12 +3,16 @@ package io.skep.adapter.bpmn.model;
 import io.camunda.zeebe.model.bpmn.impl.BpmnModelConstants;
 import io.camunda.zeebe.model.bpmn.impl.BpmnModelInstanceImpl;
 import io.camunda.zeebe.model.bpmn.impl.BpmnParser;
+import java.io.IOException;
 import java.io.InputStream;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.validation.Schema;
+import org.camunda.bpm.model.xml.impl.instance.DomDocumentImpl;
 import org.camunda.bpm.model.xml.impl.util.DomUtil;
+import org.xml.sax.ErrorHandler;
+import org.xml.sax.SAXException;
 
 /// The library's parser, but it reads BPMN's schema once and not for every file, and checks each
 /// file once and not twice: four fifths of the time went there.
@@ -39,5 +43,13 @@ final class QuickBpmnParser extends BpmnParser {
   @Override
   public BpmnModelInstanceImpl parseModelFromStream(InputStream content) {
     return createModelInstance(DomUtil.parseInputStream(documents, content));
+  }
+
+  /// Reads a file whatever the schema says of it.
+  BpmnModelInstanceImpl parseDespite(InputStream content, ErrorHandler faults)
+      throws ParserConfigurationException, SAXException, IOException {
+    var builder = documents.newDocumentBuilder();
+    builder.setErrorHandler(faults);
+    return createModelInstance(new DomDocumentImpl(builder.parse(content)));
   }
 }

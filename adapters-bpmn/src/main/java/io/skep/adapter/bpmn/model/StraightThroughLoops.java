@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.model;
 
+import io.camunda.zeebe.model.bpmn.instance.Process;
 import io.skep.domain.engine.element.Element;
 import io.skep.domain.engine.element.Flow;
 import io.skep.domain.engine.element.ProcessModel;
@@ -41,13 +42,13 @@ final class StraightThroughLoops {
     java.util.Arrays.fill(marks, Mark.NEW);
   }
 
-  static void refuse(ProcessModel model, Problems problems) {
+  static void refuse(ProcessModel model, Process source, Problems problems) {
     var loops = new StraightThroughLoops(model);
     for (var element : model.elements()) {
       var loop = loops.from(element);
       if (loop != null) {
         problems.addToProcess(
-            model.bpmnProcessId(),
+            source,
             "Processes are not allowed to contain a straight-through processing loop: " + loop);
         return;
       }

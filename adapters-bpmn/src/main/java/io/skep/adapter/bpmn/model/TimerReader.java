@@ -2,6 +2,7 @@ package io.skep.adapter.bpmn.model;
 
 import io.camunda.zeebe.model.bpmn.instance.CatchEvent;
 import io.camunda.zeebe.model.bpmn.instance.TimerEventDefinition;
+import io.skep.adapter.bpmn.feel.JavaHabits;
 import io.skep.domain.engine.element.event.TimerDefinition;
 import io.skep.domain.engine.element.event.TimerDefinition.Kind;
 import io.skep.domain.engine.incident.Incidents;
@@ -69,7 +70,9 @@ final class TimerReader {
     if (expression instanceof StaticText fixed && !text.startsWith("=")) {
       var problem = problemOf(fixed, kind);
       if (problem != null) {
-        problems.add(event, "Invalid timer %s expression (%s)".formatted(word(kind), problem));
+        String hint = text.contains("${") ? ". Write '=" + JavaHabits.asFeel(text) + "'" : "";
+        problems.add(
+            event, "Invalid timer %s expression (%s)%s".formatted(word(kind), problem, hint));
       }
     }
     return new TimerDefinition(kind, expression);

@@ -2,6 +2,8 @@ package io.skep.adapter.bpmn.model;
 
 import java.util.Map;
 import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.SAXParser;
+import org.xml.sax.SAXException;
 
 /// How large the parts of a file may be. A file that was deployed once has to be read again at each
 /// start, on each replica and by each later JDK, so these limits take the place of the JDK's own
@@ -26,5 +28,10 @@ public final class XmlLimits {
 
   public static void set(DocumentBuilderFactory factory) {
     LIMITS.forEach((name, limit) -> factory.setAttribute(name, String.valueOf(limit)));
+  }
+
+  static void set(SAXParser parser) throws SAXException {
+    for (var limit : LIMITS.entrySet())
+      parser.setProperty(limit.getKey(), String.valueOf(limit.getValue()));
   }
 }

@@ -60,7 +60,12 @@ final class Files {
     return assertInstanceOf(Readable.class, reading, reading::toString).processes();
   }
 
+  /// Without the lines, of which [FaultsInFilesTest] is.
   static String problems(byte[] file) {
+    return problemsWithLines(file).replaceAll("    - Line: .*\n", "");
+  }
+
+  static String problemsWithLines(byte[] file) {
     return assertInstanceOf(Unreadable.class, BpmnFile.read(file)).problems();
   }
 

@@ -5,7 +5,6 @@ import static io.skep.adapter.bpmn.model.Files.element;
 import static io.skep.adapter.bpmn.model.Files.problems;
 import static io.skep.adapter.bpmn.model.Files.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -57,8 +56,12 @@ class LaterModelsTest {
                     .formatted(event)));
 
     // then
-    assertTrue(read.objection().contains("- Element: next\n"), read.objection());
-    assertTrue(read.objection().contains("'zeebe:taskDefinition'"), read.objection());
+    assertTrue(
+        read.objections().getFirst().text().contains("- Element: next\n"),
+        read.objections().getFirst().text());
+    assertTrue(
+        read.objections().getFirst().text().contains("'zeebe:taskDefinition'"),
+        read.objections().getFirst().text());
   }
 
   @Test
@@ -83,7 +86,7 @@ class LaterModelsTest {
     var read = read(after(IN_DOCUMENTED_ORDER));
 
     // then
-    assertTrue(read.isLater());
+    assertEquals(2, read.sinceLogic());
     element(read.processes().getFirst(), "next", IntermediateCatchEvent.class);
   }
 
@@ -117,7 +120,7 @@ class LaterModelsTest {
                 """));
 
     // then
-    assertTrue(read.isLater());
+    assertEquals(2, read.sinceLogic());
   }
 
   @Test
@@ -149,7 +152,7 @@ class LaterModelsTest {
     var process = read.processes().getFirst();
     assertEquals("amount", element(process, "next", JobTask.class).priority().text());
     assertEquals("7", element(process, "inner", JobTask.class).priority().text());
-    assertTrue(read.isLater());
+    assertEquals(2, read.sinceLogic());
   }
 
   @Test
@@ -167,7 +170,7 @@ class LaterModelsTest {
 
     // then
     assertNull(element(read.processes().getFirst(), "next", JobTask.class).priority());
-    assertFalse(read.isLater());
+    assertEquals(1, read.sinceLogic());
   }
 
   @ParameterizedTest

@@ -58,7 +58,7 @@ class RefusedModelsTest {
             + "<bpmn:sequenceFlow id='g' sourceRef='u' targetRef='t'><bpmn:conditionExpression>=x</bpmn:conditionExpression>"
             + "</bpmn:sequenceFlow><bpmn:sequenceFlow id='h' sourceRef='u' targetRef='t'/> | h"
             + " | Must have a condition or be default flow",
-        "<bpmn:startEvent id='a'/><bpmn:boundaryEvent id='c' attachedToRef='a'/> | c | Must be attached to an activity",
+        "<bpmn:startEvent id='a'/><bpmn:boundaryEvent id='c' attachedToRef='a'><bpmn:errorEventDefinition/></bpmn:boundaryEvent><bpmn:task id='t'/><bpmn:sequenceFlow id='f' sourceRef='c' targetRef='t'/> | c | Must be attached to an activity",
         "<bpmn:startEvent id='a'/><bpmn:boundaryEvent id='c' attachedToRef='t'><bpmn:timerEventDefinition id='d'>"
             + "<bpmn:timeDuration>PT1S</bpmn:timeDuration></bpmn:timerEventDefinition></bpmn:boundaryEvent>"
             + "<bpmn:task id='t'/> | c | Must have at least one outgoing sequence flow or association",

@@ -112,7 +112,8 @@ final class DefinitionItems {
               .set("version", resource.version())
               .set("resourceName", resource.resource().name())
               .set("tenantId", resource.tenantId())
-              .set("schema", content);
+              // Those who show it parse it, and JSON has no byte-order mark.
+              .set("schema", content.startsWith("\uFEFF") ? content.substring(1) : content);
       case FILE ->
           begin(Entity.RESOURCE, resource.key())
               .set("resourceId", resource.id())

@@ -1,12 +1,13 @@
 package io.skep.domain.engine.deployment;
 
+import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ProcessModel;
 import io.skep.domain.engine.element.task.JobTask;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.expression.DecisionModel;
-import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.ProcessReader.Decisions;
 import io.skep.domain.expression.ProcessReader.Document;
+import io.skep.domain.expression.ProcessReader.Objection;
 import io.skep.domain.expression.ProcessReader.Readable;
 import io.skep.domain.expression.ProcessReader.Unreadable;
 import java.util.ArrayList;
@@ -20,7 +21,6 @@ final class DeploymentFiles {
   private final List<NewProcess> processes = new ArrayList<>();
   private final List<NewResource> resources = new ArrayList<>();
   private final StringBuilder problems = new StringBuilder();
-  private final StringBuilder objections = new StringBuilder();
   private boolean isLater;
 
   /// Files by the kind and id of what they hold.
@@ -34,20 +34,19 @@ final class DeploymentFiles {
   record NewResource(
       ResourceKind kind, String id, String versionTag, DecisionModel decisions, Resource file) {}
 
-  static DeploymentFiles read(List<Resource> files, ProcessReader reader) {
+  static DeploymentFiles read(List<Resource> files, Turn turn) {
     var read = new DeploymentFiles();
-    for (Resource file : files) read.add(file, reader);
+    for (Resource file : files) read.add(file, turn);
     return read;
   }
 
-  private void add(Resource file, ProcessReader reader) {
-    switch (reader.read(file.name(), file.content())) {
-      case Unreadable(String text) ->
-          problems.append("\n'").append(file.name()).append("': ").append(text);
-      case Readable(var models, String objection, boolean later) -> {
-        if (!objection.isEmpty())
-          objections.append("\n'").append(file.name()).append("': ").append(objection);
-        isLater |= later;
+  private void add(Resource file, Turn turn) {
+    switch (turn.reader().read(file.name(), file.content())) {
+      case Unreadable(String text) -> refuse(file, text);
+      case Readable(var models, var objections, int sinceLogic) -> {
+        for (Objection objection : objections)
+          if (turn.hasLogic(objection.sinceLogic())) refuse(file, objection.text());
+        isLater |= !turn.hasLogic(sinceLogic);
         for (ProcessModel model : models) {
           take("process", model.bpmnProcessId(), file);
           processes.add(new NewProcess(model, file));
@@ -57,9 +56,15 @@ final class DeploymentFiles {
         for (var decision : model.decisions()) take("decision", decision.id(), file);
         add(new NewResource(ResourceKind.DECISION_REQUIREMENTS, model.id(), "", model, file));
       }
-      case Document(ResourceKind kind, String id, String versionTag) ->
-          add(new NewResource(kind, id, versionTag, null, file));
+      case Document(ResourceKind kind, String id, String versionTag, int sinceLogic) -> {
+        isLater |= !turn.hasLogic(sinceLogic);
+        add(new NewResource(kind, id, versionTag, null, file));
+      }
     }
+  }
+
+  private void refuse(Resource file, String text) {
+    problems.append("\n'").append(file.name()).append("': ").append(text);
   }
 
   private void add(NewResource resource) {
@@ -75,12 +80,7 @@ final class DeploymentFiles {
             .formatted(kind, other.name(), file.name(), id));
   }
 
-  /// As [#problems], of files that logic version 1 deploys.
-  String objections() {
-    return objections.toString();
-  }
-
-  /// Whether logic version 1 refuses any of them.
+  /// Whether only a later logic version than that of the turn takes all of them.
   boolean isLater() {
     return isLater;
   }

@@ -34,15 +34,15 @@ public final class Deployments {
           Reason.INVALID_ARGUMENT, "Expected to deploy at least one resource, but none given");
       return;
     }
-    var files = DeploymentFiles.read(command.resources(), turn.reader());
-    String problems = files.problems() + (turn.hasLogic(2) ? files.objections() : "");
+    var files = DeploymentFiles.read(command.resources(), turn);
+    String problems = files.problems();
     if (!problems.isEmpty()) {
       turn.reject(
           Reason.INVALID_ARGUMENT,
           "Expected to deploy new resources, but encountered the following errors:" + problems);
       return;
     }
-    if (!turn.hasLogic(2) && files.isLater()) {
+    if (files.isLater()) {
       turn.reject(
           Reason.INVALID_ARGUMENT,
           "Expected to deploy new resources, but there are elements that are not supported");

@@ -1,16 +1,16 @@
 package io.skep.domain.engine.element;
 
-import io.skep.domain.engine.element.ElementEvent.TokensSpent;
-import java.util.List;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementCommand.EnterElement;
 import io.skep.domain.engine.element.ElementEvent.Cause;
 import io.skep.domain.engine.element.ElementEvent.ElementActivated;
 import io.skep.domain.engine.element.ElementEvent.ElementActivating;
+import io.skep.domain.engine.element.ElementEvent.TokensSpent;
 import io.skep.domain.engine.element.container.AdHocSubProcess;
 import io.skep.domain.engine.element.event.Subscriptions;
 import io.skep.domain.engine.variable.Variables;
 import io.skep.domain.json.JsonObject;
+import java.util.List;
 
 /// Enters elements where no flow leads to them, and makes the scopes for them.
 public final class Insertions {

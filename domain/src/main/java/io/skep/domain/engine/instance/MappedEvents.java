@@ -102,7 +102,8 @@ final class MappedEvents {
         case ProcessSubscription message when message.start().interrupting() -> {
           var was = message.start();
           self.end(part, turn);
-          var start = new ProcessSubscription.Start(event, was.messageName(), was.correlationKey(), false);
+          var start =
+              new ProcessSubscription.Start(event, was.messageName(), was.correlationKey(), false);
           ProcessSubscriptions.open(self, start, turn);
         }
         case SignalSubscription signal when signal.start().interrupting() -> {

@@ -1,9 +1,9 @@
 package io.skep.domain.engine.instance;
 
-import io.skep.domain.engine.element.ElementCommand.ActivateElement;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.Element;
+import io.skep.domain.engine.element.ElementCommand.ActivateElement;
 import io.skep.domain.engine.element.ElementEvent.ElementMigrated;
 import io.skep.domain.engine.element.ElementEvent.MovedEvent;
 import io.skep.domain.engine.element.ElementInstance;
@@ -69,7 +69,8 @@ final class MigrationPlan {
     if (instance.endedBy() >= 0 || instance.isInterrupted())
       return "element with id '%s' is about to end. Try again.".formatted(instance.element().id());
     Set<Integer> spent = turn.hasLogic(3) ? events.spent(instance, to, turn) : Set.of();
-    var move = new Move(instance, to, new ArrayList<>(), new ArrayList<>(), spent, new ArrayList<>());
+    var move =
+        new Move(instance, to, new ArrayList<>(), new ArrayList<>(), spent, new ArrayList<>());
     String problem = turn.hasLogic(3) ? events.problemOf(instance, to) : null;
     if (problem == null) problem = mapEvents(move);
     if (problem == null) problem = mapTokens(move);
@@ -223,8 +224,7 @@ final class MigrationPlan {
 
   private Flow flowToJoin(String id) {
     for (Flow other : target.model().flows())
-      if (other.id().equals(id) && target.model().element(other.target()).isJoin())
-        return other;
+      if (other.id().equals(id) && target.model().element(other.target()).isJoin()) return other;
     return null;
   }
 

@@ -1,20 +1,20 @@
 package io.skep.domain.engine.instance;
 
-import io.skep.domain.engine.element.Flow;
-import java.util.stream.Collectors;
-import java.util.Set;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.ElementInstance;
+import io.skep.domain.engine.element.Flow;
 import io.skep.domain.engine.element.ProcessModel;
 import io.skep.domain.engine.instance.ModificationCommand.Mapping;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// Has process instances go on by another definition, all or nothing.
 final class Migrations {

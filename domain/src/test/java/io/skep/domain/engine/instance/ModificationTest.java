@@ -1,7 +1,5 @@
 package io.skep.domain.engine.instance;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static io.skep.domain.engine.EngineFixture.assertRejected;
 import static io.skep.domain.engine.EngineFixture.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -20,6 +18,8 @@ import io.skep.domain.engine.instance.ModificationCommand.ScopeVariables;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ModificationTest {
   private final EngineFixture partition = new EngineFixture();

@@ -1,6 +1,5 @@
 package io.skep.domain.engine.element.event;
 
-import io.skep.domain.engine.element.container.EventSubProcess;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.condition.ConditionSubscription;
 import io.skep.domain.engine.condition.Conditions;
@@ -16,6 +15,7 @@ import io.skep.domain.engine.element.ElementState;
 import io.skep.domain.engine.element.Extraction;
 import io.skep.domain.engine.element.ProcessModel;
 import io.skep.domain.engine.element.Scopes;
+import io.skep.domain.engine.element.container.EventSubProcess;
 import io.skep.domain.engine.message.ProcessSubscription;
 import io.skep.domain.engine.message.ProcessSubscriptions;
 import io.skep.domain.engine.signal.SignalSubscription;
@@ -103,7 +103,8 @@ public final class Subscriptions {
     if (!scope.hasChildren()) return false;
     ElementInstance first = turn.state().elements().get(scope.firstChild());
     return first.element() instanceof EventSubProcess handler
-        && scope.definition().model().element(handler.startEvent()) instanceof HandlerStartEvent start
+        && scope.definition().model().element(handler.startEvent())
+            instanceof HandlerStartEvent start
         && start.interrupting();
   }
 
