@@ -23,6 +23,7 @@ import io.skep.domain.engine.deployment.DeploymentCommand;
 import io.skep.domain.engine.deployment.Deployments;
 import io.skep.domain.engine.element.AdHoc;
 import io.skep.domain.engine.element.AdHocCommand;
+import io.skep.domain.engine.element.Efforts;
 import io.skep.domain.engine.element.ElementCommand;
 import io.skep.domain.engine.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.element.ElementEvent.FollowUpsLeft;
@@ -233,7 +234,7 @@ public final class Engine {
     begin(seed, request, cause);
     try {
       decide(command);
-      drain();
+      drain(null);
       if (!turn.isAnswered()) turn.answer(new Answer.Done(-1));
       position = turn.position();
       return true;
@@ -258,18 +259,23 @@ public final class Engine {
     turn.begin(state.time().setting(), nowMs, seed, request, position, cause);
   }
 
-  private void drain() {
+  /// @param efforts counts the steps, `null` if nobody does
+  private void drain(Efforts efforts) {
     int left = maxFollowUps;
     for (Command next; (next = turn.nextFollowUp()) != null; ) {
       if (left-- == 0 || turn.isLong()) {
         var rest = new ArrayList<Command>();
         rest.add(next);
         rest.addAll(turn.leaveFollowUps());
-        turn.append(new FollowUpsLeft(-1, rest));
+        List<Command> goOn = efforts == null ? rest : efforts.settle(rest);
+        if (!goOn.isEmpty()) turn.append(new FollowUpsLeft(-1, goOn));
         return;
       }
+      if (efforts != null) efforts.begin(next);
       decide(next);
+      if (efforts != null) efforts.end();
     }
+    if (efforts != null) efforts.settle(List.of());
   }
 
   /// Each due thing is a turn of its own: a bug in one keeps none of the others from happening.
@@ -328,7 +334,7 @@ public final class Engine {
       turn.step(proposed);
       turn.append(new FollowUpsTaken(-1));
       commands.forEach(turn::then);
-      drain();
+      drain(turn.hasLogic(3) ? new Efforts(turn) : null);
       position = turn.position();
     } catch (ArchiveException e) {
       throw e;

@@ -125,7 +125,7 @@ public final class State {
     distributions = new DistributionTable(journal, due);
     elements = new ElementInstanceTable(journal, aggregates, fingerprints);
     awaitedResults = new AwaitedResultTable(journal, aggregates);
-    variables = new VariableTable(journal, aggregates);
+    variables = new VariableTable(journal, aggregates, elements);
     jobs = new JobTable(journal, elements, due);
     timers = new TimerTable(elements, due);
     incidents = new IncidentTable(elements);

@@ -27,6 +27,12 @@ public final class Turn {
   /// As much as one expression may take: a few hundred milliseconds.
   static final long LONG_STEPS = 3_000_000;
 
+  /// How many bytes of variables the steps of one turn may make.
+  private static final long LONG_BYTES = 16 << 20;
+
+  /// How many tokens, element instances, variables and so on they may make.
+  private static final long LONG_KEYS = 20_000;
+
   private final State state;
   private final ProcessReader reader;
   private final int partitionCount;
@@ -48,6 +54,8 @@ public final class Turn {
   private long source;
   private long cause;
   private boolean answered;
+  private long keyAtBegin;
+  private long bytesMade;
   private RecordOrigin origin = RecordOrigin.NONE;
   private int logicVersion = Engine.LOGIC_VERSION;
 
@@ -72,6 +80,8 @@ public final class Turn {
     this.position = position;
     this.cause = cause;
     this.answered = false;
+    keyAtBegin = state.lastKey();
+    bytesMade = 0;
     context.begin(nowMs, seed);
     conditions.clear();
     followUps.clear();
@@ -278,9 +288,26 @@ public final class Turn {
       outcome.records.add(new Record(position, source, -1, nowMs, command, rejection, origin));
   }
 
-  /// Whether its expressions have taken so long that others should have their turn.
+  /// Whether its expressions have taken so long, or it has made so much, that others should have
+  /// their turn.
   boolean isLong() {
-    return context.steps() > LONG_STEPS;
+    return context.steps() > LONG_STEPS
+        || ((bytesMade > LONG_BYTES || lastKey() - keyAtBegin > LONG_KEYS) && hasLogic(3));
+  }
+
+  /// Takes down that a step has made variables.
+  public void made(int bytes) {
+    bytesMade += bytes;
+  }
+
+  /// How many bytes of variables its steps have made.
+  public long bytesMade() {
+    return bytesMade;
+  }
+
+  /// How many steps its expressions have taken.
+  public long expressionSteps() {
+    return context.steps();
   }
 
   /// Evaluates an expression against what is visible in a scope.

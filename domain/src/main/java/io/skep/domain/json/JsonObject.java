@@ -102,6 +102,11 @@ public final class JsonObject {
     return Arrays.copyOfRange(text, ranges[2 * i], ranges[2 * i + 1]);
   }
 
+  /// How many bytes the text of the value has.
+  public int length(int i) {
+    return ranges[2 * i + 1] - ranges[2 * i];
+  }
+
   /// A number that tells the text of a value from most others, on every JVM the same.
   ///
   /// @param checksum for long ones; its state before does not matter

@@ -15,6 +15,7 @@ import io.skep.domain.engine.element.task.LinkedFile;
 import io.skep.domain.engine.element.task.NativeUserTask;
 import io.skep.domain.engine.element.task.PassThrough;
 import io.skep.domain.engine.element.task.ReceiveTask;
+import io.skep.domain.engine.element.task.ScriptTask;
 import io.skep.domain.engine.element.task.UserJobTask;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.expression.Expression;
@@ -58,6 +59,11 @@ interface ActivityDrawing {
                     Binding.taggedWith(""),
                     versionTag,
                     variable));
+  }
+
+  /// A task that gives a variable the value of an expression.
+  default ModelBuilder script(String id, Expression script, String variable) {
+    return pen().next(id, ElementType.SCRIPT_TASK, (_, node, _) -> new ScriptTask(node, script, variable));
   }
 
   /// A task that passes on.

@@ -16,6 +16,7 @@ import io.skep.domain.engine.timer.DueIndex.Kind;
 import io.skep.domain.engine.timer.StartTimer;
 import io.skep.domain.engine.timer.Timer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -47,9 +48,10 @@ public final class StateInvariants {
   /// @param lossless whether no follow-up was ever left out because of a fault: then, once there is
   ///   nothing left to do, everything that lives must wait for something
   public static void check(State state, boolean lossless) {
-    // A suspended instance has steps left that it does not take.
+    // An instance that is suspended or stopped has steps left that it does not take.
     boolean isAtRest =
-        lossless && state.backlog().isEmpty() && state.elements().suspended().isEmpty();
+        lossless && state.backlog().isEmpty() && state.elements().suspended().isEmpty()
+            && Arrays.stream(state.elements().sortedKeys()).noneMatch(key -> state.elements().get(key).isStopped());
     new ElementInvariants(state.elements(), isAtRest).check();
     new StateInvariants(state).checkRows();
   }

@@ -15,9 +15,11 @@ import io.skep.domain.engine.element.ElementEvent.IterationEnding;
 import io.skep.domain.engine.element.ElementEvent.LoopStarted;
 import io.skep.domain.engine.element.container.AdHocSubProcess;
 import io.skep.domain.engine.element.event.BoundaryEvent;
+import io.skep.domain.engine.element.event.CompensationDefinition;
 import io.skep.domain.engine.element.event.Subscriptions;
 import io.skep.domain.engine.job.JobResult;
 import io.skep.domain.engine.job.Jobs;
+import io.skep.domain.engine.variable.Sizes;
 import io.skep.domain.engine.variable.VariableScope;
 import io.skep.domain.engine.variable.Variables;
 import io.skep.domain.json.JsonArray;
@@ -84,7 +86,7 @@ public final class AdHoc {
     }
     var found = new ArrayList<Element>(ids.size());
     for (String id : ids) {
-      Element activity = find(self, id);
+      Element activity = findFirst(self, id, turn);
       if (activity == null) {
         Extraction.raise(self, describeUnknown(adHoc, id), turn);
         return null;
@@ -97,6 +99,19 @@ public final class AdHoc {
   private static String describeUnknown(AdHocSubProcess adHoc, String id) {
     return "Expected an element '%s' that can be activated in ad-hoc sub-process '%s', but there is none"
         .formatted(id, adHoc.id());
+  }
+
+  /// The activity with an id if it can be chosen, else `null`: nothing leads to it, and it undoes no
+  /// other.
+  static Element findFirst(ElementInstance self, String id, Turn turn) {
+    Element activity = find(self, id);
+    if (activity == null || !turn.hasLogic(3)) return activity;
+    if (!activity.node().incoming().isEmpty()) return null;
+    for (Element element : self.definition().model().elements())
+      if (element instanceof BoundaryEvent boundary
+          && boundary.event() instanceof CompensationDefinition(int handler)
+          && handler == activity.index()) return null;
+    return activity;
   }
 
   /// The activity with an id, `null` if there is none.
@@ -129,7 +144,7 @@ public final class AdHoc {
     }
     var found = new ArrayList<Element>(command.activities().size());
     for (Activity activity : command.activities()) {
-      Element element = find(self, activity.elementId());
+      Element element = findFirst(self, activity.elementId(), turn);
       if (element == null) {
         turn.reject(Rejection.Reason.NOT_FOUND, describeUnknown(adHoc, activity.elementId()));
         return;
@@ -169,7 +184,7 @@ public final class AdHoc {
     JsonObject results = Turn.nothing();
     if (adHoc.result() != null) {
       byte[] list = withResult(self, whole, adHoc, turn);
-      if (list == null) return false;
+      if (list == null || !Sizes.fits(self, adHoc.results(), list, turn)) return false;
       results = JsonObject.of(List.of(adHoc.results()), List.of(list));
     }
     boolean ends = false;

@@ -56,6 +56,16 @@ final class Attachments implements Cloneable {
   /// `null` of nearly all. Only while somebody is told that it begins.
   JsonObject occurredWith;
 
+  /// What an outermost process instance has done since it last waited, `null` if it waits or that
+  /// fitted into a turn.
+  Effort effort;
+
+  /// What it is kept from because it has done too much, `null` if it is not.
+  HeldSteps stopped;
+
+  /// The incident that tells it, 0 if there is none.
+  long stoppedBy;
+
   /// Its parts but for the first, in the order in which they came.
   private long[] partKeys = NO_KEYS;
 
@@ -80,20 +90,30 @@ final class Attachments implements Cloneable {
     byte[] given = details == null ? null : DETAILS.toBytes(details);
     byte[] givenRead = fields.bytes(14, given);
     JsonObject brought = fields.object(15, occurredWith);
+    long[] done = effort == null ? NO_KEYS : effort.numbers();
+    long[] doneRead = fields.numbers(16, done);
+    byte[] kept = stopped == null ? null : stopped.toBytes();
+    byte[] keptRead = fields.bytes(17, kept);
+    long incident = keptRead == null ? 0 : fields.number(18, stoppedBy);
     boolean isSame = tokens == countedTokens && event == endedBy && variables == endedWith;
     isSame =
         isSame
             && waitsFor == listener
             && stepsRead == steps
             && givenRead == given
+            && doneRead == done
+            && keptRead == kept
             && brought == occurredWith
-            && progress.length == (loop == null ? 0 : 5)
+            && (progress.length == 0) == (loop == null)
             && item == iteration;
     if (isSame && called == calledKey && caller == callerKey && depth == callDepth) return this;
     var read = new Attachments();
     read.listener = waitsFor;
     if (stepsRead != null) read.held = HeldSteps.of(stepsRead);
     if (givenRead != null) read.details = DETAILS.read(new StateReader(givenRead));
+    if (doneRead.length > 0) read.effort = Effort.of(doneRead);
+    if (keptRead != null) read.stopped = HeldSteps.of(keptRead);
+    read.stoppedBy = incident;
     read.occurredWith = brought;
     read.calledKey = called;
     read.callerKey = caller;

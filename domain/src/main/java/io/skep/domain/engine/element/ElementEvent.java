@@ -144,6 +144,11 @@ public sealed interface ElementEvent extends Event {
   /// @param last whether all others end with it
   record IterationEnding(long key, boolean last) implements ElementEvent {}
 
+  /// One of several activities was terminated, and the others go on.
+  ///
+  /// @param key of the whole
+  record IterationTerminated(long key) implements ElementEvent {}
+
   /// A call activity has made a process instance.
   ///
   /// @param key of the call activity's instance
@@ -155,6 +160,23 @@ public sealed interface ElementEvent extends Event {
   ///
   /// @param key of the call activity's instance
   record CalledProcessEnded(long key) implements ElementEvent {}
+
+  /// An instance has gone on without waiting, and has steps left; or it has come to rest.
+  ///
+  /// @param key of the outermost process instance
+  /// @param effort `null` if it has come to rest
+  record EffortCounted(long key, Effort effort) implements ElementEvent {}
+
+  /// An instance has done too much without waiting, and takes these steps when an incident is
+  /// resolved.
+  ///
+  /// @param key of the outermost process instance
+  record StepsStopped(long key, long incidentKey, List<Command> steps) implements ElementEvent {}
+
+  /// The steps that were stopped come next.
+  ///
+  /// @param key of the outermost process instance
+  record StepsReleased(long key) implements ElementEvent {}
 
   /// More follow-ups than one turn may do are left for a later turn.
   ///

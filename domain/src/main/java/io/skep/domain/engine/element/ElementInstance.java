@@ -261,6 +261,11 @@ public final class ElementInstance extends Row implements Stored {
     return attachments.held != null;
   }
 
+  /// Whether this process instance has done too much without waiting, and has steps left.
+  public boolean isStopped() {
+    return attachments.stopped != null;
+  }
+
   /// What this process instance was kept from since it was suspended, in its order.
   public List<Command> heldSteps() {
     return attachments.held.commands();

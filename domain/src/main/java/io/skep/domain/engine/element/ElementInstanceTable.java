@@ -3,6 +3,10 @@ package io.skep.domain.engine.element;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.ElementEvent.*;
+import io.skep.domain.engine.element.ElementEvent.EffortCounted;
+import io.skep.domain.engine.element.ElementEvent.IterationTerminated;
+import io.skep.domain.engine.element.ElementEvent.StepsReleased;
+import io.skep.domain.engine.element.ElementEvent.StepsStopped;
 import io.skep.domain.engine.store.Aggregate;
 import io.skep.domain.engine.store.Aggregates;
 import io.skep.domain.engine.store.Fingerprints;
@@ -14,6 +18,7 @@ import io.skep.domain.engine.store.StateWriter;
 import io.skep.domain.engine.store.Table;
 import io.skep.domain.json.JsonObject;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 
 /// All element instances of the partition by key. Only [io.skep.domain.engine.State#apply] calls
@@ -132,6 +137,19 @@ public final class ElementInstanceTable {
         Attachments root = rows.edit(key).attach();
         root.held = root.held.and(step);
       }
+      case EffortCounted(long key, Effort effort) -> rows.edit(key).attach().effort = effort;
+      case StepsStopped(long key, long incidentKey, List<Command> steps) -> {
+        Attachments root = rows.edit(key).attach();
+        HeldSteps stopped = root.stopped == null ? HeldSteps.NONE : root.stopped;
+        for (Command step : steps) stopped = stopped.and(step);
+        root.stopped = stopped;
+        root.stoppedBy = incidentKey;
+      }
+      case StepsReleased(long key) -> {
+        Attachments root = rows.edit(key).attach();
+        root.stopped = null;
+        root.stoppedBy = 0;
+      }
       case LoopStarted(long key, int size, byte[] items) ->
           rows.edit(key).attach().loop = Loop.of(size, items);
       case IterationStarted(long key, long elementInstanceKey, int index, int nextAt) -> {
@@ -142,6 +160,10 @@ public final class ElementInstanceTable {
       case IterationEnding(long key, boolean last) -> {
         Attachments whole = rows.edit(key).attach();
         whole.loop = whole.loop.withCompleted(last);
+      }
+      case IterationTerminated(long key) -> {
+        Attachments whole = rows.edit(key).attach();
+        whole.loop = whole.loop.withTerminated();
       }
       case ProcessCalled(long key, long calledKey, int depth) -> {
         rows.edit(key).attach().calledKey = calledKey;

@@ -20,6 +20,7 @@ import io.skep.domain.engine.instance.Instances;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.message.Messages;
 import io.skep.domain.engine.usertask.TaskListeners;
+import io.skep.domain.engine.variable.Sizes;
 import io.skep.domain.engine.variable.Variables;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.ValueType;
@@ -105,7 +106,7 @@ public final class Elements {
       long key, ProcessDefinition definition, int startEvent, JsonObject variables, Turn turn) {
     Container root = definition.model().root();
     var place = new Place(key, key, 0, definition, root);
-    if (!root.handlers().isEmpty()) {
+    if (!root.handlers().isEmpty() || (turn.hasLogic(3) && ExecutionListeners.hearStart(root))) {
       Scopes.enter(place, Cause.START, startEvent, variables, turn);
       return;
     }
@@ -312,15 +313,26 @@ public final class Elements {
   /// Nothing lives in an instance any more that has to end.
   private static void terminated(long key, Turn turn) {
     ElementInstance self = turn.state().elements().get(key);
-    boolean waits =
-        self.scopeKey() == 0
-            && !self.element().node().listeners().isEmpty()
-            && ExecutionListeners.call(self, JobKind.CANCEL_LISTENER, 0, turn);
-    if (!waits) endTerminated(self, turn);
+    if (!waitsForCancelListeners(self, turn)) endTerminated(self, turn);
   }
 
-  /// Ends an instance for good, and goes on with what is around it.
+  private static boolean waitsForCancelListeners(ElementInstance self, Turn turn) {
+    return self.scopeKey() == 0
+        && !self.element().node().listeners().isEmpty()
+        && ExecutionListeners.call(self, JobKind.CANCEL_LISTENER, 0, turn);
+  }
+
+  /// Ends an instance for good, and all around it that have only waited for that. In a loop, for
+  /// there may be more of them than a thread's stack has room for.
   static void endTerminated(ElementInstance self, Turn turn) {
+    for (long next = endOne(self, turn); next != 0; ) {
+      ElementInstance around = turn.state().elements().get(next);
+      next = waitsForCancelListeners(around, turn) ? 0 : endOne(around, turn);
+    }
+  }
+
+  /// @return the instance around it if that is to end now, else 0
+  private static long endOne(ElementInstance self, Turn turn) {
     long key = self.key();
     if (self.scopeKey() == 0) {
       Instances.abandonResult(key, turn);
@@ -328,32 +340,31 @@ public final class Elements {
     }
     if (self.callerKey() != 0) turn.append(new CalledProcessEnded(self.callerKey()));
     turn.append(new ElementTerminated(self.place()));
-    if (self.callerKey() != 0) calledTerminated(self.callerKey(), turn);
-    if (self.scopeKey() == 0) return;
-    ElementInstance scope = turn.state().elements().get(self.scopeKey());
-    if (scope.state() == ElementState.TERMINATING) {
-      if (!scope.hasChildren()) terminated(scope.key(), turn);
-    } else if (EarlyEnds.follow(self, turn)) {
-      return;
-    } else if (self.endedBy() >= 0) {
-      turn.then(new EnterEvent(scope.key(), self.endedBy(), self.endedWith()));
-    } else {
-      boolean isCleared = scope.isInterrupted();
-      Scopes.goOn(scope.key(), turn);
-      // Only somebody who modifies an instance ends the last in a scope without anything instead.
-      // An ad-hoc sub-process waits for somebody to choose what is next.
-      boolean isLeft = scope.isActive() && scope.isEmpty() && !isCleared;
-      if (isLeft && !(scope.element() instanceof AdHocSubProcess))
-        turn.then(new TerminateElement(scope.key()));
-      else InclusiveJoin.lookAgain(scope.key(), turn);
-    }
+    if (self.aroundKey() == 0) return 0;
+    ElementInstance around = turn.state().elements().get(self.aroundKey());
+    if (around.state() == ElementState.TERMINATING) return around.hasChildren() ? 0 : around.key();
+    // A call activity that did not wait for this has yet to end all else.
+    if (self.scopeKey() == 0) turn.then(new TerminateElement(around.key()));
+    else goOnWithout(self, around, turn);
+    return 0;
   }
 
-  /// A call activity that waited for this has ended all else; one that did not does so now.
-  private static void calledTerminated(long callerKey, Turn turn) {
-    boolean isEnding = turn.state().elements().get(callerKey).state() == ElementState.TERMINATING;
-    if (isEnding) terminated(callerKey, turn);
-    else turn.then(new TerminateElement(callerKey));
+  /// Something was terminated in a scope that lives on.
+  private static void goOnWithout(ElementInstance ended, ElementInstance scope, Turn turn) {
+    if (EarlyEnds.follow(ended, turn)) return;
+    if (ended.endedBy() >= 0) {
+      turn.then(new EnterEvent(scope.key(), ended.endedBy(), ended.endedWith()));
+      return;
+    }
+    boolean isCleared = scope.isInterrupted();
+    if (!isCleared && scope.element() instanceof MultiInstance) Loops.lose(ended, turn);
+    Scopes.goOn(scope.key(), turn);
+    // Only somebody who modifies an instance ends the last in a scope without anything instead.
+    // An ad-hoc sub-process waits for somebody to choose what is next.
+    boolean isLeft = scope.isActive() && scope.isEmpty() && !isCleared;
+    if (isLeft && !(scope.element() instanceof AdHocSubProcess))
+      turn.then(new TerminateElement(scope.key()));
+    else InclusiveJoin.lookAgain(scope.key(), turn);
   }
 
   /// Whether it is about to be terminated: an event has interrupted it, or its scope is being
@@ -368,7 +379,7 @@ public final class Elements {
 
   private static void resume(long key, Turn turn) {
     ElementInstance self = turn.state().elements().get(key);
-    if (self == null) return;
+    if (self == null || Runaways.release(self, turn)) return;
     if (self.state() == ElementState.TERMINATING) {
       if (self.scopeKey() == 0) ExecutionListeners.resumeCancel(self, turn);
       else TaskListeners.resume(self, turn);
@@ -400,13 +411,7 @@ public final class Elements {
 
   /// What comes before the listeners has been done if one of them was reached.
   private static void resumeEnd(ElementInstance self, Turn turn) {
-    var listeners = self.element().node().listeners();
-    int reached = self.listener();
-    // A migration may have left none of them.
-    boolean isReached =
-        reached == listeners.size()
-            || reached >= 0 && listeners.get(reached).kind() == JobKind.END_LISTENER;
-    if (!isReached) finish(self, Turn.nothing(), turn);
+    if (!ExecutionListeners.haveHeardEnd(self)) finish(self, Turn.nothing(), turn);
     else if (!ExecutionListeners.call(self, JobKind.END_LISTENER, 0, turn)) leave(self, turn);
   }
 
@@ -414,7 +419,8 @@ public final class Elements {
       io.skep.domain.expression.Expression mapping, ElementInstance self, Turn turn) {
     Evaluation evaluation = turn.evaluate(mapping, self.key());
     if (evaluation instanceof Evaluation.Value value && value.type() == ValueType.OBJECT) {
-      return JsonObject.ofCanonical(value.json());
+      JsonObject variables = JsonObject.ofCanonical(value.json());
+      return Sizes.fit(self, variables, turn) ? variables : null;
     }
     Incidents.raise(
         self,

@@ -12,6 +12,23 @@ import io.skep.domain.json.JsonObject;
 final class ExecutionListeners {
   private ExecutionListeners() {}
 
+  /// Whether somebody listens to the beginning of an element.
+  static boolean hearStart(Element element) {
+    var listeners = element.node().listeners();
+    for (int i = 0; i < listeners.size(); i++)
+      if (listeners.get(i).kind() == JobKind.START_LISTENER) return true;
+    return false;
+  }
+
+  /// Whether an instance has come as far as those who listen to its end.
+  static boolean haveHeardEnd(ElementInstance self) {
+    var listeners = self.element().node().listeners();
+    int reached = self.listener();
+    // A migration may have left none of them.
+    return reached == listeners.size()
+        || (reached >= 0 && listeners.get(reached).kind() == JobKind.END_LISTENER);
+  }
+
   /// Calls the first who is to know that an element begins.
   ///
   /// @return as from [#call]

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// Steps that a suspended process instance takes once it is resumed. Immutable; each addition
+/// Steps that a process instance takes once it may go on. Immutable; each addition
 /// shares what was there before.
 ///
 /// @param last the newest, `null` if there is none

@@ -9,28 +9,35 @@ package io.skep.domain.engine.element;
 /// @param items the items as JSON while some of them wait for their activity to begin at once, else
 ///   `null`
 /// @param nextAt where the item before the next one ends in that
-record Loop(int size, int started, int completed, boolean ends, byte[] items, int nextAt) {
+/// @param terminated how many activities were terminated while the others went on
+record Loop(int size, int started, int completed, boolean ends, byte[] items, int nextAt, int terminated) {
 
   static Loop of(int size, byte[] items) {
-    return new Loop(size, 0, 0, false, size == 0 ? null : items, 0);
+    return new Loop(size, 0, 0, false, size == 0 ? null : items, 0, 0);
   }
 
   Loop withStarted(int nextItemAt) {
     boolean isLast = started + 1 >= size;
-    return new Loop(size, started + 1, completed, ends, isLast ? null : items, nextItemAt);
+    return new Loop(size, started + 1, completed, ends, isLast ? null : items, nextItemAt, terminated);
   }
 
   Loop withCompleted(boolean last) {
-    return new Loop(size, started, completed + 1, ends || last, items, nextAt);
+    return new Loop(size, started, completed + 1, ends || last, items, nextAt, terminated);
+  }
+
+  Loop withTerminated() {
+    return new Loop(size, started, completed, ends, items, nextAt, terminated + 1);
   }
 
   long[] numbers() {
-    return new long[] {size, started, completed, ends ? 1 : 0, nextAt};
+    return terminated == 0
+        ? new long[] {size, started, completed, ends ? 1 : 0, nextAt}
+        : new long[] {size, started, completed, ends ? 1 : 0, nextAt, terminated};
   }
 
   /// @param stored as from [#numbers]
   static Loop of(long[] stored, byte[] items) {
     return new Loop(
-        (int) stored[0], (int) stored[1], (int) stored[2], stored[3] != 0, items, (int) stored[4]);
+        (int) stored[0], (int) stored[1], (int) stored[2], stored[3] != 0, items, (int) stored[4], stored.length > 5 ? (int) stored[5] : 0);
   }
 }

@@ -9,9 +9,11 @@ import io.skep.domain.engine.element.ElementEvent.Cause;
 import io.skep.domain.engine.element.ElementEvent.ElementActivating;
 import io.skep.domain.engine.element.ElementEvent.IterationEnding;
 import io.skep.domain.engine.element.ElementEvent.IterationStarted;
+import io.skep.domain.engine.element.ElementEvent.IterationTerminated;
 import io.skep.domain.engine.element.ElementEvent.LoopStarted;
 import io.skep.domain.engine.element.container.MultiInstance;
 import io.skep.domain.engine.element.event.Subscriptions;
+import io.skep.domain.engine.variable.Sizes;
 import io.skep.domain.engine.variable.VariableScope;
 import io.skep.domain.engine.variable.Variables;
 import io.skep.domain.json.Json;
@@ -67,6 +69,14 @@ public final class Loops {
     else if (state.items() == null) goOn(whole.key(), turn);
   }
 
+  /// An activity was terminated by itself, and the others go on.
+  static void lose(ElementInstance ended, Turn turn) {
+    if (!turn.hasLogic(3) || ExecutionListeners.haveHeardEnd(ended)) return;
+    // A whole that a modification has made counts nothing.
+    if (turn.state().elements().get(ended.scopeKey()).attachments().loop != null)
+      turn.append(new IterationTerminated(ended.scopeKey()));
+  }
+
   /// The list is read again each time: what has been added meanwhile is run as well.
   private static void startNextInSequence(
       ElementInstance self, MultiInstance loop, Loop state, Turn turn) {
@@ -99,10 +109,16 @@ public final class Loops {
     String counter = "loopCounter";
     if (!variables.has(counter))
       variables.append(counter, Integer.toString(index + 1).getBytes(ISO_8859_1));
-    if (!loop.resultVariable().isEmpty() && !variables.has(loop.resultVariable()))
+    if (keepsResult(loop, turn) && !variables.has(loop.resultVariable()))
       variables.append(loop.resultVariable(), Json.nullValue());
     Variables.setLocal(place.key(), place.processInstanceKey(), variables.build(), turn);
     Elements.begin(turn.state().elements().get(place.key()), turn);
+  }
+
+  /// Whether each activity has a variable of its own for its result.
+  private static boolean keepsResult(MultiInstance loop, Turn turn) {
+    return !loop.resultVariable().isEmpty()
+        && (turn.hasLogic(3) || loop.result().text().indexOf('.') < 0);
   }
 
   /// Leaves the whole.
@@ -156,7 +172,9 @@ public final class Loops {
           turn);
       return false;
     }
-    setResults(whole, loop, JsonArray.with(list, index, result), turn);
+    byte[] results = JsonArray.with(list, index, result);
+    if (!Sizes.fits(self, loop.results(), results, turn)) return false;
+    setResults(whole, loop, results, turn);
     return true;
   }
 
@@ -167,9 +185,9 @@ public final class Loops {
     int size = state.size();
     return new JsonObject.Builder()
         .append("numberOfInstances", number(size))
-        .append("numberOfActiveInstances", number(state.started() - completed))
+        .append("numberOfActiveInstances", number(state.started() - completed - state.terminated()))
         .append("numberOfCompletedInstances", number(completed))
-        .append("numberOfTerminatedInstances", number(0))
+        .append("numberOfTerminatedInstances", number(state.terminated()))
         .build();
   }
 

@@ -7,10 +7,8 @@ import io.skep.domain.engine.element.container.EventSubProcess;
 import io.skep.domain.engine.element.event.BoundaryEvent;
 import io.skep.domain.engine.element.event.ErrorDefinition;
 import io.skep.domain.engine.element.event.HandlerStartEvent;
-import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.variable.Variables;
 import io.skep.domain.json.JsonObject;
-import java.util.List;
 
 /// Enters events that have occurred while something else waited for them, and what such an event
 /// starts: an event sub-process, or the activity that undoes another.
@@ -43,7 +41,7 @@ final class Occurrences {
         event.type() == ElementType.START_EVENT ? Scopes.causeOfFirst(scope) : Cause.TOKEN;
     Place place = Elements.placeIn(scope, event, turn);
     turn.append(new ElementActivating(place, cause));
-    if (turn.hasLogic(2) && isHeard(event)) {
+    if (turn.hasLogic(2) && ExecutionListeners.hearStart(event)) {
       turn.append(new OccurrenceKept(place.key(), variables));
       Variables.setLocal(place.key(), place.processInstanceKey(), variables, turn);
       Elements.begin(turn.state().elements().get(place.key()), turn);
@@ -54,14 +52,6 @@ final class Occurrences {
     if (!(event instanceof HandlerStartEvent))
       Variables.setLocal(place.key(), place.processInstanceKey(), variables, turn);
     turn.then(new CompleteElement(place.key(), handedOn(event, variables)));
-  }
-
-  /// Whether somebody listens to its beginning.
-  private static boolean isHeard(Element event) {
-    List<Listener> listeners = event.node().listeners();
-    for (int i = 0; i < listeners.size(); i++)
-      if (listeners.get(i).kind() == JobKind.START_LISTENER) return true;
-    return false;
   }
 
   /// Those who listen to the beginning of an event that has occurred have been told.

@@ -116,6 +116,9 @@ public final class Scopes {
       AdHoc.cleared(scope, adHoc, event, variables, turn);
     else if (scope.definition().model().element(event).endsScope())
       turn.then(new CompleteElement(scopeKey, Turn.nothing()));
+    // Where nothing can come before the start event there is no token for it.
+    else if (scope.definition().model().element(event).type() == ElementType.START_EVENT
+        && !isCounted(scope.element())) turn.then(new EnterEvent(scopeKey, event, variables));
     else occur(scopeKey, event, variables, turn);
   }
 

@@ -40,6 +40,7 @@ public final class Calls {
         activity.givesAll()
             ? Variables.visible(self.key(), List.of(), turn)
             : Variables.local(self.key(), List.of(), turn);
+    turn.made(variables.text().length);
     Elements.call(self, called, variables, details, turn);
   }
 

@@ -12,6 +12,8 @@ import io.skep.domain.engine.element.ElementEvent.StepHeld;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.Part;
 import io.skep.domain.engine.element.PartKind;
+import io.skep.domain.engine.element.Steps;
+import io.skep.domain.engine.element.task.NativeUserTask;
 import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
@@ -20,9 +22,10 @@ import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
 import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.usertask.UserTaskCommand;
+import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 
 /// Keeps commands from suspended process instances: steps wait until the instance is resumed, and
-/// what clients ask is refused, but for setting variables, cancelling and resuming. To be asked
+/// what clients ask is refused, but for setting variables outside of user tasks, cancelling and resuming. To be asked
 /// only if an instance is suspended.
 ///
 /// Elements can always be terminated, so that an instance can be cancelled, and so that a call
@@ -39,11 +42,8 @@ public final class SuspensionGate {
         if (root != null && root.key() == key) Suspensions.end(root, turn).forEach(turn::then);
         yield false;
       }
-      case ElementCommand step -> holds(step, elementOf(step), turn);
-      case CheckCondition(long key) ->
-          holds(command, holderOf(PartKind.CONDITION, key, turn), turn);
-      case ContinueTask(long key, _) -> holds(command, key, turn);
-      case ContinueAdHoc(long key, _) -> holds(command, key, turn);
+      case ElementCommand _, CheckCondition _, ContinueTask _, ContinueAdHoc _ ->
+          holds(command, Steps.elementOf(command, turn), turn);
       case CompleteJob(long key, _) -> refusesJob(key, turn);
       case CompleteJobWithResult complete -> refusesJob(complete.jobKey(), turn);
       case FailJob fail -> refusesJob(fail.jobKey(), turn);
@@ -53,6 +53,8 @@ public final class SuspensionGate {
       case UpdateJob both -> refusesJob(both.jobKey(), turn);
       case UserTaskCommand asked ->
           refuses(holderOf(PartKind.USER_TASK, asked.userTaskKey(), turn), turn);
+      case SetVariables(long key, _, _) ->
+          turn.hasLogic(3) && isUserTask(key, turn) && refuses(key, turn);
       case ResolveIncident(long key) -> refuses(holderOf(PartKind.INCIDENT, key, turn), turn);
       case ActivateActivities asked -> refuses(asked.elementInstanceKey(), turn);
       case ModifyProcessInstance modify -> refuses(modify.processInstanceKey(), turn);
@@ -61,18 +63,9 @@ public final class SuspensionGate {
     };
   }
 
-  /// The element instance that a step is about; 0 if it may always be taken.
-  private static long elementOf(ElementCommand step) {
-    return switch (step) {
-      case ActivateElement(long scopeKey, _, _) -> scopeKey;
-      case EnterEvent(long scopeKey, _, _) -> scopeKey;
-      case EnterElement enter -> enter.scopeKey();
-      case CompleteElement(long key, _) -> key;
-      case ResumeElement(long key) -> key;
-      case ContinueListeners(long key, _) -> key;
-      case ContinueLoop(long key) -> key;
-      case TerminateElement _, ContinueFollowUps _ -> 0;
-    };
+  private static boolean isUserTask(long key, Turn turn) {
+    ElementInstance instance = turn.state().elements().get(key);
+    return instance != null && instance.element() instanceof NativeUserTask;
   }
 
   private static long holderOf(PartKind kind, long key, Turn turn) {

@@ -61,6 +61,11 @@ public final class VariableScope extends Row {
     return members == null ? document.value(i) : members.value(i);
   }
 
+  /// How many bytes a value has.
+  public int length(int i) {
+    return members == null ? document.length(i) : members.value(i).length;
+  }
+
   /// Whether a variable has the value of a document's member.
   boolean hasValue(int i, JsonObject of, int member) {
     return members == null

@@ -1,6 +1,8 @@
 package io.skep.domain.engine.variable;
 
 import io.skep.domain.engine.element.ElementEvent;
+import io.skep.domain.engine.element.ElementInstance;
+import io.skep.domain.engine.element.ElementInstanceTable;
 import io.skep.domain.engine.store.Aggregate;
 import io.skep.domain.engine.store.Aggregates;
 import io.skep.domain.engine.store.Journal;
@@ -8,14 +10,18 @@ import io.skep.domain.engine.store.StateReader;
 import io.skep.domain.engine.store.StateWriter;
 import io.skep.domain.engine.store.Table;
 import io.skep.domain.engine.variable.VariableEvent.*;
+import io.skep.domain.json.JsonObject;
 
 /// The variables of each scope that has any, by the key of its element instance. Only
 /// [io.skep.domain.engine.State#apply] calls apply.
 public final class VariableTable {
   private final Aggregates aggregates;
+  private final ElementInstanceTable elements;
   private final Table<VariableScope> rows;
+  private final SharedValues shared = new SharedValues();
 
-  public VariableTable(Journal journal, Aggregates aggregates) {
+  public VariableTable(Journal journal, Aggregates aggregates, ElementInstanceTable elements) {
+    this.elements = elements;
     this.aggregates = aggregates;
     rows = new Table<>(journal, aggregates);
   }
@@ -37,7 +43,11 @@ public final class VariableTable {
           Aggregate owner = aggregates.ofInstance(created.processInstanceKey());
           rows.insert(scopeKey, owner, new VariableScope());
         }
-        rows.edit(scopeKey).add(created.key(), created.document(), created.member());
+        VariableScope scope = rows.edit(scopeKey);
+        JsonObject document = created.document();
+        if (document.length(created.member()) >= SharedValues.MIN_BYTES && isCalled(scopeKey))
+          scope.add(created.key(), created.name(), shared.of(document, created.member()));
+        else scope.add(created.key(), document, created.member());
       }
       case VariableUpdated updated -> {
         VariableScope scope = rows.edit(updated.scopeKey());
@@ -45,6 +55,12 @@ public final class VariableTable {
       }
       case VariablesSet _ -> {}
     }
+  }
+
+  private boolean isCalled(long scopeKey) {
+    // The first variables of an instance come before it.
+    ElementInstance instance = elements.get(scopeKey);
+    return instance != null && instance.callerKey() != 0;
   }
 
   /// Variables end with their scope.

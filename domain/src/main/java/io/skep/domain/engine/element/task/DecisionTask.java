@@ -14,6 +14,7 @@ import io.skep.domain.engine.element.Node;
 import io.skep.domain.engine.element.event.Subscriptions;
 import io.skep.domain.engine.incident.IncidentType;
 import io.skep.domain.engine.incident.Incidents;
+import io.skep.domain.engine.variable.Sizes;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
@@ -54,6 +55,7 @@ public record DecisionTask(
       Incidents.raise(self, IncidentType.DECISION_EVALUATION_ERROR, result.failureMessage(), turn);
       return;
     }
+    if (!Sizes.fits(self, resultVariable, result.output(), turn)) return;
     if (!Subscriptions.open(self, turn)) return;
     Elements.activated(self, turn);
     var variables = JsonObject.of(List.of(resultVariable), List.of(result.output()));

@@ -8,6 +8,7 @@ import io.skep.domain.engine.element.Elements;
 import io.skep.domain.engine.element.Extraction;
 import io.skep.domain.engine.element.Node;
 import io.skep.domain.engine.element.event.Subscriptions;
+import io.skep.domain.engine.variable.Sizes;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
@@ -21,7 +22,8 @@ public record ScriptTask(Node node, Expression script, String resultVariable) im
   @Override
   public void enter(ElementInstance self, Turn turn) {
     byte[] value = Extraction.any(self, script, turn);
-    if (value == null || !Subscriptions.open(self, turn)) return;
+    if (value == null || !Sizes.fits(self, resultVariable, value, turn)) return;
+    if (!Subscriptions.open(self, turn)) return;
     Elements.activated(self, turn);
     var result = JsonObject.of(List.of(resultVariable), List.of(value));
     turn.then(new CompleteElement(self.key(), result));

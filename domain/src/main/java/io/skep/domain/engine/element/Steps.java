@@ -1,0 +1,49 @@
+package io.skep.domain.engine.element;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.condition.ConditionCommand.CheckCondition;
+import io.skep.domain.engine.element.AdHocCommand.ContinueAdHoc;
+import io.skep.domain.engine.element.ElementCommand.ActivateElement;
+import io.skep.domain.engine.element.ElementCommand.CompleteElement;
+import io.skep.domain.engine.element.ElementCommand.ContinueFollowUps;
+import io.skep.domain.engine.element.ElementCommand.ContinueListeners;
+import io.skep.domain.engine.element.ElementCommand.ContinueLoop;
+import io.skep.domain.engine.element.ElementCommand.EnterElement;
+import io.skep.domain.engine.element.ElementCommand.EnterEvent;
+import io.skep.domain.engine.element.ElementCommand.ResumeElement;
+import io.skep.domain.engine.element.ElementCommand.TerminateElement;
+import io.skep.domain.engine.usertask.TaskListenerCommand.ContinueTask;
+
+/// Whose steps follow-ups are.
+public final class Steps {
+  private Steps() {}
+
+  /// The element instance that a step is about, 0 if there is none or the command is no step.
+  public static long elementOf(Command command, Turn turn) {
+    return switch (command) {
+      case ElementCommand step -> elementOf(step);
+      case CheckCondition(long key) -> {
+        Part condition = turn.state().elements().parts(PartKind.CONDITION).get(key);
+        yield condition == null ? 0 : condition.elementInstanceKey();
+      }
+      case ContinueTask(long key, _) -> key;
+      case ContinueAdHoc(long key, _) -> key;
+      default -> 0;
+    };
+  }
+
+  private static long elementOf(ElementCommand step) {
+    return switch (step) {
+      case ActivateElement(long scopeKey, _, _) -> scopeKey;
+      case EnterEvent(long scopeKey, _, _) -> scopeKey;
+      case EnterElement enter -> enter.scopeKey();
+      case CompleteElement(long key, _) -> key;
+      case TerminateElement(long key) -> key;
+      case ResumeElement(long key) -> key;
+      case ContinueListeners(long key, _) -> key;
+      case ContinueLoop(long key) -> key;
+      case ContinueFollowUps _ -> 0;
+    };
+  }
+}
