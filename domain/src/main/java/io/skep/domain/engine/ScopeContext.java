@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.variable.VariableScope;
 import io.skep.domain.expression.EvaluationContext;
+import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import java.util.SplittableRandom;
 
@@ -87,9 +88,18 @@ final class ScopeContext implements EvaluationContext {
     if (processInstanceKey == 0 && clusterVariables == null) return null;
     var about = new JsonObject.Builder();
     if (processInstanceKey != 0)
-      about.append(
-          "processInstance", ("{\"key\":" + processInstanceKey + "}").getBytes(ISO_8859_1));
+      about.append("processInstance", describe(processInstanceKey, instance));
     if (clusterVariables != null) about.append("vars", clusterVariables);
+    return about.build().text();
+  }
+
+  /// @param instance `null` if it is not there yet
+  private byte[] describe(long key, ElementInstance instance) {
+    var about = new JsonObject.Builder().append("key", Long.toString(key).getBytes(ISO_8859_1));
+    if (instance != null && hasLogic(3)) {
+      String businessId = instance.details().businessId();
+      about.append("businessId", businessId.isEmpty() ? Json.nullValue() : Json.quote(businessId));
+    }
     return about.build().text();
   }
 

@@ -63,7 +63,8 @@ interface ActivityDrawing {
 
   /// A task that gives a variable the value of an expression.
   default ModelBuilder script(String id, Expression script, String variable) {
-    return pen().next(id, ElementType.SCRIPT_TASK, (_, node, _) -> new ScriptTask(node, script, variable));
+    return pen()
+        .next(id, ElementType.SCRIPT_TASK, (_, node, _) -> new ScriptTask(node, script, variable));
   }
 
   /// A task that passes on.

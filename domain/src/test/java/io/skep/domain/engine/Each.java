@@ -51,7 +51,7 @@ public record Each(
             item,
             results,
             result,
-            result == null ? "" : result.text(),
+            result == null ? "" : result.text().split("\\.", -1)[0],
             completion);
   }
 }

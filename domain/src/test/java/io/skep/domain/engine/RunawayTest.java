@@ -196,7 +196,8 @@ class RunawayTest {
     settle();
 
     // then
-    assertStopped(instance, "element instances and tokens without waiting, and was stopped at 'again'");
+    assertStopped(
+        instance, "element instances and tokens without waiting, and was stopped at 'again'");
     assertCancels(instance);
   }
 

@@ -50,8 +50,11 @@ public final class StateInvariants {
   public static void check(State state, boolean lossless) {
     // An instance that is suspended or stopped has steps left that it does not take.
     boolean isAtRest =
-        lossless && state.backlog().isEmpty() && state.elements().suspended().isEmpty()
-            && Arrays.stream(state.elements().sortedKeys()).noneMatch(key -> state.elements().get(key).isStopped());
+        lossless
+            && state.backlog().isEmpty()
+            && state.elements().suspended().isEmpty()
+            && Arrays.stream(state.elements().sortedKeys())
+                .noneMatch(key -> state.elements().get(key).isStopped());
     new ElementInvariants(state.elements(), isAtRest).check();
     new StateInvariants(state).checkRows();
   }

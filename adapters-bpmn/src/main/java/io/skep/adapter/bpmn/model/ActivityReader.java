@@ -16,7 +16,9 @@ import java.util.regex.Pattern;
 
 /// Reads what makes activities run several times, or run another process.
 final class ActivityReader {
-  private static final Pattern NAME = Pattern.compile("=\\s*([a-zA-Z_][a-zA-Z0-9_]*)\\s*");
+  /// A variable, or a member of one; `camunda.` tells about the instance and is none.
+  private static final Pattern NAME =
+      Pattern.compile("=\\s*(?!camunda\\s*\\.)([a-zA-Z_]\\w*)(?:\\s*\\.\\s*[a-zA-Z_]\\w*)*+\\s*");
 
   private final Expressions expressions;
 

@@ -10,6 +10,8 @@ import io.skep.domain.engine.element.container.MultiInstance;
 import io.skep.domain.engine.element.container.SubProcess;
 import io.skep.domain.engine.element.task.CallActivity;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ActivityReaderTest {
 
@@ -47,6 +49,31 @@ class ActivityReaderTest {
     assertEquals("many", one.id());
     assertEquals(whole.index(), one.node().scope());
     assertEquals(one.index(), elements.get(one.startEvent()).node().scope());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"result.total,result", "a . b.c,a", "a.b + 1,''", "camunda.processInstance.key,''"})
+  void shouldReadTheVariableWhoseMemberIsCollected(String outputElement, String variable) {
+    // when
+    var elements =
+        Files.process(
+                withElements(
+                    """
+                    <bpmn:startEvent id="start" />
+                    <bpmn:task id="many">
+                      <bpmn:multiInstanceLoopCharacteristics>
+                        <bpmn:extensionElements>
+                          <zeebe:loopCharacteristics inputCollection="=items"
+                            outputCollection="all" outputElement="=%s" />
+                        </bpmn:extensionElements>
+                      </bpmn:multiInstanceLoopCharacteristics>
+                    </bpmn:task>
+                    """
+                        .formatted(outputElement)))
+            .elements();
+
+    // then
+    assertEquals(variable, assertInstanceOf(MultiInstance.class, elements.get(2)).resultVariable());
   }
 
   @Test

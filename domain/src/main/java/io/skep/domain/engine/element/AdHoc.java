@@ -101,8 +101,8 @@ public final class AdHoc {
         .formatted(id, adHoc.id());
   }
 
-  /// The activity with an id if it can be chosen, else `null`: nothing leads to it, and it undoes no
-  /// other.
+  /// The activity with an id if it can be chosen, else `null`: nothing leads to it, and it undoes
+  /// no other.
   static Element findFirst(ElementInstance self, String id, Turn turn) {
     Element activity = find(self, id);
     if (activity == null || !turn.hasLogic(3)) return activity;

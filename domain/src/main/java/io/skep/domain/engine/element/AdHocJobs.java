@@ -18,7 +18,7 @@ public final class AdHocJobs {
     if (result.done() && !result.activities().isEmpty())
       return "it cannot begin activities of an ad-hoc sub-process that is done";
     for (Activity activity : result.activities())
-      if (AdHoc.find(whole, activity.elementId()) == null)
+      if (AdHoc.findFirst(whole, activity.elementId(), turn) == null)
         return "there is no element '%s' that can be activated in ad-hoc sub-process '%s'"
             .formatted(activity.elementId(), whole.element().id());
     return null;

@@ -47,14 +47,17 @@ public record Extent(long elements, long bytes) {
     long bytes = 0;
     for (int i = 0; i < variables.size(); i++) {
       int length = variables.length(i);
-      boolean isCopy = length >= SharedValues.MIN_BYTES && isLikeCallers(instance, variables.name(i), length, state);
+      boolean isCopy =
+          length >= SharedValues.MIN_BYTES
+              && isLikeCallers(instance, variables.name(i), length, state);
       bytes += isCopy ? length / SHARE_OF_CALLED : length;
     }
     return bytes;
   }
 
   /// Whether the caller sees a variable of that name and length: to compare values would take long.
-  private static boolean isLikeCallers(ElementInstance called, String name, int length, State state) {
+  private static boolean isLikeCallers(
+      ElementInstance called, String name, int length, State state) {
     for (long key = called.callerKey(); key != 0; key = state.elements().get(key).scopeKey()) {
       VariableScope variables = state.variables().get(key);
       int at = variables == null ? -1 : variables.indexOf(name);

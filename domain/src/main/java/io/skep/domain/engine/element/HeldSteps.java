@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// Steps that a process instance takes once it may go on. Immutable; each addition
-/// shares what was there before.
+/// Steps that a process instance takes once it may go on. Immutable; each addition shares what was
+/// there before.
 ///
 /// @param last the newest, `null` if there is none
 /// @param before those that came earlier, `null` if there is none

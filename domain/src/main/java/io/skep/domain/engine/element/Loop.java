@@ -10,7 +10,8 @@ package io.skep.domain.engine.element;
 ///   `null`
 /// @param nextAt where the item before the next one ends in that
 /// @param terminated how many activities were terminated while the others went on
-record Loop(int size, int started, int completed, boolean ends, byte[] items, int nextAt, int terminated) {
+record Loop(
+    int size, int started, int completed, boolean ends, byte[] items, int nextAt, int terminated) {
 
   static Loop of(int size, byte[] items) {
     return new Loop(size, 0, 0, false, size == 0 ? null : items, 0, 0);
@@ -18,7 +19,8 @@ record Loop(int size, int started, int completed, boolean ends, byte[] items, in
 
   Loop withStarted(int nextItemAt) {
     boolean isLast = started + 1 >= size;
-    return new Loop(size, started + 1, completed, ends, isLast ? null : items, nextItemAt, terminated);
+    return new Loop(
+        size, started + 1, completed, ends, isLast ? null : items, nextItemAt, terminated);
   }
 
   Loop withCompleted(boolean last) {
@@ -38,6 +40,12 @@ record Loop(int size, int started, int completed, boolean ends, byte[] items, in
   /// @param stored as from [#numbers]
   static Loop of(long[] stored, byte[] items) {
     return new Loop(
-        (int) stored[0], (int) stored[1], (int) stored[2], stored[3] != 0, items, (int) stored[4], stored.length > 5 ? (int) stored[5] : 0);
+        (int) stored[0],
+        (int) stored[1],
+        (int) stored[2],
+        stored[3] != 0,
+        items,
+        (int) stored[4],
+        stored.length > 5 ? (int) stored[5] : 0);
   }
 }

@@ -62,7 +62,8 @@ final class Runaways {
       Extent extent = Extent.of(root.key(), steps, turn.state());
       String excess = excess(effort, extent);
       if (excess == null || steps.isEmpty()) {
-        turn.append(new EffortCounted(root.key(), excess == null ? effort.measured(extent) : effort));
+        turn.append(
+            new EffortCounted(root.key(), excess == null ? effort.measured(extent) : effort));
         return false;
       }
       Incidents.raise(root, IncidentType.UNKNOWN, describe(excess, steps.getLast(), turn), turn);

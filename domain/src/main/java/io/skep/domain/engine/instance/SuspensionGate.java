@@ -25,8 +25,8 @@ import io.skep.domain.engine.usertask.UserTaskCommand;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 
 /// Keeps commands from suspended process instances: steps wait until the instance is resumed, and
-/// what clients ask is refused, but for setting variables outside of user tasks, cancelling and resuming. To be asked
-/// only if an instance is suspended.
+/// what clients ask is refused, but for setting variables outside of user tasks, cancelling and
+/// resuming. To be asked only if an instance is suspended.
 ///
 /// Elements can always be terminated, so that an instance can be cancelled, and so that a call
 /// activity ends whose process, which is not suspended, throws an error.

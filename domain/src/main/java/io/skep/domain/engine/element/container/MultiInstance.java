@@ -17,7 +17,8 @@ import java.util.List;
 /// @param item the name under which each activity knows its item, empty if it does not
 /// @param results the name under which the results are collected, empty if they are not
 /// @param result gives the result of one activity, `null` if results are not collected
-/// @param resultVariable the name that the result is read from, empty if it is not just a name
+/// @param resultVariable the variable that is the result or has it as a member, empty if there is
+///   none
 /// @param completion whether all that is left ends, looked at when an activity ends; `null` if
 ///   never
 public record MultiInstance(

@@ -30,7 +30,7 @@ public record Catcher(ElementInstance thrower, ElementInstance holder, int event
     ElementInstance below = null;
     for (ElementInstance at = from; at != null; below = at, at = around(at, turn)) {
       Catcher ofAnyCode = null;
-      for (int event : eventsOf(at, below)) {
+      for (int event : eventsOf(at, below, turn)) {
         ThrownDefinition caught = caughtBy(event, at, kind);
         if (caught == null) continue;
         if (caught.code().equals(code)) return new Catcher(from, at, event);
@@ -73,7 +73,7 @@ public record Catcher(ElementInstance thrower, ElementInstance holder, int event
     var codes = new ArrayList<String>();
     ElementInstance below = null;
     for (ElementInstance at = from; at != null; below = at, at = around(at, turn)) {
-      for (int event : eventsOf(at, below)) {
+      for (int event : eventsOf(at, below, turn)) {
         ThrownDefinition caught = caughtBy(event, at, ErrorDefinition.class);
         if (caught != null && !codes.contains(caught.code())) codes.add(caught.code());
       }
@@ -81,17 +81,19 @@ public record Catcher(ElementInstance thrower, ElementInstance holder, int event
     return codes;
   }
 
-  /// What comes out of an event sub-process is not for those beside it: they might go on for ever
-  /// throwing things to each other.
+  /// What comes out of an event sub-process is for those beside it, but not for itself: so it can
+  /// pass on what it has caught.
   ///
   /// @param below through which the search came here, `null` if it begins here
-  private static List<Integer> eventsOf(ElementInstance at, ElementInstance below) {
+  private static List<Integer> eventsOf(ElementInstance at, ElementInstance below, Turn turn) {
     List<Integer> onItsEdge = at.element().node().boundaryEvents();
     if (below == null
-        || below.element() instanceof EventSubProcess
+        || (below.element() instanceof EventSubProcess && !turn.hasLogic(3))
         || !(at.element() instanceof Container scope)
         || scope.handlers().isEmpty()) return onItsEdge;
     var events = new ArrayList<Integer>(scope.handlers());
+    if (below.element() instanceof EventSubProcess own)
+      events.removeIf(start -> start == own.startEvent());
     events.addAll(onItsEdge);
     return events;
   }

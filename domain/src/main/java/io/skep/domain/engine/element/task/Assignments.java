@@ -12,6 +12,7 @@ import io.skep.domain.engine.incident.Incidents;
 import io.skep.domain.engine.usertask.UserTaskDetails;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.StaticText;
 import io.skep.domain.expression.ValueType;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonArray;
@@ -43,9 +44,9 @@ final class Assignments {
 
   /// All that there is to know of a task, `null` if it is stopped.
   UserTaskDetails details(Assignment assignment) {
-    String assignee = text(assignment.assignee());
-    String groups = names(assignment.candidateGroups());
-    String users = names(assignment.candidateUsers());
+    String assignee = assignee(assignment.assignee());
+    String groups = candidates(assignment.candidateGroups());
+    String users = candidates(assignment.candidateUsers());
     String dueDate = date(assignment.dueDate());
     String followUpDate = date(assignment.followUpDate());
     int priority = priority(assignment.priority());
@@ -63,6 +64,31 @@ final class Assignments {
         formKey,
         orEmpty(external),
         priority);
+  }
+
+  private String assignee(Expression expression) {
+    if (!turn.hasLogic(3) || expression instanceof StaticText) return text(expression);
+    byte[] text = optional(expression, ValueType.STRING);
+    return text == null ? null : Json.unquote(text);
+  }
+
+  private String candidates(Expression expression) {
+    if (!turn.hasLogic(3)) return names(expression);
+    byte[] list = optional(expression, ValueType.ARRAY);
+    return list == null ? null : names(expression, list);
+  }
+
+  /// A value as JSON. Null and an empty text say that there is none.
+  private byte[] optional(Expression expression, ValueType expected) {
+    if (expression == null || stopped) return null;
+    Evaluation evaluation = turn.evaluate(expression, self.key());
+    if (evaluation instanceof Evaluation.Value value) {
+      if (value.type() == expected) return value.json();
+      boolean isEmpty = value.type() == ValueType.STRING && Json.unquote(value.json()).isEmpty();
+      if (value.isNull() || isEmpty) return null;
+    }
+    stop(Incidents.describe(expression, evaluation, expected));
+    return null;
   }
 
   private static String orEmpty(String text) {
@@ -117,6 +143,10 @@ final class Assignments {
       stopped = true;
       return null;
     }
+    return names(expression, list);
+  }
+
+  private String names(Expression expression, byte[] list) {
     if (JsonArray.texts(list) != null) return new String(list, UTF_8);
     return stop(
         "Expected result of the expression '%s' to be a list of strings, but it is %s."

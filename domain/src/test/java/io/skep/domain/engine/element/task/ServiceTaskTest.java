@@ -134,7 +134,7 @@ class ServiceTaskTest {
 
     // then
     assertEquals(
-        "{\"about\":{\"processInstance\":{\"key\":%d}}}"
+        "{\"about\":{\"processInstance\":{\"key\":%d,\"businessId\":null}}}"
             .formatted(partition.element("order").key()),
         partition.variables(partition.element("work").key()));
 
