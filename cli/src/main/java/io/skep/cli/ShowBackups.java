@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "backups",
-    description = "Lists the backups of the cluster, or shows one with its partitions.")
+    description = "Lists the backups of the cluster, or shows, checks or deletes one.")
 final class ShowBackups implements Runnable {
   @Parameters(arity = "0..1", paramLabel = "ID", description = "Of the backup to be shown")
   private Long id;
@@ -17,12 +17,20 @@ final class ShowBackups implements Runnable {
   @Option(names = "--delete", description = "Deletes the backup instead")
   private boolean delete;
 
+  @Option(
+      names = "--check",
+      description = "Reads all files of the backup first, and compares lengths and checksums")
+  private boolean check;
+
   @Mixin private Monitoring monitoring;
   @Mixin private Output output;
 
   @Override
   public void run() {
+    if (delete && check)
+      throw new Problem.Misuse("Expected either --check or --delete, but there are both");
     if (delete) delete();
+    else if (check) check();
     else if (id == null) list(monitoring.send("GET", "/backups", null));
     else show(monitoring.send("GET", "/backups/" + id, null), output);
   }
@@ -32,6 +40,12 @@ final class ShowBackups implements Runnable {
       throw new Problem.Misuse("Expected the id of the backup to be deleted, but there is none");
     JsonNode answer = monitoring.send("DELETE", "/backups/" + id, null);
     if (!output.tookJson(answer)) output.say("Deleted backup %d", id);
+  }
+
+  private void check() {
+    if (id == null)
+      throw new Problem.Misuse("Expected the id of the backup to be checked, but there is none");
+    showComplete(monitoring.send("POST", "/backups/" + id + "/check", null), output);
   }
 
   private void list(JsonNode backups) {
@@ -56,8 +70,18 @@ final class ShowBackups implements Runnable {
     return bytes;
   }
 
+  /// Shows a backup, and fails unless it can be restored.
+  static void showComplete(JsonNode backup, Output output) {
+    show(backup, output);
+    String state = backup.path("state").asText();
+    if (!state.equals("COMPLETED"))
+      throw new Problem(
+          "Expected backup %s to be complete, but it is %s"
+              .formatted(backup.path("backupId").asText(), state));
+  }
+
   /// Its partitions, and what is wrong with it.
-  static void show(JsonNode backup, Output output) {
+  private static void show(JsonNode backup, Output output) {
     if (output.tookJson(backup)) return;
     output.say("Backup %s: %s", backup.path("backupId").asText(), backup.path("state").asText());
     var table = new Table("PARTITION", "STATE", "BYTES", "NEW", "BROKER", "TAKEN", "PROBLEM");

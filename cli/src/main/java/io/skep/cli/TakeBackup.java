@@ -33,12 +33,7 @@ final class TakeBackup implements Runnable {
       if (!output.tookJson(begun)) output.say("Backup %d has begun", backupId);
       return;
     }
-    JsonNode backup = await(backupId);
-    ShowBackups.show(backup, output);
-    if (!backup.path("state").asText().equals("COMPLETED"))
-      throw new Problem(
-          "Expected backup %d to be complete, but it is %s"
-              .formatted(backupId, backup.path("state").asText()));
+    ShowBackups.showComplete(await(backupId), output);
   }
 
   private JsonNode await(long backupId) {

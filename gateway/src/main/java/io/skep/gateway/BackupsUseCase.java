@@ -201,6 +201,15 @@ final class BackupsUseCase implements Backups {
     return later(() -> report(existing(backupId)));
   }
 
+  @Override
+  public CompletionStage<BackupReport> check(long backupId) {
+    return later(
+        () -> {
+          store.check(backupId);
+          return report(existing(backupId));
+        });
+  }
+
   private Backup existing(long backupId) throws IOException {
     Backup backup = store.find(backupId);
     if (backup != null) return backup;

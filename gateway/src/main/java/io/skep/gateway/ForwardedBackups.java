@@ -21,6 +21,9 @@ final class ForwardedBackups implements Backups {
   /// A store may be slow, and a partition without a leader for a while.
   private static final long TIMEOUT_MS = 30_000;
 
+  /// A check reads the whole backup.
+  private static final long CHECK_TIMEOUT_MS = 30 * 60_000;
+
   private final CommandGateway gateway;
 
   @Inject
@@ -55,13 +58,19 @@ final class ForwardedBackups implements Backups {
   }
 
   @Override
+  public CompletionStage<BackupReport> check(long backupId) {
+    return ask(Wish.CHECK, backupId).thenApply(List::getFirst);
+  }
+
+  @Override
   public CompletionStage<Void> delete(long backupId) {
     return ask(Wish.DELETE, backupId).thenApply(_ -> null);
   }
 
   private CompletionStage<List<BackupReport>> ask(Wish wish, long backupId) {
     var answer = new CompletableFuture<Reply>();
-    gateway.send(new ManageBackups(wish, backupId), TIMEOUT_MS, answer::complete);
+    long timeoutMs = wish == Wish.CHECK ? CHECK_TIMEOUT_MS : TIMEOUT_MS;
+    gateway.send(new ManageBackups(wish, backupId), timeoutMs, answer::complete);
     return answer.thenApply(ForwardedBackups::read);
   }
 

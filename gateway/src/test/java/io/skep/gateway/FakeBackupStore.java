@@ -46,7 +46,12 @@ final class FakeBackupStore implements BackupStore {
   }
 
   @Override
-  public void store(long backupId, int partitionId, long position, Source source) {
+  public boolean store(long backupId, int partitionId, long base, long position, Source source) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void check(long backupId) {
     throw new UnsupportedOperationException();
   }
 

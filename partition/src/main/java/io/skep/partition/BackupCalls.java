@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
-/// Has backups taken, shown and deleted for gateways, which have no store.
+/// Has backups taken, shown, checked and deleted for gateways, which have no store.
 final class BackupCalls {
   private final Optional<Provider<Backups>> backups;
 
@@ -39,6 +39,7 @@ final class BackupCalls {
     return switch (command.wish()) {
       case LIST -> backups.all();
       case FIND -> backups.find(id).thenApply(List::of);
+      case CHECK -> backups.check(id).thenApply(List::of);
       case TAKE -> backups.take(id).thenApply(_ -> List.of());
       case DELETE -> backups.delete(id).thenApply(_ -> List.of());
     };

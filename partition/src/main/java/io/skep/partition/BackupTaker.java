@@ -11,6 +11,7 @@ import java.util.Optional;
 /// Stores what a partition holds as of the marks in its log, where this broker leads it.
 final class BackupTaker {
   private final int partitionId;
+  private final long base;
   private final Optional<BackupStore> store;
   private final RecordSink records;
   private final OperatorLog log;
@@ -18,8 +19,9 @@ final class BackupTaker {
   /// The last backup that was marked. Of the thread that applies entries.
   private long marked;
 
-  BackupTaker(int partitionId, PartitionEnvironment environment) {
-    this.partitionId = partitionId;
+  BackupTaker(PartitionOrigin origin, PartitionEnvironment environment) {
+    this.partitionId = origin.partitionId();
+    this.base = origin.base();
     this.store = environment.backups();
     this.records = environment.records();
     this.log = environment.log();
@@ -64,8 +66,13 @@ final class BackupTaker {
     try {
       PartitionCopy.Addition recordFiles =
           directory -> records.copy(partitionId, position, directory);
-      store.get().store(backupId, partitionId, position, () -> partition.copy(index, recordFiles));
-      log.info("Partition %d is in backup %d".formatted(partitionId, backupId));
+      BackupStore.Source source = () -> partition.copy(index, recordFiles);
+      if (store.get().store(backupId, partitionId, base, position, source))
+        log.info("Partition %d is in backup %d".formatted(partitionId, backupId));
+      else
+        log.info(
+            "Partition %d is no part of backup %d: it was added since, or this broker's store has no such backup"
+                .formatted(partitionId, backupId));
     } catch (IOException | RuntimeException e) {
       log.error("Expected partition %d to be in backup %d".formatted(partitionId, backupId), e);
     }

@@ -89,7 +89,7 @@ final class PartitionReplica implements Replica {
             jobWaiters::jobsAvailable);
     this.dueTrigger = new DueTrigger(clock, environment.scheduler(), this::propose);
     this.mailSender = new MailSender(partitionId, environment, this::propose);
-    this.backups = new BackupTaker(partitionId, environment);
+    this.backups = new BackupTaker(origin, environment);
     this.observer = new EngineObserver(partitionId, environment.metrics());
     this.deferred = new DeferredRequests(partitionId, environment.clock());
     this.turns = new EngineTurns(origin, environment);

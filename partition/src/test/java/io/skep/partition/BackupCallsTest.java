@@ -51,6 +51,12 @@ class BackupCallsTest {
         }
 
         @Override
+        public CompletionStage<BackupReport> check(long backupId) {
+          calls.add("check " + backupId);
+          return find(backupId);
+        }
+
+        @Override
         public CompletionStage<Void> delete(long backupId) {
           calls.add("delete " + backupId);
           return CompletableFuture.completedStage(null);
@@ -78,5 +84,11 @@ class BackupCallsTest {
 
     assertEquals("NOT_FOUND", answer.refusal());
     assertEquals("there is none", answer.message());
+  }
+
+  @Test
+  void shouldHaveABackupChecked() {
+    assertEquals(7, ask(Wish.CHECK, 7).backups().getFirst().id());
+    assertEquals(List.of("check 7"), calls);
   }
 }

@@ -29,7 +29,7 @@ final class BackupPages {
 
   /// The second name is that of later versions of Zeebe.
   private static final Pattern PATH =
-      Pattern.compile("/actuator/(?:backups|backupRuntime)(?:/([^/]+))?");
+      Pattern.compile("/actuator/(?:backups|backupRuntime)(?:/([^/]+)(/check)?)?");
 
   private final Backups backups;
   private final ScheduledBackups scheduled;
@@ -53,6 +53,7 @@ final class BackupPages {
     if (!matcher.matches()) return null;
     String id = matcher.group(1);
     String allowed = id == null ? "GET, HEAD, POST" : "GET, HEAD, DELETE";
+    if (matcher.group(2) != null) allowed = "POST";
     if (!List.of(allowed.split(", ")).contains(method))
       return done(Endpoints.notAllowed(method, path, allowed.replace(", ", " or "), allowed));
     boolean isRead = !method.equals("POST") && !method.equals("DELETE");
@@ -66,6 +67,8 @@ final class BackupPages {
   }
 
   private CompletionStage<Response> answer(String method, String id, byte[] body) {
+    if (method.equals("POST") && id != null)
+      return backups.check(number(id)).thenApply(report -> Response.json(200, fields(report)));
     if (method.equals("POST")) {
       long wanted = wanted(body);
       return backups.take(wanted).thenApply(_ -> scheduled(wanted));

@@ -42,6 +42,16 @@ final class RequestDeadline extends ChannelInboundHandlerAdapter {
     context.fireChannelInactive();
   }
 
+  /// A request is whole, and its answer takes as long as it takes: a backup is checked, say.
+  void working() {
+    if (close != null) close.cancel(false);
+  }
+
+  /// The answer is there, and the client has to take it in time.
+  void writing(ChannelHandlerContext context) {
+    if (context.channel().isActive()) closeIn(context, request);
+  }
+
   /// A request was answered: the next may begin.
   void answered(ChannelHandlerContext context) {
     receiving = false;

@@ -54,6 +54,7 @@ final class RequestHandler extends ChannelInboundHandlerAdapter {
 
   private void answer(ChannelHandlerContext context, FullHttpRequest request) {
     answering = true;
+    deadline.working();
     boolean malformed = request.decoderResult().isFailure();
     boolean headOnly = request.method().equals(HttpMethod.HEAD);
     CompletionStage<Response> answer;
@@ -75,6 +76,7 @@ final class RequestHandler extends ChannelInboundHandlerAdapter {
 
   private void write(
       ChannelHandlerContext context, Response answer, boolean headOnly, boolean malformed) {
+    deadline.writing(context);
     FullHttpResponse response = encode(answer, headOnly);
     // Where a malformed request ends and the next one begins is anybody's guess.
     if (malformed) response.headers().set(CONNECTION, CLOSE);

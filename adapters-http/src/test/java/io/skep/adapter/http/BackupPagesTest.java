@@ -37,6 +37,22 @@ class BackupPagesTest {
   }
 
   @Test
+  void shouldCheckABackup() throws Exception {
+    // given
+    monitoring.send("POST", PATH, "{\"backupId\":7}");
+
+    // when
+    var checked = monitoring.send("POST", PATH + "/7/check");
+
+    // then
+    assertEquals(200, checked.statusCode());
+    assertTrue(checked.body().contains("\"FAILED\",\"failureReason\":\"torn\""), checked.body());
+    assertEquals(404, monitoring.send("POST", PATH + "/8/check").statusCode());
+    assertEquals(400, monitoring.send("POST", PATH + "/x/check").statusCode());
+    assertEquals(405, monitoring.read(PATH + "/7/check").statusCode());
+  }
+
+  @Test
   void shouldRefuseWhatCannotBe() throws Exception {
     // given
     monitoring.send("POST", PATH, "{\"backupId\":7}");

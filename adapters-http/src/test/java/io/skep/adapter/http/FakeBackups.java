@@ -57,6 +57,14 @@ final class FakeBackups implements Backups {
         : CompletableFuture.completedStage(report);
   }
 
+  /// Finds every backup damaged.
+  @Override
+  public CompletionStage<BackupReport> check(long backupId) {
+    reports.computeIfPresent(
+        backupId, (_, was) -> new BackupReport(backupId, State.FAILED, "torn", was.partitions()));
+    return find(backupId);
+  }
+
   @Override
   public CompletionStage<Void> delete(long backupId) {
     return reports.remove(backupId) == null

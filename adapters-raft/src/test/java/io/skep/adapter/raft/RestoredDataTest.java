@@ -42,7 +42,7 @@ class RestoredDataTest {
     Broker leader = cluster.leader(1);
     long index = leader.replica().indices.getLast();
     backups().begin(backupId, 1, null);
-    backups().store(backupId, 1, 100, () -> leader.log().copy(index, _ -> {}));
+    backups().store(backupId, 1, 0, 100, () -> leader.log().copy(index, _ -> {}));
   }
 
   private void restore(long backupId, Cluster cluster, int nodeId) {
@@ -195,6 +195,7 @@ class RestoredDataTest {
                 .store(
                     1,
                     1,
+                    0,
                     100,
                     () -> {
                       throw new IOException("no disk");

@@ -101,7 +101,8 @@ public sealed interface ReadingCommand extends Command {
       LIST(1),
       FIND(2),
       TAKE(3),
-      DELETE(4);
+      DELETE(4),
+      CHECK(5);
 
       private final int number;
 

@@ -25,6 +25,11 @@ public interface Backups {
 
   CompletionStage<BackupReport> find(long backupId);
 
+  /// Reads all files of a backup and compares their lengths and checksums with what was stored.
+  ///
+  /// @return what has become of the backup: it has failed if a file is missing or damaged
+  CompletionStage<BackupReport> check(long backupId);
+
   /// Also of one that has failed, or is being taken.
   CompletionStage<Void> delete(long backupId);
 

@@ -23,8 +23,17 @@ public interface BackupStore {
   /// Stores a partition's part of a backup. What it comes to can be seen by [#find], also if this
   /// fails.
   ///
+  /// @param base tells the partition from former ones with its id, see
+  ///   [io.skep.domain.cluster.layout.PartitionLayout#base]
   /// @param position of the last record that is in it
-  void store(long backupId, int partitionId, long position, Source source) throws IOException;
+  /// @return `false`, with nothing written, if there is no such backup or it was not begun for this
+  ///   partition: one that is added later is told of the last backup, too
+  boolean store(long backupId, int partitionId, long base, long position, Source source)
+      throws IOException;
+
+  /// Reads all files of a backup and compares their lengths and checksums with what was stored. From
+  /// then on a part with a missing or damaged file has failed, until a check finds it whole again.
+  void check(long backupId) throws IOException;
 
   /// What there is of a backup, `null` if there is nothing.
   Backup find(long backupId) throws IOException;

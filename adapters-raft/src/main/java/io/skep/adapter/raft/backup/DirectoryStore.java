@@ -67,6 +67,12 @@ final class DirectoryStore implements ObjectStore {
     return true;
   }
 
+  @Override
+  public <T> T inspect(String name, Inspection<T> inspection) throws IOException {
+    Path file = base.resolve(name);
+    return inspection.of(Files.notExists(file) ? null : file);
+  }
+
   private static void copy(Path from, Path to) throws IOException {
     try (var in = FileChannel.open(from, StandardOpenOption.READ);
         var out = Disk.REAL.create(to)) {

@@ -27,6 +27,9 @@ interface ObjectStore {
   /// @return whether there is such a file in the store
   boolean download(String name, Path file) throws IOException;
 
+  /// Has a file looked at on a local disk: where it is, or as a copy that is deleted afterwards.
+  <T> T inspect(String name, Inspection<T> inspection) throws IOException;
+
   /// Gives a file a second name, or copies it within the store.
   ///
   /// @return whether there is such a file
@@ -38,4 +41,11 @@ interface ObjectStore {
 
   /// Where a file is, for people.
   String locate(String name);
+
+  /// Reads a file of the store.
+  @FunctionalInterface
+  interface Inspection<T> {
+    /// @param file `null` if there is no such file
+    T of(Path file) throws IOException;
+  }
 }

@@ -1,5 +1,6 @@
 package io.skep.adapter.raft.backup;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.skep.port.out.BackupStore.Progress;
 import java.time.Instant;
@@ -87,6 +88,16 @@ record PartFile(
 
   PartFile failed(String reason, Instant now) {
     return with(Progress.FAILED, reason, now);
+  }
+
+  /// Whether it was complete, and a check has found a file missing or damaged.
+  @JsonIgnore
+  boolean isDamaged() {
+    return state == Progress.FAILED && !files.isEmpty();
+  }
+
+  PartFile mended(Instant now) {
+    return with(Progress.COMPLETED, null, now);
   }
 
   PartFile completed(

@@ -231,6 +231,18 @@ final class S3Store implements ObjectStore {
         });
   }
 
+  @Override
+  public <T> T inspect(String name, Inspection<T> inspection) throws IOException {
+    Path directory = Files.createTempDirectory("skep-check");
+    Path copy = directory.resolve("file");
+    try {
+      return inspection.of(download(name, copy) ? copy : null);
+    } finally {
+      Files.deleteIfExists(copy);
+      Files.delete(directory);
+    }
+  }
+
   /// The client asks again if the connection breaks.
   private static long receive(InputStream in, FileChannel out) {
     try {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Matcher;
@@ -103,7 +104,10 @@ public final class StoredBackups implements BackupStore {
 
   /// The layout of the cluster that took a backup, `null` if that was as it was configured.
   public ClusterLayout layout(long backupId) throws IOException {
-    Beginning beginning = read(directory(backupId) + BEGINNING, Beginning.class);
+    return layout(read(directory(backupId) + BEGINNING, Beginning.class));
+  }
+
+  private static ClusterLayout layout(Beginning beginning) throws IOException {
     try {
       return beginning == null || beginning.layout() == null
           ? null
@@ -116,8 +120,9 @@ public final class StoredBackups implements BackupStore {
   // ---- storing
 
   @Override
-  public void store(long backupId, int partitionId, long position, Source source)
+  public boolean store(long backupId, int partitionId, long base, long position, Source source)
       throws IOException {
+    if (!isBegunFor(backupId, partitionId, base)) return false;
     var begun =
         new PartFile(partitionId, position, settings.nodeId(), settings.version(), clock.instant());
     try {
@@ -125,10 +130,18 @@ public final class StoredBackups implements BackupStore {
       if (objects.read(directory(backupId) + BEGINNING) == null)
         throw new IOException("The backup was deleted while it was taken");
       write(backupId, stored);
+      return true;
     } catch (IOException | RuntimeException e) {
       fail(backupId, begun, e);
       throw e;
     }
+  }
+
+  private boolean isBegunFor(long backupId, int partitionId, long base) throws IOException {
+    Beginning beginning = read(directory(backupId) + BEGINNING, Beginning.class);
+    if (beginning == null || partitionId > beginning.partitionCount()) return false;
+    ClusterLayout layout = layout(beginning);
+    return layout == null || layout.partition(partitionId).base() == base;
   }
 
   private PartFile storeFiles(long backupId, PartFile begun, Source source) throws IOException {
@@ -207,6 +220,8 @@ public final class StoredBackups implements BackupStore {
     for (long id : ids().reversed()) {
       if (id >= backupId) continue;
       PartFile part = part(id, partitionId);
+      // Those before it may share the damaged file.
+      if (part != null && part.isDamaged()) break;
       if (part == null || part.state() != Progress.COMPLETED) continue;
       return new Earlier(
           partName(id, partitionId) + "/",
@@ -235,7 +250,10 @@ public final class StoredBackups implements BackupStore {
     for (String name : names) {
       Matcher part = PART.matcher(name);
       if (!part.matches()) continue;
-      PartFile file = part(backupId, Integer.parseInt(part.group(1)));
+      int partitionId = Integer.parseInt(part.group(1));
+      // Former versions have stored partitions that were added after the backup.
+      if (beginning != null && partitionId > beginning.partitionCount()) continue;
+      PartFile file = part(backupId, partitionId);
       if (file != null) parts.add(describe(file));
     }
     parts.sort((a, b) -> Integer.compare(a.partitionId(), b.partitionId()));
@@ -264,6 +282,29 @@ public final class StoredBackups implements BackupStore {
         file.brokerVersion(),
         Instant.parse(file.createdAt()),
         updated);
+  }
+
+  // ---- checking
+
+  @Override
+  public void check(long backupId) throws IOException {
+    Backup backup = find(backupId);
+    if (backup == null) return;
+    for (Part each : backup.parts()) {
+      PartFile part = part(backupId, each.partitionId());
+      if (part != null && (part.state() == Progress.COMPLETED || part.isDamaged()))
+        check(backupId, part);
+    }
+  }
+
+  private void check(long backupId, PartFile part) throws IOException {
+    String parent = partName(backupId, part.partitionId()) + "/";
+    String damage = new StoredPartition(objects, parent, part).damage();
+    if (Objects.equals(damage, part.failureReason())) return;
+    // It was deleted while it was read.
+    if (objects.read(directory(backupId) + BEGINNING) == null) return;
+    Instant now = clock.instant();
+    write(backupId, damage == null ? part.mended(now) : part.failed(damage, now));
   }
 
   // ---- deleting

@@ -47,24 +47,40 @@ public final class StoredPartition {
             "Expected names within the partition in %s, but there is '%s'"
                 .formatted(objects.locate(parent), file.name()));
       Files.createDirectories(to.getParent());
-      if (!objects.download(name, to))
-        throw new IOException(
-            "Expected %s, which belongs to the backup, but it is not there"
-                .formatted(objects.locate(name)));
-      check(file, to, objects.locate(name));
+      String damage = objects.download(name, to) ? damage(file, to) : missing(file);
+      if (damage != null) throw new IOException(damage);
     }
   }
 
-  private static void check(StoredFile file, Path fetched, String location) throws IOException {
-    long bytes = Files.size(fetched);
+  /// Reads all files.
+  ///
+  /// @return what is wrong with the first that is missing or damaged, `null` if none is
+  /// @throws IOException if the store fails, which says nothing about the files
+  String damage() throws IOException {
+    for (StoredFile file : part.files()) {
+      String damage =
+          objects.inspect(
+              parent + file.name(), found -> found == null ? missing(file) : damage(file, found));
+      if (damage != null) return damage;
+    }
+    return null;
+  }
+
+  private String missing(StoredFile file) {
+    return "Expected %s, which belongs to the backup, but it is not there"
+        .formatted(objects.locate(parent + file.name()));
+  }
+
+  private String damage(StoredFile file, Path found) throws IOException {
+    String location = objects.locate(parent + file.name());
+    long bytes = Files.size(found);
     if (bytes != file.bytes())
-      throw new IOException(
-          "Expected %d bytes in %s, but there are %d: the backup is damaged"
-              .formatted(file.bytes(), location, bytes));
-    String sum = HexFormat.of().toHexDigits(Sums.of(fetched, file.checksummedBytes()));
-    if (!sum.equals(file.crc32c()))
-      throw new IOException(
-          "Expected checksum %s of %s, but it is %s: the backup is damaged"
-              .formatted(file.crc32c(), location, sum));
+      return "Expected %d bytes in %s, but there are %d: the backup is damaged"
+          .formatted(file.bytes(), location, bytes);
+    String sum = HexFormat.of().toHexDigits(Sums.of(found, file.checksummedBytes()));
+    return sum.equals(file.crc32c())
+        ? null
+        : "Expected checksum %s of %s, but it is %s: the backup is damaged"
+            .formatted(file.crc32c(), location, sum);
   }
 }
