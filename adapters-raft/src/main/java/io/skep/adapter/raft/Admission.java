@@ -23,6 +23,8 @@ import org.slf4j.LoggerFactory;
 /// and the start ends. In a new cluster nobody has seen anything.
 ///
 /// By what it hears it also learns whether it founds a cluster, or has come to one that runs.
+/// Silence does not tell: whatever the replication factor, only broker 0 or a majority founds one
+/// without having heard from somebody who would know.
 final class Admission {
   private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
   private static final long EXPLAIN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -162,10 +164,13 @@ final class Admission {
       if (isShared && holdsAny && !settings.readmit()) refuseIfSeen(claims);
       int needed = !isShared ? 0 : settings.readmit() ? size - 1 : size / 2;
       long waitedNanos = System.nanoTime() - startNanos;
-      boolean isKnown = running != null || isFounded(claims) || waitedNanos >= FOUNDING_NANOS;
-      if (claims.size() >= needed && isKnown) return running;
-      if (!explained && claims.size() < needed && waitedNanos >= EXPLAIN_AFTER_NANOS) {
-        explain(needed, claims.keySet());
+      boolean isKnown = running != null || isFounded(claims);
+      boolean mayFound = isKnown || settings.nodeId() == 0 || claims.size() >= size / 2;
+      boolean hasHeardEnough = claims.size() >= needed && mayFound;
+      if (hasHeardEnough && (isKnown || waitedNanos >= FOUNDING_NANOS)) return running;
+      if (!explained && !hasHeardEnough && waitedNanos >= EXPLAIN_AFTER_NANOS) {
+        if (claims.size() < needed) explain(needed, claims.keySet());
+        else explainSilence(claims.keySet());
         explained = true;
       }
       pause();
@@ -213,6 +218,17 @@ final class Admission {
         settings.clusterSize() - 1,
         settings.readmit() ? "they are up" : "they have not seen it with another one",
         new TreeSet<>(heard));
+  }
+
+  private void explainSilence(Set<Integer> heard) {
+    LOG.info(
+        "The data directory '{}' is new, and this broker cannot tell yet whether its cluster runs. It goes on once it"
+            + " hears from broker 0, from one that takes part, or from {} others; it has heard from {}. If the cluster"
+            + " runs, see that its contact points {} can be reached",
+        settings.dataDirectory(),
+        settings.clusterSize() / 2,
+        new TreeSet<>(heard),
+        settings.contactPoints());
   }
 
   private void refuseIfSeen(Map<Integer, DataClaim> claims) {

@@ -10,6 +10,8 @@ import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.port.out.LogException;
 import io.skep.port.out.PartitionLog;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -137,6 +139,26 @@ class AdmissionTest {
     first.awaitOpen();
     second.awaitOpen();
     commit("by two");
+  }
+
+  @Test
+  void shouldFoundNoClusterOfItsOwnWhileItsContactPointIsSilent() throws IOException {
+    try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      // given
+      plan.replicationFactor = 1;
+      plan.contactPoints = List.of(new Address("127.0.0.1", silent.getLocalPort()));
+      var last = new Node(2);
+      RecordingReplica.pause(5_800);
+      boolean isAdmittedAlone = last.membership.claim().admitted();
+
+      // when
+      var first = new Node(0);
+
+      // then
+      assertTrue(!isAdmittedAlone, "it may be one that is to be added to a cluster that runs");
+      first.awaitOpen();
+      last.awaitOpen();
+    }
   }
 
   @Test

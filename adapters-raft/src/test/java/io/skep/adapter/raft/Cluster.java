@@ -46,6 +46,7 @@ public final class Cluster implements AutoCloseable {
   Credentials credentials;
   List<Address> contactPoints = List.of();
   boolean readmit;
+  int replicationFactor;
 
   /// How partitions are opened that have one replica.
   Kind kind = Kind.SINGLE_REPLICA;
@@ -67,6 +68,7 @@ public final class Cluster implements AutoCloseable {
   public Cluster(Path directory, int size, int partitionCount) {
     this.directory = directory;
     this.size = size;
+    this.replicationFactor = size;
     this.partitionCount = partitionCount;
   }
 
@@ -75,7 +77,7 @@ public final class Cluster implements AutoCloseable {
         nodeId,
         size,
         partitionCount,
-        size,
+        replicationFactor,
         InternalApiSettings.ROUND_ROBIN,
         name,
         host,
