@@ -12,8 +12,12 @@ import java.util.function.LongSupplier;
 ///
 /// The snapshot that follows must not be newer than the copy, or what ended between them would be
 /// missing. So the leader begins no checkpoint while it gives one, nor for a moment afterwards.
+/// A broker that fails and asks again and again would hold checkpoints off for good: after a few
+/// copies in a row the next has to wait for a break.
 final class HistoryCopies {
   private static final long QUIET_NANOS = 5_000_000_000L;
+  private static final long BREAK_NANOS = 10_000_000_000L;
+  private static final int MOST_IN_A_ROW = 3;
   private static final int PIECE_BYTES = 1 << 20;
 
   /// The first piece comes when the whole copy is made.
@@ -25,6 +29,9 @@ final class HistoryCopies {
   private final LongSupplier position;
   private final AtomicInteger giving = new AtomicInteger();
   private volatile long quietUntilNanos;
+
+  /// Copies begun since the last break.
+  private int inARow;
 
   /// @param position of the last record that was applied
   HistoryCopies(
@@ -48,6 +55,12 @@ final class HistoryCopies {
       listener.onReply(sequencer.notLeader());
     } else if (!history.isBegun()) {
       listener.onReply(new Reply.Answered(new HistoryRead(new byte[0])));
+    } else if (wanted.offset() == 0 && !mayBegin()) {
+      listener.onReply(
+          new Reply.Refused(
+              Reply.Reason.RESOURCE_EXHAUSTED,
+              "a break between copies of the history of partition " + wanted.partitionId(),
+              -1));
     } else {
       giving.incrementAndGet();
       environment
@@ -58,8 +71,19 @@ final class HistoryCopies {
     }
   }
 
+  private synchronized boolean mayBegin() {
+    long freeNanos = environment.clock().nanoTime() - quietUntilNanos;
+    if (giving.get() == 0 && freeNanos >= BREAK_NANOS) inARow = 0;
+    if (inARow == MOST_IN_A_ROW) return false;
+    inARow++;
+    return true;
+  }
+
   private void given(byte[] piece, Throwable failure, Reply.Listener listener) {
-    if (failure == null) quietUntilNanos = environment.clock().nanoTime() + QUIET_NANOS;
+    long now = environment.clock().nanoTime();
+    // No snapshot follows a copy that has failed, but the break counts from here.
+    if (failure == null) quietUntilNanos = now + QUIET_NANOS;
+    else if (now - quietUntilNanos > 0) quietUntilNanos = now;
     giving.decrementAndGet();
     listener.onReply(
         failure == null
