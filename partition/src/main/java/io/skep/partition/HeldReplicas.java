@@ -84,10 +84,12 @@ final class HeldReplicas {
     if (isAlone != alone.contains(id)) close(id);
     if (!replicas.containsKey(id)) {
       var replica = new PartitionReplica(PartitionOrigin.in(layout, id), environment);
+      replica.follow(layout);
       replica.opened(logs.open(partition.replicas(), replica));
       replicas.put(id, replica);
       if (isAlone) alone.add(id);
     }
+    replicas.get(id).follow(layout);
     replicas.get(id).log().prefer(layout.candidates(id));
   }
 

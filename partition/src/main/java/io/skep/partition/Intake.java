@@ -39,6 +39,7 @@ final class Intake {
   private final HistoryQueries queries;
   private final ChangeNews changes;
   private final HistoryCopies copies;
+  private volatile boolean isClosing;
 
   Intake(
       int partitionId,
@@ -63,6 +64,11 @@ final class Intake {
     this.copies = copies;
   }
 
+  /// @param isClosing whether the partition is about to be deleted, and takes no new work
+  void closing(boolean isClosing) {
+    this.isClosing = isClosing;
+  }
+
   /// See [PartitionCommands#submit].
   void submit(Command command, byte[] encoded, JobsAvailable session, Reply.Listener listener) {
     environment.metrics().received(partitionId);
@@ -80,6 +86,10 @@ final class Intake {
         && sequencer.isLeading()
         && !jobWaiters.hasJobsOrWait(activate.queues(), session)) {
       listener.onReply(new Reply.Answered(new Answer.JobsActivated(List.of(), false)));
+      return;
+    }
+    if (isClosing && command.kind().isForAnyPartition(command)) {
+      refuseNewWork(listener);
       return;
     }
     if (!environment.disk().isEnoughToProcess()) {
@@ -142,6 +152,17 @@ final class Intake {
   }
 
   // ---- refusals
+
+  /// For a gateway that does not know the layout yet. By this reason it goes on to the next
+  /// partition, whatever its version.
+  private void refuseNewWork(Reply.Listener listener) {
+    listener.onReply(
+        new Reply.Refused(
+            Reply.Reason.NOT_LEADER,
+            "Expected partition %d to take new work, but it is being deleted: try again"
+                .formatted(partitionId),
+            -1));
+  }
 
   private void refuseForWantOfRoom(Reply.Listener listener) {
     if (!sequencer.isLeading()) {

@@ -3,6 +3,7 @@ package io.skep.partition;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Outcome;
@@ -130,6 +131,11 @@ final class PartitionReplica implements Replica {
     sequencer.use(log);
     if (termBeforeOpen > 0) lead(termBeforeOpen);
     else become(PartitionRole.FOLLOWER, log.progress().term());
+  }
+
+  /// To be called before this broker reports that it has a layout.
+  void follow(ClusterLayout layout) {
+    intake.closing(layout.isClosing(partitionId));
   }
 
   void topologyChanged() {

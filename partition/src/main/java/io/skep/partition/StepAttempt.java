@@ -158,9 +158,12 @@ final class StepAttempt {
     return replica.turns().read(engine -> engine.state().mailboxes().get(partitionId));
   }
 
+  /// No replica takes new work by now, but what was taken before may still be on its way.
   private String drain() {
+    boolean isBusy = replica.inFlight() > 0;
     String work = replica.turns().read(engine -> Scaling.workLeft(engine.state()));
-    return work != null ? work : awaitExporters();
+    if (work != null) return work;
+    return isBusy ? "commands to be run" : awaitExporters();
   }
 
   private String retire() throws IOException {

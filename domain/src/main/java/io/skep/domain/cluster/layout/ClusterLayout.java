@@ -84,6 +84,13 @@ public record ClusterLayout(
     return isUnsettled() || isAt(Operation.PARTITION_DRAIN, last) ? last - 1 : last;
   }
 
+  /// Whether a partition takes no new instances because it is about to be deleted.
+  public boolean isClosing(int partitionId) {
+    return isAt(Operation.PARTITION_DRAIN, partitionId)
+        || isAt(Operation.PARTITION_RETIRE, partitionId)
+        || isAt(Operation.PARTITION_DELETE, partitionId);
+  }
+
   /// Whether partitions may disagree on how many they are, so that they make no backup together.
   public boolean isUnsettled() {
     int last = partitions.size();
