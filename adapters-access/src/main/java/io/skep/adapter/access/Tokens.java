@@ -115,7 +115,6 @@ final class Tokens {
 
   private Caller caller(JWTClaimsSet claims) {
     Map<String, Object> all = claims.getClaims();
-    List<String> names = texts(all, provider.nameClaim());
     var roles = EnumSet.noneOf(Role.class);
     roles.addAll(provider.roles());
     // Providers have roles for other programs, too.
@@ -125,20 +124,38 @@ final class Tokens {
     }
     List<String> tenants = texts(all, provider.tenantsClaim());
     return new Caller(
-        names.isEmpty() ? claims.getSubject() : names.getFirst(),
+        name(claims),
         roles,
         // None would be all: a provider that does not know of tenants must not open them.
         tenants.isEmpty() ? List.of(Tenants.DEFAULT) : tenants);
   }
 
+  /// The name of the caller, which may have spaces.
+  private String name(JWTClaimsSet claims) {
+    Object value = find(claims.getClaims(), provider.nameClaim());
+    if (value instanceof List<?> list && !list.isEmpty()) value = String.valueOf(list.getFirst());
+    return value instanceof String text && !text.isBlank() ? text.strip() : claims.getSubject();
+  }
+
   /// What a claim says: one text, several, or several in one, separated by spaces.
   private static List<String> texts(Map<String, Object> claims, String path) {
-    Object value = claims;
-    for (String part : path.split("\\.", -1))
-      value = value instanceof Map<?, ?> map ? map.get(part) : null;
+    Object value = find(claims, path);
     if (value instanceof String text)
       return text.isBlank() ? List.of() : List.of(text.strip().split(" +", -1));
     if (value instanceof List<?> list) return list.stream().map(String::valueOf).toList();
     return List.of();
+  }
+
+  /// A dot leads into an object, or is part of a name such as `https://example.com/roles`. Shorter
+  /// names are tried first.
+  ///
+  /// @return `null` if there is no such claim
+  private static Object find(Map<?, ?> claims, String path) {
+    for (int dot = path.indexOf('.'); dot >= 0; dot = path.indexOf('.', dot + 1)) {
+      if (!(claims.get(path.substring(0, dot)) instanceof Map<?, ?> inner)) continue;
+      Object found = find(inner, path.substring(dot + 1));
+      if (found != null) return found;
+    }
+    return claims.get(path);
   }
 }

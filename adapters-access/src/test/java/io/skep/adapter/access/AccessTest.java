@@ -192,6 +192,33 @@ class AccessTest {
   }
 
   @Test
+  void shouldKeepANameWhole() throws Exception {
+    RSAKey key = new RSAKeyGenerator(2048).keyID("1").generate();
+    Access access = tokens(key);
+    String token = signed(claims().claim("client", "Ada Lovelace").build(), key);
+    assertEquals("Ada Lovelace", ((Caller) identify(access, "Bearer " + token)).name());
+  }
+
+  @Test
+  void shouldFindClaimsWhoseNamesHaveDots() throws Exception {
+    // given
+    RSAKey key = new RSAKeyGenerator(2048).keyID("1").generate();
+    Access access = tokens(key, "https://example.com/roles", "clients.my.app.tenants");
+    JWTClaimsSet claims =
+        claims()
+            .claim("https://example.com/roles", "look operate")
+            .claim("clients", Map.of("my", "other", "my.app", Map.of("tenants", List.of("b"))))
+            .build();
+
+    // when
+    Object caller = identify(access, "Bearer " + signed(claims, key));
+
+    // then
+    assertEquals(
+        new Caller("worker", Set.of(Role.WORK, Role.LOOK, Role.OPERATE), List.of("b")), caller);
+  }
+
+  @Test
   void shouldFindNewKeysOfTheProvider() throws Exception {
     // given
     RSAKey key = new RSAKeyGenerator(2048).keyID("1").generate();
@@ -221,6 +248,10 @@ class AccessTest {
   }
 
   private Access tokens(RSAKey key) throws Exception {
+    return tokens(key, "access.roles", "tenants");
+  }
+
+  private Access tokens(RSAKey key, String rolesClaim, String tenantsClaim) throws Exception {
     keys = new JWKSet(key.toPublicJWK());
     provider = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     provider.createContext(
@@ -242,8 +273,8 @@ class AccessTest {
             null,
             "zeebe-api",
             "client",
-            "access.roles",
-            "tenants",
+            rolesClaim,
+            tenantsClaim,
             Set.of(Role.WORK));
     return new ConfiguredAccess(new AccessSettings(null, settings, false), clock);
   }
