@@ -20,6 +20,7 @@ import io.skep.port.in.TenantScope;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// Has clients say who they are, and refuses what they may not do.
 final class AccessControl implements ServerInterceptor {
@@ -48,10 +49,17 @@ final class AccessControl implements ServerInterceptor {
           name(GatewayGrpc.getUpdateJobRetriesMethod()),
           name(GatewayGrpc.getUpdateJobTimeoutMethod()));
 
-  private final Access access;
+  private static final String STREAM = name(GatewayGrpc.getStreamActivatedJobsMethod());
 
-  AccessControl(Access access) {
+  /// Takes a job stream whose caller is to be identified again while it is open.
+  static final Context.Key<Consumer<WorkerCall<?>>> WATCH = Context.keyWithDefault("watch", _ -> {});
+
+  private final Access access;
+  private final StreamCallers streams;
+
+  AccessControl(Access access, StreamCallers streams) {
     this.access = access;
+    this.streams = streams;
   }
 
   private static String name(MethodDescriptor<?, ?> method) {
@@ -119,9 +127,14 @@ final class AccessControl implements ServerInterceptor {
       Caller caller) {
     TenantScope tenants = access.tenants(caller);
     boolean isNamed = caller.name() != null && isChange(name(call.getMethodDescriptor()));
-    if (!tenants.isMultiTenant() && !isNamed) return next.startCall(call, headers);
+    boolean isWatched = !access.isOpen() && STREAM.equals(name(call.getMethodDescriptor()));
+    if (!tenants.isMultiTenant() && !isNamed && !isWatched) return next.startCall(call, headers);
     Context own = context.withValue(Tenants.SCOPE, tenants);
     if (isNamed) own = own.withValue(USERNAME, caller.name());
+    if (isWatched) {
+      String authorization = headers.get(AUTHORIZATION);
+      own = own.withValue(WATCH, stream -> streams.watch(stream, authorization, caller));
+    }
     return Contexts.interceptCall(own, call, headers, next);
   }
 

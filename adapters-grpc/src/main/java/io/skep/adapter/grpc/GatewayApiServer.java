@@ -31,13 +31,15 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.concurrent.Future;
 import javax.net.ssl.SSLException;
 
 /// Listens for clients on the Gateway API.
 @Singleton
 public final class GatewayApiServer {
   /// How often clients are pinged that say nothing, and how long they may take to answer. One that
-  /// hangs, or is cut off without a word, would hold what it has for hours.
+  /// hangs, or is cut off without a word, would hold what it has for hours. Callers of job
+  /// streams are identified again as often.
   private static final Duration PING = Duration.ofSeconds(30);
 
   private static final Duration PING_TIMEOUT = Duration.ofSeconds(20);
@@ -57,7 +59,8 @@ public final class GatewayApiServer {
   /// What runs between [#start] and [#stop], else `null`.
   private Running running;
 
-  private record Running(Server server, HealthStatusManager health, GatewayService service) {}
+  private record Running(
+      Server server, HealthStatusManager health, GatewayService service, Future<?> looks) {}
 
   @Inject
   GatewayApiServer(
@@ -121,9 +124,12 @@ public final class GatewayApiServer {
     var open = new OpenCalls(settings.limits(), settings.maxMessageBytes());
     var service =
         new GatewayService(commands, jobs, streaming, topology, settings, open::isRoomForAnswers);
+    var streams = new StreamCallers(access);
     try {
-      Server server = build(address, health, service, open).start();
-      running = new Running(server, health, service);
+      Server server = build(address, health, service, open, streams).start();
+      long ms = ping.toMillis();
+      Future<?> looks = loops.scheduleWithFixedDelay(streams::look, ms, ms, MILLISECONDS);
+      running = new Running(server, health, service, looks);
     } catch (IOException e) {
       throw cannotListen(e);
     }
@@ -133,7 +139,8 @@ public final class GatewayApiServer {
       InetSocketAddress address,
       HealthStatusManager health,
       GatewayService service,
-      OpenCalls open) {
+      OpenCalls open,
+      StreamCallers streams) {
     return withTls(NettyServerBuilder.forAddress(address))
         .bossEventLoopGroup(loops)
         .workerEventLoopGroup(loops)
@@ -149,7 +156,7 @@ public final class GatewayApiServer {
         .keepAliveTimeout(pingTimeout.toMillis(), MILLISECONDS)
         .intercept(open)
         // The one that is added last comes first: who may not do something takes no room.
-        .intercept(new AccessControl(access))
+        .intercept(new AccessControl(access, streams))
         .addStreamTracerFactory(new CallMetrics(metrics))
         .addService(LongVariables.in(service.bindService()))
         .addService(health.getHealthService())
@@ -196,6 +203,7 @@ public final class GatewayApiServer {
   /// rest the grace to end, and tells who still waits then. Does nothing if it does not serve.
   public synchronized void stop() {
     if (running == null) return;
+    running.looks().cancel(false);
     running.health().enterTerminalState();
     running.server().shutdown();
     running.service().stop();

@@ -252,6 +252,7 @@ final class GatewayService extends GatewayImplBase {
         call -> {
           var terms = Requests.stream(request, settings.maxJobBytes());
           var stream = new JobPushStream(call, terms, settings.maxMessageBytes());
+          AccessControl.WATCH.get().accept(call);
           return () -> stream.start(streaming);
         });
   }

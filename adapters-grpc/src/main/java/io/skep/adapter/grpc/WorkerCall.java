@@ -62,9 +62,18 @@ final class WorkerCall<R> {
 
   /// Ends it though the worker would take more. What is on its way to it is given back.
   void endEarly() {
+    endEarly(statusWhenStopped);
+  }
+
+  /// The same for another reason than that the gateway stops.
+  void endEarly(Status status) {
     if (!cutShort()) return;
-    if (statusWhenStopped.isOk()) client.onCompleted();
-    else client.onError(statusWhenStopped.asRuntimeException());
+    if (status.isOk()) client.onCompleted();
+    else client.onError(status.asRuntimeException());
+  }
+
+  synchronized boolean hasEnded() {
+    return ended;
   }
 
   private boolean cutShort() {
