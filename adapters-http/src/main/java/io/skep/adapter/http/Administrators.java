@@ -9,15 +9,20 @@ import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Role;
 import java.net.InetSocketAddress;
+import java.util.Locale;
 
 /// Lets requests that change something through if they come from this machine or from somebody who
-/// administers the cluster. Where nobody has to say who they are everybody may.
+/// administers the cluster. Where nobody has to say who they are everybody may. Reading can be
+/// made to need a role as well, but for probes.
 final class Administrators extends ChannelInboundHandlerAdapter {
   private final Access access;
+  private final Role readRole;
   private boolean asking;
 
-  Administrators(Access access) {
+  /// @param readRole `null` if everybody may read
+  Administrators(Access access, Role readRole) {
     this.access = access;
+    this.readRole = readRole;
   }
 
   @Override
@@ -27,7 +32,7 @@ final class Administrators extends ChannelInboundHandlerAdapter {
       // Sent before the answer to the one before: rare, and tools send it again.
       request.release();
       context.close();
-    } else if (access.isOpen() || reads(request.method()) || isLocal(context)) {
+    } else if (access.isOpen() || isForAll(request) || isLocal(context)) {
       context.fireChannelRead(request);
     } else {
       asking = true;
@@ -36,8 +41,9 @@ final class Administrators extends ChannelInboundHandlerAdapter {
           new Access.Listener() {
             @Override
             public void identified(Caller caller) {
-              if (caller.may(Role.ADMINISTER)) goOn(() -> context.fireChannelRead(request));
-              else refuse(403, "Forbidden", "Expected the role administer for " + request.uri());
+              String lacking = lacking(caller, request.method());
+              if (lacking == null) goOn(() -> context.fireChannelRead(request));
+              else refuse(403, "Forbidden", "Expected %s for %s".formatted(lacking, request.uri()));
             }
 
             @Override
@@ -73,6 +79,21 @@ final class Administrators extends ChannelInboundHandlerAdapter {
             }
           });
     }
+  }
+
+  private boolean isForAll(FullHttpRequest request) {
+    return reads(request.method()) && (readRole == null || Endpoints.isProbe(request.uri()));
+  }
+
+  /// @return `null` if the caller has all that is needed
+  private String lacking(Caller caller, HttpMethod method) {
+    if (caller.may(Role.ADMINISTER)) return null;
+    Role role = reads(method) ? readRole : Role.ADMINISTER;
+    if (!caller.may(role)) return "the role " + role.name().toLowerCase(Locale.ROOT);
+    // Metrics name the job types of all tenants.
+    return access.tenants(caller).tenantIds().isEmpty()
+        ? null
+        : "all tenants or the role administer";
   }
 
   private static boolean reads(HttpMethod method) {

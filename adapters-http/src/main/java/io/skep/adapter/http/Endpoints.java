@@ -9,11 +9,15 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /// Which page lies at which path. The short paths are answered straight and not by a redirect,
 /// because some probes do not follow one.
 @Singleton
 final class Endpoints {
+  private static final Pattern PROBE =
+      Pattern.compile("/(?:ready|startup|health|actuator/health(?:/[a-z]+)?)");
+
   private final Map<String, Supplier<Response>> pages = new LinkedHashMap<>();
 
   /// What is done by a POST.
@@ -101,6 +105,13 @@ final class Endpoints {
       return notAllowed(method, path, "GET or HEAD", "GET, HEAD");
     }
     return page.get();
+  }
+
+  /// Whether it is a page that those ask for who start and watch the process, without credentials.
+  ///
+  /// @param target as it came
+  static boolean isProbe(String target) {
+    return PROBE.matcher(path(target)).matches();
   }
 
   static Response notAllowed(String method, String path, String expected, String allow) {

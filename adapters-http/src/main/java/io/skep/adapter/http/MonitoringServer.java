@@ -129,7 +129,7 @@ public final class MonitoringServer {
               new HttpServerCodec(MAX_LINE_BYTES, MAX_HEADER_BYTES, 8192),
               new HttpServerKeepAliveHandler(),
               new HttpObjectAggregator(MAX_BODY_BYTES),
-              new Administrators(access),
+              new Administrators(access, settings.readRole()),
               new RequestHandler(endpoints, deadline));
     }
   }

@@ -1,5 +1,6 @@
 package io.skep.adapter.http;
 
+import io.skep.port.in.Role;
 import io.skep.port.out.Credentials;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -14,13 +15,15 @@ import java.util.Map;
 /// @param version of this program
 /// @param properties the effective configuration
 /// @param certificates those of this process by what they are for: [#GATEWAY], [#MEMBERS]
+/// @param readRole what other machines need to read more than probes; `null` if everybody may
 public record MonitoringSettings(
     String host,
     int port,
     String portKey,
     String version,
     List<Property> properties,
-    Map<String, Credentials> certificates) {
+    Map<String, Credentials> certificates,
+    Role readRole) {
 
   /// What is shown to clients.
   public static final String GATEWAY = "gateway";

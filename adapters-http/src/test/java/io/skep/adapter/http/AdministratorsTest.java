@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Role;
+import io.skep.port.in.TenantScope;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -21,7 +22,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class AdministratorsTest {
-  /// Knows whoever names a role.
+  /// Knows whoever names a role, and then perhaps tenants.
   private static final Access ROLES =
       new Access() {
         @Override
@@ -32,24 +33,43 @@ class AdministratorsTest {
         @Override
         public void identify(String authorization, Listener listener) {
           if (authorization == null) listener.unknown("Say who you are");
-          else
-            listener.identified(new Caller("ada", Set.of(Role.valueOf(authorization)), List.of()));
+          else listener.identified(caller(List.of(authorization.split(" ", -1))));
+        }
+
+        @Override
+        public TenantScope tenants(Caller caller) {
+          return new TenantScope(true, caller.tenants());
         }
       };
+
+  private static Caller caller(List<String> words) {
+    return new Caller(
+        "ada", Set.of(Role.valueOf(words.getFirst())), words.subList(1, words.size()));
+  }
+
+  private static int reading(String from, String target, String authorization) throws Exception {
+    return status(new Administrators(ROLES, Role.LOOK), from, HttpMethod.GET, target, authorization);
+  }
 
   /// 0 if it is let through.
   private static int status(Access access, String from, HttpMethod method, String authorization)
       throws Exception {
+    return status(new Administrators(access, null), from, method, "/x", authorization);
+  }
+
+  private static int status(
+      Administrators guard, String from, HttpMethod method, String target, String authorization)
+      throws Exception {
     var address = new InetSocketAddress(InetAddress.getByName(from), 1);
     var channel =
-        new EmbeddedChannel(new Administrators(access)) {
+        new EmbeddedChannel(guard) {
           @Override
           protected SocketAddress remoteAddress0() {
             return address;
           }
         };
     var request =
-        new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, method, "/x", Unpooled.EMPTY_BUFFER);
+        new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, method, target, Unpooled.EMPTY_BUFFER);
     if (authorization != null) request.headers().set("Authorization", authorization);
     channel.writeInbound(request);
     channel.runPendingTasks();
@@ -68,5 +88,18 @@ class AdministratorsTest {
     assertEquals(0, status(ROLES, "192.0.2.1", HttpMethod.POST, "ADMINISTER"));
     assertEquals(403, status(ROLES, "192.0.2.1", HttpMethod.POST, "OPERATE"));
     assertEquals(401, status(ROLES, "192.0.2.1", HttpMethod.DELETE, null));
+  }
+
+  @Test
+  void shouldAskReadersForARoleIfToldTo() throws Exception {
+    assertEquals(401, reading("192.0.2.1", "/metrics", null));
+    assertEquals(401, reading("192.0.2.1", "/actuator/health/../prometheus", null));
+    assertEquals(403, reading("192.0.2.1", "/metrics", "WORK"));
+    assertEquals(403, reading("192.0.2.1", "/metrics", "OPERATE blue"));
+    assertEquals(0, reading("192.0.2.1", "/metrics", "LOOK"));
+    assertEquals(0, reading("192.0.2.1", "/metrics", "ADMINISTER blue"));
+    assertEquals(0, reading("127.0.0.1", "/metrics", null));
+    for (String probe : List.of("/ready", "/startup/", "/health?x", "/actuator/health/liveness"))
+      assertEquals(0, reading("192.0.2.1", probe, null), probe);
   }
 }

@@ -59,8 +59,15 @@ final class AccessKeys {
   static final Key<String> ROLES =
       Key.of(OIDC + "roles", text(), "work", "Roles of every token, beside those it names");
 
+  static final Key<String> READ_ROLE =
+      Key.of(
+          "skep.access.monitoring.readRole",
+          text(),
+          "none",
+          "Role that other machines need to read the Monitoring API, but for its probes: `look`, `work`, `operate`, `administer` or `none`");
+
   static final List<Key<?>> ALL =
-      List.of(USERS, ISSUER, KEYS, AUDIENCE, NAME_CLAIM, ROLES_CLAIM, TENANTS_CLAIM, ROLES);
+      List.of(USERS, ISSUER, KEYS, AUDIENCE, NAME_CLAIM, ROLES_CLAIM, TENANTS_CLAIM, ROLES, READ_ROLE);
 
   private AccessKeys() {}
 
@@ -80,8 +87,24 @@ final class AccessKeys {
             configuration.of(NAME_CLAIM),
             configuration.of(ROLES_CLAIM),
             configuration.of(TENANTS_CLAIM),
-            roles(configuration.of(ROLES))),
+            roles(ROLES, configuration.of(ROLES))),
         isMultiTenant);
+  }
+
+  /// @return `null` if everybody may read the Monitoring API
+  /// @throws IllegalArgumentException if the value makes no sense; the message names the key
+  static Role readRole(Configuration configuration) {
+    String text = configuration.of(READ_ROLE);
+    EnumSet<Role> roles = roles(READ_ROLE, text);
+    if (roles.isEmpty()) return null;
+    if (roles.size() > 1)
+      throw new IllegalArgumentException(
+          "Expected %s to be one role, but it is '%s'".formatted(READ_ROLE.name(), text));
+    if (configuration.file(USERS) == null && configuration.of(ISSUER, "").isEmpty())
+      throw new IllegalArgumentException(
+          "Expected %s or %s with %s, but there is neither: nobody could have the role"
+              .formatted(USERS.name(), ISSUER.name(), READ_ROLE.name()));
+    return roles.iterator().next();
   }
 
   private static URI address(Key<String> key, String text) {
@@ -91,7 +114,7 @@ final class AccessKeys {
             .formatted(key.name(), text));
   }
 
-  private static EnumSet<Role> roles(String text) {
+  private static EnumSet<Role> roles(Key<String> key, String text) {
     var roles = EnumSet.noneOf(Role.class);
     for (String name : text.split(",")) {
       if (name.isBlank() || name.strip().equals("none")) continue;
@@ -101,7 +124,7 @@ final class AccessKeys {
       if (!found)
         throw new IllegalArgumentException(
             "Expected %s to be of look, work, operate, administer or none, but it has '%s'"
-                .formatted(ROLES.name(), name.strip()));
+                .formatted(key.name(), name.strip()));
     }
     return roles;
   }

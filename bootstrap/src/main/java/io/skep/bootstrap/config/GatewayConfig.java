@@ -115,7 +115,8 @@ public record GatewayConfig(
         configuration.lines().stream()
             .map(line -> new Property(line.key(), line.value(), line.source()))
             .toList(),
-        certificates);
+        certificates,
+        AccessKeys.readRole(configuration));
   }
 
   private static int port(Configuration configuration, Key<Integer> key) {
