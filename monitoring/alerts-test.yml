@@ -128,3 +128,129 @@ tests:
           - exp_labels: {severity: warning, instance: a, partition: "1"}
             exp_annotations:
               summary: "Ended instances of partition 1 cannot leave a: its disk fills"
+
+  - name: a broker that stops answering, beside one that answers and a target of another job
+    interval: 1m
+    input_series:
+      - series: 'up{job="skep",instance="a"}'
+        values: "1 1 0x5"
+      - series: 'up{job="skep",instance="b"}'
+        values: "1x7"
+      - series: 'up{job="other",instance="c"}'
+        values: "0x7"
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: SkepDown
+        exp_alerts: []
+      - eval_time: 4m
+        alertname: SkepDown
+        exp_alerts:
+          - exp_labels: {severity: critical, job: skep, instance: a}
+            exp_annotations:
+              summary: "a does not answer"
+
+  - name: a replica that stays unwell, beside one that recovers
+    interval: 1m
+    input_series:
+      - series: 'zeebe_health{instance="a",partition="1"}'
+        values: "1 0x6"
+      - series: 'zeebe_health{instance="a",partition="2"}'
+        values: "1 0 1x5"
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: SkepPartitionUnhealthy
+        exp_alerts: []
+      - eval_time: 4m
+        alertname: SkepPartitionUnhealthy
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a, partition: "1"}
+            exp_annotations:
+              summary: "Partition 1 on a is not well"
+
+  - name: a lead that goes back and forth, beside one that moves for a restart
+    interval: 1m
+    input_series:
+      - series: 'atomix_role{instance="a",partition="1"}'
+        values: "3 1 3 1 3 1 3"
+      - series: 'atomix_role{instance="b",partition="1"}'
+        values: "1 3 1 3 1 3 1"
+      - series: 'atomix_role{instance="a",partition="2"}'
+        values: "3 0 1 3 3 3 3"
+      - series: 'atomix_role{instance="b",partition="2"}'
+        values: "1 3 3 1 1 1 1"
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: SkepLeaderChanges
+        exp_alerts: []
+      - eval_time: 6m
+        alertname: SkepLeaderChanges
+        exp_alerts:
+          - exp_labels: {severity: warning, partition: "1"}
+            exp_annotations:
+              summary: "The leader of partition 1 keeps changing"
+
+  - name: a slow partition, beside a quick one
+    interval: 1m
+    input_series:
+      - series: 'zeebe_stream_processor_latency_bucket{instance="a",partition="1",le="0.5"}'
+        values: "0+50x20"
+      - series: 'zeebe_stream_processor_latency_bucket{instance="a",partition="1",le="1.0"}'
+        values: "0+100x20"
+      - series: 'zeebe_stream_processor_latency_bucket{instance="a",partition="1",le="+Inf"}'
+        values: "0+100x20"
+      - series: 'zeebe_stream_processor_latency_bucket{instance="a",partition="2",le="0.5"}'
+        values: "0+100x20"
+      - series: 'zeebe_stream_processor_latency_bucket{instance="a",partition="2",le="1.0"}'
+        values: "0+100x20"
+      - series: 'zeebe_stream_processor_latency_bucket{instance="a",partition="2",le="+Inf"}'
+        values: "0+100x20"
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: SkepSlow
+        exp_alerts: []
+      - eval_time: 15m
+        alertname: SkepSlow
+        exp_alerts:
+          - exp_labels: {severity: warning, partition: "1"}
+            exp_annotations:
+              summary: "One command in a hundred waits 990ms in partition 1"
+
+  - name: a heap that stays full, beside one with room
+    interval: 1m
+    input_series:
+      - series: 'jvm_gc_live_data_size_bytes{job="skep",instance="a"}'
+        values: "943718400x15"
+      - series: 'jvm_gc_max_data_size_bytes{job="skep",instance="a"}'
+        values: "1073741824x15"
+      - series: 'jvm_gc_live_data_size_bytes{job="skep",instance="b"}'
+        values: "838860800x15"
+      - series: 'jvm_gc_max_data_size_bytes{job="skep",instance="b"}'
+        values: "1073741824x15"
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: SkepHeapNearlyFull
+        exp_alerts: []
+      - eval_time: 11m
+        alertname: SkepHeapNearlyFull
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "What a keeps in memory takes 900MiB, nearly all of its heap"
+
+  - name: a certificate with two weeks left, beside one with a year
+    interval: 1m
+    input_series:
+      - series: 'skep_certificate_end_timestamp_seconds{instance="a",for="gateway"}'
+        values: "1209900x10"
+      - series: 'skep_certificate_end_timestamp_seconds{instance="a",for="members"}'
+        values: "31536000x10"
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: SkepCertificateEnds
+        exp_alerts: []
+      - eval_time: 6m
+        alertname: SkepCertificateEnds
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, for: gateway}
+            exp_annotations:
+              summary: "The gateway certificate of a ends in 13d 23h 59m 0s"

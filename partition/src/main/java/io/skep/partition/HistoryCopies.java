@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
 /// in no snapshot.
 ///
 /// The snapshot that follows must not be newer than the copy, or what ended between them would be
-/// missing. So the leader begins no checkpoint while it gives one, nor for a moment afterwards.
-/// A broker that fails and asks again and again would hold checkpoints off for good: after a few
+/// missing. So the leader begins no checkpoint while it gives one, nor for a moment afterwards. A
+/// broker that fails and asks again and again would hold checkpoints off for good: after a few
 /// copies in a row the next has to wait for a break.
 final class HistoryCopies {
   private static final long QUIET_NANOS = 5_000_000_000L;

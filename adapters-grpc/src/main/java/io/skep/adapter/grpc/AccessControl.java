@@ -52,7 +52,8 @@ final class AccessControl implements ServerInterceptor {
   private static final String STREAM = name(GatewayGrpc.getStreamActivatedJobsMethod());
 
   /// Takes a job stream whose caller is to be identified again while it is open.
-  static final Context.Key<Consumer<WorkerCall<?>>> WATCH = Context.keyWithDefault("watch", _ -> {});
+  static final Context.Key<Consumer<WorkerCall<?>>> WATCH =
+      Context.keyWithDefault("watch", _ -> {});
 
   private final Access access;
   private final StreamCallers streams;

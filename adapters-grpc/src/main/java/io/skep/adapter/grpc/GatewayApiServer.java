@@ -38,8 +38,8 @@ import javax.net.ssl.SSLException;
 @Singleton
 public final class GatewayApiServer {
   /// How often clients are pinged that say nothing, and how long they may take to answer. One that
-  /// hangs, or is cut off without a word, would hold what it has for hours. Callers of job
-  /// streams are identified again as often.
+  /// hangs, or is cut off without a word, would hold what it has for hours. Callers of job streams
+  /// are identified again as often.
   private static final Duration PING = Duration.ofSeconds(30);
 
   private static final Duration PING_TIMEOUT = Duration.ofSeconds(20);

@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Identifies the callers of open job streams again, and ends the streams of those whose token has
-/// expired, whose user is gone, or whose roles or tenants have changed. Clients open them anew, with
-/// the credentials that they have by then.
+/// expired, whose user is gone, or whose roles or tenants have changed. Clients open them anew,
+/// with the credentials that they have by then.
 final class StreamCallers {
   /// A stream outlasts so many rounds in which its caller cannot be identified.
   private static final int MOST_UNDECIDED = 3;

@@ -69,8 +69,7 @@ class StreamCallersTest {
             Duration.ofSeconds(20));
     server.start();
     channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port()).usePlaintext().build();
-    var request =
-        StreamActivatedJobsRequest.newBuilder().setType("pack").setTimeout(1_000).build();
+    var request = StreamActivatedJobsRequest.newBuilder().setType("pack").setTimeout(1_000).build();
     var jobs = GatewayGrpc.newBlockingStub(channel).streamActivatedJobs(request);
     end =
         CompletableFuture.supplyAsync(

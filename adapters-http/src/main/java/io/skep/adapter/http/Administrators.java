@@ -12,8 +12,8 @@ import java.net.InetSocketAddress;
 import java.util.Locale;
 
 /// Lets requests that change something through if they come from this machine or from somebody who
-/// administers the cluster. Where nobody has to say who they are everybody may. Reading can be
-/// made to need a role as well, but for probes.
+/// administers the cluster. Where nobody has to say who they are everybody may. Reading can be made
+/// to need a role as well, but for probes.
 final class Administrators extends ChannelInboundHandlerAdapter {
   private final Access access;
   private final Role readRole;

@@ -48,7 +48,8 @@ class AdministratorsTest {
   }
 
   private static int reading(String from, String target, String authorization) throws Exception {
-    return status(new Administrators(ROLES, Role.LOOK), from, HttpMethod.GET, target, authorization);
+    return status(
+        new Administrators(ROLES, Role.LOOK), from, HttpMethod.GET, target, authorization);
   }
 
   /// 0 if it is let through.

@@ -66,7 +66,8 @@ final class MonitoringFixture implements AutoCloseable {
             "zeebe.broker.network.monitoringApi.port",
             "1.2.3",
             List.of(new Property("zeebe.broker.cluster.nodeId", "0", "default")),
-            certificates, null);
+            certificates,
+            null);
     var registry = HttpModule.registry();
     var process = new ProcessMeters(registry);
     partitions = new PartitionMeters(registry);

@@ -207,7 +207,8 @@ class MonitoringServerTest {
             "zeebe.broker.network.monitoringApi.port",
             "1",
             List.of(),
-            Map.of(), null);
+            Map.of(),
+            null);
     var registry = HttpModule.registry();
     var second = new MonitoringServer(settings, null, new ProcessMeters(registry), Access.OPEN);
 

@@ -67,7 +67,8 @@ final class AccessKeys {
           "Role that other machines need to read the Monitoring API, but for its probes: `look`, `work`, `operate`, `administer` or `none`");
 
   static final List<Key<?>> ALL =
-      List.of(USERS, ISSUER, KEYS, AUDIENCE, NAME_CLAIM, ROLES_CLAIM, TENANTS_CLAIM, ROLES, READ_ROLE);
+      List.of(
+          USERS, ISSUER, KEYS, AUDIENCE, NAME_CLAIM, ROLES_CLAIM, TENANTS_CLAIM, ROLES, READ_ROLE);
 
   private AccessKeys() {}
 

@@ -31,8 +31,9 @@ public interface BackupStore {
   boolean store(long backupId, int partitionId, long base, long position, Source source)
       throws IOException;
 
-  /// Reads all files of a backup and compares their lengths and checksums with what was stored. From
-  /// then on a part with a missing or damaged file has failed, until a check finds it whole again.
+  /// Reads all files of a backup and compares their lengths and checksums with what was stored.
+  /// From then on a part with a missing or damaged file has failed, until a check finds it whole
+  /// again.
   void check(long backupId) throws IOException;
 
   /// What there is of a backup, `null` if there is nothing.
