@@ -55,6 +55,7 @@ import io.skep.domain.engine.purge.PurgeCommand;
 import io.skep.domain.engine.purge.Purges;
 import io.skep.domain.engine.scale.ScaleCommand;
 import io.skep.domain.engine.scale.Scaling;
+import io.skep.domain.engine.signal.SignalChains;
 import io.skep.domain.engine.signal.SignalCommand;
 import io.skep.domain.engine.signal.Signals;
 import io.skep.domain.engine.store.Archive;
@@ -333,8 +334,10 @@ public final class Engine {
     try {
       turn.step(proposed);
       turn.append(new FollowUpsTaken(-1));
+      turn.continueOthers();
       commands.forEach(turn::then);
       drain(turn.hasLogic(3) ? new Efforts(turn) : null);
+      SignalChains.forgetIfOver(turn);
       position = turn.position();
     } catch (ArchiveException e) {
       throw e;

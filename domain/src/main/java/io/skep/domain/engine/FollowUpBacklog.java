@@ -11,6 +11,7 @@ import java.util.List;
 public final class FollowUpBacklog implements Journal.Undoable {
   private final Journal journal;
   private List<Command> commands;
+  private long signalStarts;
 
   FollowUpBacklog(Journal journal) {
     this(journal, List.of());
@@ -29,6 +30,20 @@ public final class FollowUpBacklog implements Journal.Undoable {
     return commands;
   }
 
+  /// How many instances thrown signals have started since there last were no follow-ups left.
+  public long signalStarts() {
+    return signalStarts;
+  }
+
+  void countSignalStarts(long total) {
+    journal.note(this, signalStarts, commands);
+    signalStarts = total;
+  }
+
+  void restoreSignalStarts(long total) {
+    signalStarts = total;
+  }
+
   void add(List<Command> more) {
     var all = new ArrayList<Command>(commands.size() + more.size());
     all.addAll(commands);
@@ -41,13 +56,14 @@ public final class FollowUpBacklog implements Journal.Undoable {
   }
 
   private void replace(List<Command> by) {
-    journal.note(this, 0, commands);
+    journal.note(this, signalStarts, commands);
     commands = by;
   }
 
   @Override
   @SuppressWarnings("unchecked")
   public void undo(long key, Object value) {
+    signalStarts = key;
     commands = (List<Command>) value;
   }
 

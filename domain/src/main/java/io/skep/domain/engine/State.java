@@ -198,6 +198,7 @@ public final class State {
           case ElementEvent.ElementTerminated terminated -> awaitedResults.apply(terminated);
           case ElementEvent.FollowUpsLeft(_, List<Command> commands) -> backlog.add(commands);
           case ElementEvent.FollowUpsTaken _ -> backlog.clear();
+          case ElementEvent.SignalStartsCounted(_, long total) -> backlog.countSignalStarts(total);
           default -> {}
         }
       }

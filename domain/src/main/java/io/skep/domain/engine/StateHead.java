@@ -22,8 +22,8 @@ import java.util.List;
 /// were left, of which there may be many, never change and are written later, perhaps by another
 /// thread.
 final class StateHead {
-  /// Grows with each change of the format of heads and aggregates. The next is 15, and has all that
-  /// 9 to 14 have.
+  /// Grows with each change of the format of heads and aggregates. The next is 16, and has all that
+  /// 9 to 15 have.
   private static final int FORMAT = 8;
 
   /// With the setting of a clock that was moved. Others are written in the format before, which
@@ -44,6 +44,9 @@ final class StateHead {
 
   /// With what is known of a cluster that was changed. Likewise.
   private static final int WITH_SCALE = 14;
+
+  /// With a count of the instances that signals among the follow-ups have started. Likewise.
+  private static final int WITH_SIGNAL_STARTS = 15;
 
   /// The oldest format that is still read.
   private static final int OLDEST_FORMAT = 5;
@@ -66,6 +69,7 @@ final class StateHead {
   private final List<GlobalListener> listeners;
   private final long backupId;
   private final Scale scale;
+  private final long signalStarts;
   private final int format;
 
   private StateHead(State state, long position, long nowMs) {
@@ -75,6 +79,7 @@ final class StateHead {
     listeners = state.globalListeners().all();
     backupId = state.backupMark().backupId();
     scale = state.scale().get();
+    signalStarts = state.backlog().signalStarts();
     format = format();
     int logicVersion = state.logicVersion() == 0 ? Engine.LOGIC_VERSION : state.logicVersion();
     out.writeInt(format).writeInt(logicVersion).writeInt(state.partitionId());
@@ -91,6 +96,7 @@ final class StateHead {
 
   /// The oldest one that has all there is.
   private int format() {
+    if (signalStarts != 0) return WITH_SIGNAL_STARTS;
     if (scale.isChanged()) return WITH_SCALE;
     if (backupId != 0) return WITH_BACKUP;
     if (!listeners.isEmpty()) return WITH_GLOBAL_LISTENERS;
@@ -114,6 +120,7 @@ final class StateHead {
     if (format >= WITH_GLOBAL_LISTENERS) GlobalListenerTable.write(listeners, out);
     if (format >= WITH_BACKUP) out.writeLong(backupId);
     if (format >= WITH_SCALE) scale.write(out);
+    if (format >= WITH_SIGNAL_STARTS) out.writeLong(signalStarts);
     return out.toBytes();
   }
 
@@ -122,7 +129,7 @@ final class StateHead {
     State state = engine.state();
     var in = new StateReader(bytes);
     int format = in.readInt();
-    check("state format", format, OLDEST_FORMAT, WITH_SCALE);
+    check("state format", format, OLDEST_FORMAT, WITH_SIGNAL_STARTS);
     int logicVersion = in.readInt();
     check("logic version", logicVersion, OLDEST_LOGIC, Engine.LOGIC_VERSION);
     state.acted(logicVersion);
@@ -148,6 +155,7 @@ final class StateHead {
     if (format >= WITH_GLOBAL_LISTENERS) state.globalListeners().read(in);
     if (format >= WITH_BACKUP) state.backupMark().restore(in.readLong());
     if (format >= WITH_SCALE) state.scale().read(in);
+    if (format >= WITH_SIGNAL_STARTS) state.backlog().restoreSignalStarts(in.readLong());
     if (!in.atEnd())
       throw new CorruptStateException("Expected the end of a state's head, but there is more");
   }

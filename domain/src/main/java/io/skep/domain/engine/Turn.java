@@ -54,6 +54,7 @@ public final class Turn {
   private long source;
   private long cause;
   private boolean answered;
+  private boolean continuing;
   private long keyAtBegin;
   private long bytesMade;
   private RecordOrigin origin = RecordOrigin.NONE;
@@ -80,6 +81,7 @@ public final class Turn {
     this.position = position;
     this.cause = cause;
     this.answered = false;
+    continuing = false;
     keyAtBegin = state.lastKey();
     bytesMade = 0;
     context.begin(nowMs, seed);
@@ -87,6 +89,16 @@ public final class Turn {
     followUps.clear();
     causes.clear();
     contexts.beginTurn();
+  }
+
+  /// The turn goes on with follow-ups that others have left.
+  void continueOthers() {
+    continuing = true;
+  }
+
+  /// Whether it goes on with follow-ups that others have left.
+  public boolean isContinuing() {
+    return continuing;
   }
 
   /// By which logic version the next commands are run.

@@ -94,7 +94,7 @@ class EngineCheckpointTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"4,an older", "15,a newer"})
+  @CsvSource({"4,an older", "16,a newer"})
   void shouldRefuseFormatsOfOtherVersions(int format, String version) {
     // given
     List<byte[]> parts = parts();
@@ -105,7 +105,7 @@ class EngineCheckpointTest {
 
     // then
     assertEquals(
-        "Expected state format 5 to 14, but it is %d: it was written by %s version"
+        "Expected state format 5 to 15, but it is %d: it was written by %s version"
             .formatted(format, version),
         e.getMessage());
   }

@@ -227,6 +227,32 @@ class RunawayTest {
   }
 
   @Test
+  void shouldStopProcessesThatStartEachOtherBySignals() {
+    // given
+    deploy(
+        ModelBuilder.process("echo")
+            .startOnSignal("heard", "call")
+            .broadcast("again", Events.signal("call")));
+
+    // when
+    process(new BroadcastSignal("call", json("{}"), TENANT));
+    for (int i = 0; i < 100; i++) process(new ContinueFollowUps());
+    restart();
+    settle();
+
+    // then
+    assertStopped(incidents.getFirst().elementInstanceKey(), "at most 50000 instances");
+
+    // when
+    process(new ResolveIncident(incidents.getFirst().key()));
+
+    // then
+    assertTrue(settle() > 100);
+    assertEquals(2, incidents.size());
+    assertCancels(incidents.getLast().place().processInstanceKey());
+  }
+
+  @Test
   void shouldStopVariablesThatPileUp() {
     // given
     deploy(

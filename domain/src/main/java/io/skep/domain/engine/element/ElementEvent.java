@@ -178,6 +178,12 @@ public sealed interface ElementEvent extends Event {
   /// @param key of the outermost process instance
   record StepsReleased(long key) implements ElementEvent {}
 
+  /// So many instances have been started by thrown signals since there last were no follow-ups
+  /// left.
+  ///
+  /// @param key always -1
+  record SignalStartsCounted(long key, long total) implements ElementEvent {}
+
   /// More follow-ups than one turn may do are left for a later turn.
   ///
   /// @param key always -1

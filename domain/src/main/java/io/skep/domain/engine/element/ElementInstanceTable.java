@@ -5,6 +5,7 @@ import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.ElementEvent.*;
 import io.skep.domain.engine.element.ElementEvent.EffortCounted;
 import io.skep.domain.engine.element.ElementEvent.IterationTerminated;
+import io.skep.domain.engine.element.ElementEvent.SignalStartsCounted;
 import io.skep.domain.engine.element.ElementEvent.StepsReleased;
 import io.skep.domain.engine.element.ElementEvent.StepsStopped;
 import io.skep.domain.engine.store.Aggregate;
@@ -172,7 +173,7 @@ public final class ElementInstanceTable {
         called.callDepth = depth;
       }
       case CalledProcessEnded(long key) -> rows.edit(key).attach().calledKey = 0;
-      case Escalated _, FollowUpsLeft _, FollowUpsTaken _ -> {}
+      case Escalated _, FollowUpsLeft _, FollowUpsTaken _, SignalStartsCounted _ -> {}
     }
   }
 

@@ -7,6 +7,7 @@ import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.Elements;
 import io.skep.domain.engine.element.Extraction;
 import io.skep.domain.engine.element.Node;
+import io.skep.domain.engine.signal.SignalChains;
 import io.skep.domain.engine.signal.Signals;
 import io.skep.domain.engine.variable.Variables;
 import java.util.List;
@@ -17,7 +18,7 @@ public record SignalThrowEvent(Node node, SignalDefinition signal) implements El
   @Override
   public void enter(ElementInstance self, Turn turn) {
     String name = Extraction.text(self, signal.name(), turn);
-    if (name == null) return;
+    if (name == null || !SignalChains.allow(self, name, turn)) return;
     Elements.activated(self, turn);
     var variables = Variables.local(self.key(), List.of(), turn);
     Signals.broadcast(name, variables, self.definition().tenantId(), turn);
