@@ -1,5 +1,10 @@
 package io.skep.bootstrap;
 
+import io.skep.cli.CommandNames;
+import io.skep.bootstrap.config.Distance;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
 import io.skep.bootstrap.config.FilePaths;
 import io.skep.bootstrap.config.Role;
 import java.nio.file.Path;
@@ -60,7 +65,7 @@ record CommandLine(Task task, Role role, Path configFile, List<String> settings)
         status            Shows brokers and partitions
         backup [ID]       Takes a backup, over the Monitoring API of a broker (--monitoring URL, else
                           http://127.0.0.1:9600); backups lists them
-        scale             adds and removes brokers, replicas and partitions, likewise
+        scale             Adds and removes brokers, replicas and partitions, likewise
         completion        Writes a script for the shell, to complete these names
       Each of these tells more with --help.
 
@@ -133,9 +138,12 @@ record CommandLine(Task task, Role role, Path configFile, List<String> settings)
       if ("true".equalsIgnoreCase(variables.get("ZEEBE_STANDALONE_GATEWAY"))) {
         return new CommandLine(Task.RUN, Role.GATEWAY, file, settings);
       }
-      throw new UsageException("Expected a command: broker, gateway, config, bench or version");
+      throw new UsageException("Expected a command, such as broker, deploy, start or instances");
     }
     String command = words.getFirst();
+    if (!command.equals("train") && !CommandNames.OF_THE_PROGRAM.contains(command))
+      throw unknown(words);
+    if (command.equals("help")) return of(Task.SHOW_HELP);
     boolean isConfig = command.equals("config");
     if (words.size() > (isConfig ? 2 : 1)) {
       throw new UsageException(
@@ -156,12 +164,19 @@ record CommandLine(Task task, Role role, Path configFile, List<String> settings)
           settings.contains("commands")
               ? of(Task.TRAIN_COMMANDS)
               : new CommandLine(Task.TRAIN, Role.BROKER, null, settings);
-      case "help" -> of(Task.SHOW_HELP);
-      default ->
-          throw new UsageException(
-              "Expected broker, gateway, config, bench or version, but got '%s'"
-                  .formatted(command));
+      default -> throw unknown(words);
     };
+  }
+
+  private static UsageException unknown(List<String> words) {
+    String typed = words.getFirst();
+    List<String> names = Stream.concat(CommandNames.OF_THE_PROGRAM.stream(), CommandNames.all().stream().sorted()).toList();
+    Optional<String> nearest = names.stream().filter(name -> Distance.between(name, typed) <= 2).min(Comparator.comparingInt(name -> Distance.between(name, typed)));
+    if (nearest.isPresent() && !names.contains(typed))
+      return new UsageException("Expected a command, but got '%s'. Did you mean '%s'?".formatted(typed, nearest.get()));
+    return new UsageException(words.stream().filter(names::contains).findFirst()
+        .map("Expected '%s' first, and its options after it"::formatted)
+        .orElse("Expected a command, but got '%s'".formatted(typed)));
   }
 
   private static CommandLine of(Task task) {

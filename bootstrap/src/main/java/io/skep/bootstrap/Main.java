@@ -59,6 +59,8 @@ public final class Main {
 
   /// @return the exit code; for a broker or gateway that runs, only after it was stopped
   int run(List<String> arguments) {
+    if (arguments.size() == 2 && arguments.getFirst().equals("help"))
+      return run(List.of(arguments.getLast(), "--help"));
     if (!arguments.isEmpty() && CommandNames.has(arguments.getFirst()))
       return Terminal.run(
           new PrintWriter(out, true, StandardCharsets.UTF_8),

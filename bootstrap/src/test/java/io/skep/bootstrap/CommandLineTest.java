@@ -53,8 +53,10 @@ class CommandLineTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'', 'Expected a command: broker, gateway, config, bench or version'",
-    "start, 'Expected broker, gateway, config, bench or version, but got ''start'''",
+    "'', 'Expected a command, such as broker, deploy, start or instances'",
+    "launch, 'Expected a command, but got ''launch'''",
+    "deplyo a.bpmn, 'Expected a command, but got ''deplyo''. Did you mean ''deploy''?'",
+    "--address host:8080 status, 'Expected ''status'' first, and its options after it'",
     "config node, 'Expected broker or gateway, but got ''node'''",
     "broker gateway, 'Expected nothing more after ''broker'', but got ''gateway'''",
     "broker --config, 'Expected a file after --config, but there is nothing'",

@@ -90,7 +90,7 @@ class MainTest {
     assertEquals(Main.MISUSED, code);
     assertEquals(
         List.of(
-            "Expected broker, gateway, config, bench or version, but got 'brokr'",
+            "Expected a command, but got 'brokr'. Did you mean 'broker'?",
             "See skep --help"),
         err().lines().toList());
   }

@@ -1,5 +1,6 @@
 package io.skep.cli;
 
+import java.util.StringJoiner;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -16,11 +17,18 @@ final class Cancel implements Runnable {
 
   @Override
   public void run() {
+    var missing = new StringJoiner(", ");
     for (long key : keys) {
-      var answer =
-          server.post(
-              "/process-instances/" + key + "/cancellation", JsonNodeFactory.instance.objectNode());
-      if (!output.tookJson(answer)) output.say("Cancelled %d", key);
+      try {
+        var answer = server.post("/process-instances/" + key + "/cancellation", JsonNodeFactory.instance.objectNode());
+        if (!output.tookJson(answer)) output.say("Cancelled %d", key);
+      } catch (Problem.Refusal e) {
+        // One that has ended meanwhile is no reason to let the others run.
+        if (!e.isNotFound()) throw e;
+        missing.add(Long.toString(key));
+      }
     }
+    if (missing.length() > 0)
+      throw new Problem("Expected keys of instances that run, but there is none with %s. 'skep instances' lists them".formatted(missing));
   }
 }

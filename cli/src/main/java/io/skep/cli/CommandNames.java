@@ -1,5 +1,6 @@
 package io.skep.cli;
 
+import java.util.List;
 import java.util.Set;
 
 /// What can be typed, for those who decide whether [Terminal] is asked. Without the library for
@@ -28,6 +29,9 @@ public final class CommandNames {
           "scale",
           "completion");
 
+  /// Those that the program around [Terminal] takes.
+  public static final List<String> OF_THE_PROGRAM = List.of("broker", "gateway", "config", "bench", "restore", "user", "version", "help");
+
   private CommandNames() {}
 
   /// Whether a word is the name of a command.
@@ -35,7 +39,7 @@ public final class CommandNames {
     return ALL.contains(word);
   }
 
-  static Set<String> all() {
+  public static Set<String> all() {
     return ALL;
   }
 }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "complete", description = "Completes a job, or a task for people.")
 final class Complete implements Runnable {
   @Parameters(paramLabel = "KEY", description = "Of the job or task")
-  private String key;
+  private long key;
 
   @Mixin private Values variables;
   @Mixin private Server server;
@@ -21,7 +21,12 @@ final class Complete implements Runnable {
     body.set("variables", variables.read());
     boolean task =
         !new Search("user-tasks").where("userTaskKey", key).ask(server).path("items").isEmpty();
-    JsonNode answer = server.post((task ? "/user-tasks/" : "/jobs/") + key + "/completion", body);
-    if (!output.tookJson(answer)) output.say("Completed");
+    try {
+      JsonNode answer = server.post((task ? "/user-tasks/" : "/jobs/") + key + "/completion", body);
+      if (!output.tookJson(answer)) output.say("Completed");
+    } catch (Problem.Refusal e) {
+      if (!e.isNotFound()) throw e;
+      throw new Problem("Expected an open job or task with the key %d, but there is none. 'skep jobs' and 'skep tasks' list them".formatted(key), e);
+    }
   }
 }

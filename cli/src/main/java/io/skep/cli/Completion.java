@@ -17,7 +17,9 @@ final class Completion implements Runnable {
   @Override
   public void run() {
     var out = command.commandLine().getOut();
-    out.print(AutoComplete.bash("skep", command.root().commandLine()));
+    var line = command.root().commandLine();
+    for (String name : CommandNames.OF_THE_PROGRAM) line.addSubcommand(name, CommandSpec.create());
+    out.print(AutoComplete.bash("skep", line));
     out.flush();
   }
 }

@@ -15,7 +15,7 @@ final class Instance implements Runnable {
   private static final int MAX = 1_000;
 
   @Parameters(paramLabel = "KEY", description = "Of the instance")
-  private String key;
+  private long key;
 
   @Mixin private Server server;
   @Mixin private Output output;
@@ -41,7 +41,7 @@ final class Instance implements Runnable {
         Output.text(instance, "endDate").isEmpty()
             ? Output.text(instance, "startDate")
             : Output.text(instance, "endDate"));
-    var waits = new Waits(server, key);
+    var waits = new Waits(server, Long.toString(key));
     show(
         active,
         new Table("WAITS AT", "FOR", "SINCE", "KEY"),
@@ -61,6 +61,12 @@ final class Instance implements Runnable {
                 List.of("incidentKey", "elementId", "errorType", "errorMessage").stream()
                     .map(field -> Output.text(item, field))
                     .toList()));
+    for (JsonNode incident : incidents.path("items")) {
+      String message = Output.text(incident, "errorMessage");
+      // The table has only the beginning of a long one.
+      if (!Table.whole(message).equals(Table.printable(message)))
+        output.say("%n%s: %s", Output.text(incident, "incidentKey"), Table.whole(message));
+    }
     show(
         variables,
         new Table("VARIABLE", "VALUE", "SCOPE"),
@@ -68,7 +74,7 @@ final class Instance implements Runnable {
             table.row(
                 Output.text(item, "name"),
                 Output.text(item, "value"),
-                Output.text(item, "scopeKey").equals(key) ? "" : Output.text(item, "scopeKey")));
+                Output.text(item, "scopeKey").equals(Long.toString(key)) ? "" : Output.text(item, "scopeKey")));
   }
 
   private Search of(String entity) {

@@ -1,5 +1,6 @@
 package io.skep.cli;
 
+import java.util.Locale;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -31,7 +32,7 @@ final class Jobs implements Runnable {
     JsonNode answer =
         new Search("jobs")
             .where("type", type)
-            .where("state", state)
+            .where("state", state == null ? null : state.toUpperCase(Locale.ROOT))
             .where("processInstanceKey", instance)
             .newestFirst("jobKey")
             .limit(limit)

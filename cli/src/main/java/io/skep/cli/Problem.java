@@ -1,5 +1,10 @@
 package io.skep.cli;
 
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+
 /// Why a command could not be done, in words for whoever typed it.
 class Problem extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -10,6 +15,36 @@ class Problem extends RuntimeException {
 
   Problem(String message, Throwable cause) {
     super(message, cause);
+  }
+
+  /// Why a file could not be read, without the name of an exception.
+  static String reason(IOException failure) {
+    return switch (failure) {
+      case NoSuchFileException _ -> "there is no such file";
+      case AccessDeniedException _ -> "you may not read it";
+      case CharacterCodingException _ -> "it is no text in UTF-8";
+      default -> "that failed: " + failure.getMessage();
+    };
+  }
+
+  /// The server has answered, with a status of HTTP that says no.
+  static final class Refusal extends Problem {
+    private static final long serialVersionUID = 1L;
+
+    private final int status;
+
+    Refusal(int status, String message) {
+      super(message);
+      this.status = status;
+    }
+
+    boolean isNotFound() {
+      return status == 404;
+    }
+
+    boolean isTimeOut() {
+      return status == 504;
+    }
   }
 
   /// The arguments make no sense, so nobody was asked.

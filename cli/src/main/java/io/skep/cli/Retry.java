@@ -18,7 +18,7 @@ final class Retry implements Runnable {
   @Parameters(
       paramLabel = "KEY",
       description = "Of an incident, or of an instance with all its incidents")
-  private String key;
+  private long key;
 
   @Option(names = "--retries", paramLabel = "N", description = "How often the job may fail: 1")
   private int retries = 1;
@@ -49,7 +49,16 @@ final class Retry implements Runnable {
             "Tried %s again in instance %s",
             Table.printable(Output.text(incident, "elementId")),
             Output.text(incident, "processInstanceKey"));
+      if (job.isEmpty()) tellIfItFailedAgain(incident);
     }
+  }
+
+  /// What needs no worker has been tried when the incident is resolved.
+  private void tellIfItFailedAgain(JsonNode resolved) {
+    JsonNode now = new Search("incidents").where("elementInstanceKey", Output.text(resolved, "elementInstanceKey")).where("state", "ACTIVE").ask(server);
+    for (JsonNode incident : now.path("items"))
+      if (!incident.path("incidentKey").equals(resolved.path("incidentKey")))
+        output.progress("It has failed again, incident %s: %s".formatted(Output.text(incident, "incidentKey"), Table.whole(Output.text(incident, "errorMessage"))));
   }
 
   private JsonNode search(String field) {

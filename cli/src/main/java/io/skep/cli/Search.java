@@ -23,6 +23,10 @@ final class Search {
     return this;
   }
 
+  Search where(String field, long key) {
+    return where(field, Long.toString(key));
+  }
+
   Search where(String field, boolean value) {
     filter.put(field, value);
     return this;

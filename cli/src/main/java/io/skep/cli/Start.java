@@ -1,5 +1,11 @@
 package io.skep.cli;
 
+import java.util.Map;
+import java.util.Stack;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import picocli.CommandLine.Command;
@@ -20,6 +26,7 @@ final class Start implements Runnable {
       paramLabel = "SECONDS",
       arity = "0..1",
       fallbackValue = "60",
+      preprocessor = OnlyNumbers.class,
       description = "Waits for the end and shows the variables; 60 if no number is given")
   private Integer waitSeconds;
 
@@ -30,6 +37,8 @@ final class Start implements Runnable {
 
   @Override
   public void run() {
+    if (version < 1 && version != -1)
+      throw new Problem.Misuse("Expected a version from 1 on, but got " + version);
     var body = JsonNodeFactory.instance.objectNode();
     body.put("processDefinitionId", process);
     if (version > 0) body.put("processDefinitionVersion", version);
@@ -39,7 +48,7 @@ final class Start implements Runnable {
       body.put("awaitCompletion", true);
       body.put("requestTimeout", waitSeconds * 1000L);
     }
-    JsonNode answer = server.post("/process-instances", body);
+    JsonNode answer = create(body);
     if (output.tookJson(answer)) return;
     output.say(
         "%s %s of %s, version %d",
@@ -48,5 +57,25 @@ final class Start implements Runnable {
         process,
         answer.path("processDefinitionVersion").asInt());
     if (waitSeconds != null) output.say("%s", answer.path("variables").toPrettyString());
+  }
+
+  /// In `--wait order` the word is the process.
+  static final class OnlyNumbers implements IParameterPreprocessor {
+    @Override
+    public boolean preprocess(Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+      boolean isAttached = "=".equals(info.get("separator"));
+      if (!isAttached && !words.isEmpty() && !words.peek().matches("-?\\d+"))
+        words.push(((OptionSpec) option).fallbackValue());
+      return false;
+    }
+  }
+
+  private JsonNode create(JsonNode body) {
+    try {
+      return server.post("/process-instances", body);
+    } catch (Problem.Refusal e) {
+      if (waitSeconds == null || !e.isTimeOut()) throw e;
+      throw new Problem("Expected the instance to end within %d s, but it has not. It is not cancelled: see 'skep instances %s'".formatted(waitSeconds, process), e);
+    }
   }
 }

@@ -48,9 +48,13 @@ final class Table {
 
   /// What users wrote must not steer the terminal: control characters are shown, not sent.
   static String printable(String text) {
+    return width(text) > MAX_WIDTH ? whole(text.substring(0, text.offsetByCodePoints(0, MAX_WIDTH))) + "…" : whole(text);
+  }
+
+  /// As [#printable], however long it is.
+  static String whole(String text) {
     var shown = new StringBuilder();
     text.codePoints()
-        .limit(MAX_WIDTH)
         .forEach(
             point -> {
               if (point == '\n') shown.append("\\n");
@@ -59,6 +63,6 @@ final class Table {
                 shown.append("\\u%04x".formatted(point));
               else shown.appendCodePoint(point);
             });
-    return width(text) > MAX_WIDTH ? shown + "…" : shown.toString();
+    return shown.toString();
   }
 }

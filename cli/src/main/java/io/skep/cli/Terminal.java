@@ -43,6 +43,9 @@ public final class Terminal {
     var line = line(variables, named(arguments));
     line.setOut(out).setErr(err);
     line.setCaseInsensitiveEnumValuesAllowed(true);
+    // @FILE holds variables, and no further arguments.
+    line.setExpandAtFiles(false);
+    line.registerConverter(long.class, Terminal::number).registerConverter(Long.class, Terminal::number);
     line.setUsageHelpAutoWidth(true);
     line.setExecutionExceptionHandler(
         (failure, _, _) -> {
@@ -96,6 +99,14 @@ public final class Terminal {
       case "completion" -> Completion.class;
       default -> throw new IllegalArgumentException(name);
     };
+  }
+
+  private static long number(String text) {
+    try {
+      return Long.parseLong(text);
+    } catch (NumberFormatException _) {
+      throw new CommandLine.TypeConversionException("expected a whole number, but got '%s'".formatted(text));
+    }
   }
 
   private static int explain(ParameterException problem, String[] arguments) {

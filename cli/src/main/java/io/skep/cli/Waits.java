@@ -41,9 +41,16 @@ final class Waits {
     }
   }
 
-  /// Empty if the element is just there for others, or waits for a time.
+  /// Empty if the element is just there for others.
   String of(JsonNode element) {
-    return byElement.getOrDefault(Output.text(element, "elementInstanceKey"), "");
+    String known = byElement.get(Output.text(element, "elementInstanceKey"));
+    if (known != null) return known;
+    if (element.path("hasIncident").asBoolean()) return "its incident to be resolved";
+    return switch (Output.text(element, "type")) {
+      case "INTERMEDIATE_CATCH_EVENT", "EVENT_BASED_GATEWAY" -> "a timer, signal or condition";
+      case "CALL_ACTIVITY" -> "the instance that it has called";
+      default -> "";
+    };
   }
 
   private void put(JsonNode part, String words) {

@@ -139,9 +139,11 @@ class TerminalTest {
         "start order -v @/not/there | Expected variables in '/not/there'",
         "start order -s =1          | Expected NAME=VALUE",
         "set 5                      | Expected what to set",
-        "cancel five                | is not a long",
+        "cancel five                | expected a whole number",
+        "instance a^b               | expected a whole number",
+        "start a --process-version 0 | Expected a version from 1 on",
         "instnces                   | Did you mean: skep instances",
-        "deploy /not/there          | Expected to read '/not/there'",
+        "deploy /not/there          | read '/not/there', but there is no such file",
         "status --address ftp://x   | Expected an address such as",
       })
   void shouldSayWhatIsWrongWithArguments(String typed, String words) {
@@ -155,11 +157,46 @@ class TerminalTest {
   }
 
   @Test
-  void shouldSayWhyTheServerRefused() {
+  void shouldSendVariablesOfAFileWithAllTheirDigits(@TempDir Path folder) throws IOException {
+    // given
+    Path file = Files.writeString(folder.resolve("a.json"), "{\"a\": 12345678901234567890.10}");
+
+    // when
+    Result result = api.type("start", "order", "-v", "@" + file);
+
+    // then
+    assertEquals(0, result.code(), result.err());
+    assertTrue(api.requests.getFirst().body().contains("{\"a\":12345678901234567890.10}"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"start --wait order, 60", "start --wait 5 order, 5", "start order --wait=7, 7", "start order --wait -s a=1, 60"})
+  void shouldSayThatAnInstanceHasNotEndedInTime(String typed, int seconds) {
+    api.refuses("POST /v2/process-instances", 504, "Expected broker 0 to answer");
+    String said = api.type(typed.split(" ")).err();
+    assertTrue(said.startsWith("Expected the instance to end within " + seconds + " s"), said);
+  }
+
+  @Test
+  void shouldCancelTheOthersIfOneHasEnded() {
+    // given
     api.refuses("POST /v2/process-instances/7/cancellation", 404, "There is no such instance");
+
+    // when
+    Result result = api.type("cancel", "7", "8");
+
+    // then
+    assertEquals(Terminal.FAILED, result.code());
+    assertEquals("Cancelled 8\n", result.out());
+    assertTrue(result.err().contains("there is none with 7."), result.err());
+  }
+
+  @Test
+  void shouldSayWhyTheServerRefused() {
+    api.refuses("POST /v2/process-instances/7/cancellation", 409, "Command 'CANCEL' rejected with code 'INVALID_STATE': It is called");
     Result result = api.type("cancel", "7");
     assertEquals(Terminal.FAILED, result.code());
-    assertEquals("There is no such instance\n", result.err());
+    assertEquals("It is called\n", result.err());
   }
 
   @Test
@@ -255,5 +292,6 @@ class TerminalTest {
     String script = api.type("completion").out();
     assertTrue(script.startsWith("#!/usr/bin/env bash"), script);
     assertTrue(script.contains("incidents"));
+    assertTrue(script.contains("_picocli_skep_broker"));
   }
 }

@@ -1,11 +1,11 @@
 package io.skep.bootstrap.config;
 
 /// How far two words are apart.
-final class Distance {
+public final class Distance {
   private Distance() {}
 
   /// How many letters have to be put in, left out, changed, or swapped with their neighbour.
-  static int between(String a, String b) {
+  public static int between(String a, String b) {
     int[] beforeLast = new int[b.length() + 1];
     int[] last = new int[b.length() + 1];
     for (int j = 0; j <= b.length(); j++) last[j] = j;
