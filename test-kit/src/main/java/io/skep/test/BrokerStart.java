@@ -13,6 +13,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.nio.file.attribute.PosixFilePermissions;
 
 /// Starts a broker in this JVM, on free ports that only this machine can reach.
 final class BrokerStart {
@@ -31,7 +33,7 @@ final class BrokerStart {
     thread.setContextClassLoader(loader);
     try {
       Class<?> embedded = loader.loadClass(EMBEDDED);
-      Path directory = Files.createTempDirectory("skep-test");
+      Path directory = newDirectory();
       Object broker =
           embedded
               .getMethod("start", Path.class, Map.class)
@@ -47,6 +49,14 @@ final class BrokerStart {
     } finally {
       thread.setContextClassLoader(before);
     }
+  }
+
+  /// [Files#createTempDirectory] would first load all that a secure random number takes. This
+  /// fails, too, rather than take what is there.
+  private static Path newDirectory() throws IOException {
+    Path directory = Path.of(System.getProperty("java.io.tmpdir"), "skep-test".concat(Long.toHexString(ThreadLocalRandom.current().nextLong())));
+    if (!directory.getFileSystem().supportedFileAttributeViews().contains("posix")) return Files.createDirectory(directory);
+    return Files.createDirectory(directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
   }
 
   private static void checkOptions(ClassLoader loader) {
