@@ -206,6 +206,39 @@ class LauncherTest {
     assertFalse(Files.exists(directory.resolve("skep/bootstrap/target/skep.jar")));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "pom.xml, new",
+    "domain/pom.xml, new",
+    "domain/src/main/java/Engine.java, new",
+    "domain/src/main/java, new",
+    "domain/src/test/java/EngineTest.java, old",
+    "docs/run.md, old",
+  })
+  void shouldBuildAgainIfWhatTheJarIsMadeOfHasChanged(String changed, String jarThen)
+      throws Exception {
+    // given
+    install("build", bin, Files.readString(Program.ROOT.resolve("bin/build")));
+    install(
+        "mvn",
+        Files.createDirectories(directory.resolve("tools")),
+        "#!/bin/sh\nfor a; do case $a in -Dskep.jar=*) echo new > \"${a#*=}\" ;; esac; done\n");
+    limit("skep/" + changed, "");
+    limit("skep/bootstrap/target/skep.jar", "old");
+    Path jar = directory.resolve("skep/bootstrap/target/skep.jar");
+    try (var all = Files.walk(directory.resolve("skep"))) {
+      for (Path file : all.toList()) Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+    }
+    Files.setLastModifiedTime(directory.resolve("skep/" + changed), FileTime.fromMillis(5_000));
+
+    // when
+    run("build");
+
+    // then
+    assertEquals(jarThen, Files.readString(jar).strip());
+    assertEquals("", run("build"));
+  }
+
   /// @return what the script prints
   private String run(String script, String... arguments) throws Exception {
     var command = new ArrayList<>(List.of(bin.resolve(script).toString()));
