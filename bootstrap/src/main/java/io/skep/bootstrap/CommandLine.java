@@ -1,17 +1,17 @@
 package io.skep.bootstrap;
 
-import io.skep.cli.CommandNames;
 import io.skep.bootstrap.config.Distance;
-import java.util.Comparator;
-import java.util.Optional;
-import java.util.stream.Stream;
 import io.skep.bootstrap.config.FilePaths;
 import io.skep.bootstrap.config.Role;
+import io.skep.cli.CommandNames;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// What the arguments ask for. Read by hand: a library for it takes longer to load than the rest of
 /// what happens before the first port is open.
@@ -170,13 +170,22 @@ record CommandLine(Task task, Role role, Path configFile, List<String> settings)
 
   private static UsageException unknown(List<String> words) {
     String typed = words.getFirst();
-    List<String> names = Stream.concat(CommandNames.OF_THE_PROGRAM.stream(), CommandNames.all().stream().sorted()).toList();
-    Optional<String> nearest = names.stream().filter(name -> Distance.between(name, typed) <= 2).min(Comparator.comparingInt(name -> Distance.between(name, typed)));
+    List<String> names =
+        Stream.concat(CommandNames.OF_THE_PROGRAM.stream(), CommandNames.all().stream().sorted())
+            .toList();
+    Optional<String> nearest =
+        names.stream()
+            .filter(name -> Distance.between(name, typed) <= 2)
+            .min(Comparator.comparingInt(name -> Distance.between(name, typed)));
     if (nearest.isPresent() && !names.contains(typed))
-      return new UsageException("Expected a command, but got '%s'. Did you mean '%s'?".formatted(typed, nearest.get()));
-    return new UsageException(words.stream().filter(names::contains).findFirst()
-        .map("Expected '%s' first, and its options after it"::formatted)
-        .orElse("Expected a command, but got '%s'".formatted(typed)));
+      return new UsageException(
+          "Expected a command, but got '%s'. Did you mean '%s'?".formatted(typed, nearest.get()));
+    return new UsageException(
+        words.stream()
+            .filter(names::contains)
+            .findFirst()
+            .map("Expected '%s' first, and its options after it"::formatted)
+            .orElse("Expected a command, but got '%s'".formatted(typed)));
   }
 
   private static CommandLine of(Task task) {

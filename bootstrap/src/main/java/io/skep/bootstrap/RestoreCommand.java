@@ -60,6 +60,7 @@ final class RestoreCommand {
     long bytes =
         new RestoredData(config.internalApi(), backups, backupId)
             .restore(config.partitions().distribution());
+    DirectoryOwner.handOver(directory);
     out.printf(
         "Restored backup %d for broker %d: partitions %s, %,d bytes in '%s'.%n",
         backupId,

@@ -89,9 +89,7 @@ class MainTest {
     // then
     assertEquals(Main.MISUSED, code);
     assertEquals(
-        List.of(
-            "Expected a command, but got 'brokr'. Did you mean 'broker'?",
-            "See skep --help"),
+        List.of("Expected a command, but got 'brokr'. Did you mean 'broker'?", "See skep --help"),
         err().lines().toList());
   }
 

@@ -1,14 +1,14 @@
 package io.skep.cli;
 
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import java.net.ProtocolException;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.ProtocolException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
@@ -25,9 +25,11 @@ import javax.net.ssl.SSLParameters;
 /// The REST API, and its problems in words.
 final class Api {
   static final ObjectMapper JSON =
-      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-  // Numbers keep all their digits.
-  .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
+      new ObjectMapper()
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          // Numbers keep all their digits.
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
 
   private static final Duration CONNECT = Duration.ofSeconds(5);
 
@@ -105,8 +107,10 @@ final class Api {
     } catch (IOException e) {
       String reason = String.valueOf(e.getMessage());
       if (e instanceof ProtocolException || reason.contains("STATUS_LINE"))
-        throw new Problem(elsewhere("what answers there speaks no HTTP/1.1, like a port for gRPC"), e);
-      throw new Problem("Lost the connection to %s: %s".formatted(base, Table.printable(reason)), e);
+        throw new Problem(
+            elsewhere("what answers there speaks no HTTP/1.1, like a port for gRPC"), e);
+      throw new Problem(
+          "Lost the connection to %s: %s".formatted(base, Table.printable(reason)), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Problem("Interrupted before %s had answered".formatted(base), e);
@@ -114,13 +118,18 @@ final class Api {
     JsonNode body = parse(response);
     if (response.statusCode() < 300) return body;
     // The Monitoring API names its pages, and the REST API has a detail for all that it refuses.
-    if (response.statusCode() == 404 && root.equals("/v2") && body.has("path") && !body.has("detail"))
+    if (response.statusCode() == 404
+        && root.equals("/v2")
+        && body.has("path")
+        && !body.has("detail"))
       throw new Problem(elsewhere("another API answers there, such as that for monitoring"));
     throw new Problem.Refusal(response.statusCode(), explain(response.statusCode(), body));
   }
 
   private String elsewhere(String found) {
-    return "Expected %s at %s, but %s. Name another by %s".formatted(root.equals("/v2") ? "the REST API" : "the Monitoring API", base, found, options);
+    return "Expected %s at %s, but %s. Name another by %s"
+        .formatted(
+            root.equals("/v2") ? "the REST API" : "the Monitoring API", base, found, options);
   }
 
   private JsonNode parse(HttpResponse<byte[]> response) {

@@ -1,8 +1,8 @@
 package io.skep.cli;
 
-import java.util.StringJoiner;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.List;
+import java.util.StringJoiner;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -20,7 +20,10 @@ final class Cancel implements Runnable {
     var missing = new StringJoiner(", ");
     for (long key : keys) {
       try {
-        var answer = server.post("/process-instances/" + key + "/cancellation", JsonNodeFactory.instance.objectNode());
+        var answer =
+            server.post(
+                "/process-instances/" + key + "/cancellation",
+                JsonNodeFactory.instance.objectNode());
         if (!output.tookJson(answer)) output.say("Cancelled %d", key);
       } catch (Problem.Refusal e) {
         // One that has ended meanwhile is no reason to let the others run.
@@ -29,6 +32,8 @@ final class Cancel implements Runnable {
       }
     }
     if (missing.length() > 0)
-      throw new Problem("Expected keys of instances that run, but there is none with %s. 'skep instances' lists them".formatted(missing));
+      throw new Problem(
+          "Expected keys of instances that run, but there is none with %s. 'skep instances' lists them"
+              .formatted(missing));
   }
 }

@@ -30,7 +30,8 @@ public final class CommandNames {
           "completion");
 
   /// Those that the program around [Terminal] takes.
-  public static final List<String> OF_THE_PROGRAM = List.of("broker", "gateway", "config", "bench", "restore", "user", "version", "help");
+  public static final List<String> OF_THE_PROGRAM =
+      List.of("broker", "gateway", "config", "bench", "restore", "user", "version", "help");
 
   private CommandNames() {}
 

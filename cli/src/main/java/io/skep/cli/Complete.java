@@ -26,7 +26,10 @@ final class Complete implements Runnable {
       if (!output.tookJson(answer)) output.say("Completed");
     } catch (Problem.Refusal e) {
       if (!e.isNotFound()) throw e;
-      throw new Problem("Expected an open job or task with the key %d, but there is none. 'skep jobs' and 'skep tasks' list them".formatted(key), e);
+      throw new Problem(
+          "Expected an open job or task with the key %d, but there is none. 'skep jobs' and 'skep tasks' list them"
+              .formatted(key),
+          e);
     }
   }
 }

@@ -45,7 +45,8 @@ final class Deploy implements Runnable {
       try {
         upload.file(file.getFileName().toString(), Files.readAllBytes(file));
       } catch (IOException e) {
-        throw new Problem.Misuse("Expected to read '%s', but %s".formatted(file, Problem.reason(e)));
+        throw new Problem.Misuse(
+            "Expected to read '%s', but %s".formatted(file, Problem.reason(e)));
       }
     }
     JsonNode answer = server.upload("/deployments", upload);
@@ -79,7 +80,8 @@ final class Deploy implements Runnable {
           throw new Problem.Misuse(
               "Expected .bpmn, .dmn or .form files in '%s', but there are none".formatted(file));
       } catch (IOException e) {
-        throw new Problem.Misuse("Expected to look into '%s', but %s".formatted(file, Problem.reason(e)));
+        throw new Problem.Misuse(
+            "Expected to look into '%s', but %s".formatted(file, Problem.reason(e)));
       }
     }
     return all;

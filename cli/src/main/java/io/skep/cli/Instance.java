@@ -74,7 +74,9 @@ final class Instance implements Runnable {
             table.row(
                 Output.text(item, "name"),
                 Output.text(item, "value"),
-                Output.text(item, "scopeKey").equals(Long.toString(key)) ? "" : Output.text(item, "scopeKey")));
+                Output.text(item, "scopeKey").equals(Long.toString(key))
+                    ? ""
+                    : Output.text(item, "scopeKey")));
   }
 
   private Search of(String entity) {

@@ -55,10 +55,18 @@ final class Retry implements Runnable {
 
   /// What needs no worker has been tried when the incident is resolved.
   private void tellIfItFailedAgain(JsonNode resolved) {
-    JsonNode now = new Search("incidents").where("elementInstanceKey", Output.text(resolved, "elementInstanceKey")).where("state", "ACTIVE").ask(server);
+    JsonNode now =
+        new Search("incidents")
+            .where("elementInstanceKey", Output.text(resolved, "elementInstanceKey"))
+            .where("state", "ACTIVE")
+            .ask(server);
     for (JsonNode incident : now.path("items"))
       if (!incident.path("incidentKey").equals(resolved.path("incidentKey")))
-        output.progress("It has failed again, incident %s: %s".formatted(Output.text(incident, "incidentKey"), Table.whole(Output.text(incident, "errorMessage"))));
+        output.progress(
+            "It has failed again, incident %s: %s"
+                .formatted(
+                    Output.text(incident, "incidentKey"),
+                    Table.whole(Output.text(incident, "errorMessage"))));
   }
 
   private JsonNode search(String field) {

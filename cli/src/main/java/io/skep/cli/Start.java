@@ -1,15 +1,15 @@
 package io.skep.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.Map;
 import java.util.Stack;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -62,7 +62,8 @@ final class Start implements Runnable {
   /// In `--wait order` the word is the process.
   static final class OnlyNumbers implements IParameterPreprocessor {
     @Override
-    public boolean preprocess(Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+    public boolean preprocess(
+        Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
       boolean isAttached = "=".equals(info.get("separator"));
       if (!isAttached && !words.isEmpty() && !words.peek().matches("-?\\d+"))
         words.push(((OptionSpec) option).fallbackValue());
@@ -75,7 +76,10 @@ final class Start implements Runnable {
       return server.post("/process-instances", body);
     } catch (Problem.Refusal e) {
       if (waitSeconds == null || !e.isTimeOut()) throw e;
-      throw new Problem("Expected the instance to end within %d s, but it has not. It is not cancelled: see 'skep instances %s'".formatted(waitSeconds, process), e);
+      throw new Problem(
+          "Expected the instance to end within %d s, but it has not. It is not cancelled: see 'skep instances %s'"
+              .formatted(waitSeconds, process),
+          e);
     }
   }
 }

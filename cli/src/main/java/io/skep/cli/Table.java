@@ -48,7 +48,9 @@ final class Table {
 
   /// What users wrote must not steer the terminal: control characters are shown, not sent.
   static String printable(String text) {
-    return width(text) > MAX_WIDTH ? whole(text.substring(0, text.offsetByCodePoints(0, MAX_WIDTH))) + "…" : whole(text);
+    return width(text) > MAX_WIDTH
+        ? whole(text.substring(0, text.offsetByCodePoints(0, MAX_WIDTH))) + "…"
+        : whole(text);
   }
 
   /// As [#printable], however long it is.

@@ -45,7 +45,8 @@ public final class Terminal {
     line.setCaseInsensitiveEnumValuesAllowed(true);
     // @FILE holds variables, and no further arguments.
     line.setExpandAtFiles(false);
-    line.registerConverter(long.class, Terminal::number).registerConverter(Long.class, Terminal::number);
+    line.registerConverter(long.class, Terminal::number)
+        .registerConverter(Long.class, Terminal::number);
     line.setUsageHelpAutoWidth(true);
     line.setExecutionExceptionHandler(
         (failure, _, _) -> {
@@ -105,7 +106,8 @@ public final class Terminal {
     try {
       return Long.parseLong(text);
     } catch (NumberFormatException _) {
-      throw new CommandLine.TypeConversionException("expected a whole number, but got '%s'".formatted(text));
+      throw new CommandLine.TypeConversionException(
+          "expected a whole number, but got '%s'".formatted(text));
     }
   }
 

@@ -62,7 +62,8 @@ final class Values {
     try {
       return text(Files.readAllBytes(Path.of(name)));
     } catch (IOException e) {
-      throw new Problem.Misuse("Expected variables in '%s', but %s".formatted(name, Problem.reason(e)));
+      throw new Problem.Misuse(
+          "Expected variables in '%s', but %s".formatted(name, Problem.reason(e)));
     }
   }
 

@@ -170,7 +170,12 @@ class TerminalTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"start --wait order, 60", "start --wait 5 order, 5", "start order --wait=7, 7", "start order --wait -s a=1, 60"})
+  @CsvSource({
+    "start --wait order, 60",
+    "start --wait 5 order, 5",
+    "start order --wait=7, 7",
+    "start order --wait -s a=1, 60"
+  })
   void shouldSayThatAnInstanceHasNotEndedInTime(String typed, int seconds) {
     api.refuses("POST /v2/process-instances", 504, "Expected broker 0 to answer");
     String said = api.type(typed.split(" ")).err();
@@ -193,7 +198,10 @@ class TerminalTest {
 
   @Test
   void shouldSayWhyTheServerRefused() {
-    api.refuses("POST /v2/process-instances/7/cancellation", 409, "Command 'CANCEL' rejected with code 'INVALID_STATE': It is called");
+    api.refuses(
+        "POST /v2/process-instances/7/cancellation",
+        409,
+        "Command 'CANCEL' rejected with code 'INVALID_STATE': It is called");
     Result result = api.type("cancel", "7");
     assertEquals(Terminal.FAILED, result.code());
     assertEquals("It is called\n", result.err());

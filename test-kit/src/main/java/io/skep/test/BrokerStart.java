@@ -10,11 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /// Starts a broker in this JVM, on free ports that only this machine can reach.
 final class BrokerStart {
@@ -54,9 +54,15 @@ final class BrokerStart {
   /// [Files#createTempDirectory] would first load all that a secure random number takes. This
   /// fails, too, rather than take what is there.
   private static Path newDirectory() throws IOException {
-    Path directory = Path.of(System.getProperty("java.io.tmpdir"), "skep-test".concat(Long.toHexString(ThreadLocalRandom.current().nextLong())));
-    if (!directory.getFileSystem().supportedFileAttributeViews().contains("posix")) return Files.createDirectory(directory);
-    return Files.createDirectory(directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    Path directory =
+        Path.of(
+            System.getProperty("java.io.tmpdir"),
+            "skep-test".concat(Long.toHexString(ThreadLocalRandom.current().nextLong())));
+    if (!directory.getFileSystem().supportedFileAttributeViews().contains("posix"))
+      return Files.createDirectory(directory);
+    return Files.createDirectory(
+        directory,
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
   }
 
   private static void checkOptions(ClassLoader loader) {

@@ -41,8 +41,9 @@ final class Binder {
     for (Key<?> key : catalogue.keys()) values.put(key, value(key, sources.all()));
     if (problems.isEmpty()) {
       if (role == Role.BROKER) {
-        Path data = (Path) values.get(BrokerKeys.DIRECTORY).value();
-        inputs.locations().otherData(data).ifPresent(warnings::add);
+        Value<Path> data = dataDirectory(sources);
+        values.put(BrokerKeys.DIRECTORY, data);
+        inputs.locations().otherData(data.value()).ifPresent(warnings::add);
       }
       var configuration =
           new Configuration(
@@ -51,6 +52,15 @@ final class Binder {
       if (problems.isEmpty()) return configuration;
     }
     throw new ConfigurationException(problems);
+  }
+
+  private Value<Path> dataDirectory(Sources sources) {
+    Value<Path> named = value(BrokerKeys.DIRECTORY, sources.all());
+    if (sources.overFiles().stream().anyMatch(source -> find(BrokerKeys.DIRECTORY, source) != null))
+      return named;
+    return ServiceDirectory.beside(sources.files())
+        .map(service -> service.orElse(named, inputs.locations(), warnings::add))
+        .orElse(named);
   }
 
   private <T> Value<T> value(Key<T> key, List<List<Setting>> sources) {

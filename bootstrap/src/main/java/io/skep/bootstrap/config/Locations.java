@@ -48,7 +48,7 @@ record Locations(Path workingDirectory, Path installation, Path userHome) {
   }
 
   /// Whether a broker has kept data there.
-  private static boolean holdsData(Path directory) {
+  static boolean holdsData(Path directory) {
     return Files.exists(directory.resolve("raft"));
   }
 }

@@ -39,6 +39,8 @@ final class Reference {
         but at the same place in the installation directory (where `bin` is), is taken from there. For
         `zeebe.broker.data.directory` it counts where a broker has kept data; if there are some in both,
         those in the working directory are taken, with a warning.
+      - A file `FILE.data-directory` beside the YAML file names the default of `zeebe.broker.data.directory`, as in the
+        [Debian package](install.md#the-debian-package). While there are data in it, it goes over the YAML file, with a warning.
       - Files: YAML in UTF-8, or in UTF-16 or UTF-32, with anchors, merge keys (`<<: *other`) and several
         documents, of which later ones go over earlier ones.
       - A value that cannot be read, and a key under `zeebe.` that nobody knows, stop the start. The message

@@ -52,6 +52,11 @@ record Sources(
     return Lists.concat(List.of(commandLine), others);
   }
 
+  /// The command line, system properties and the environment.
+  List<List<Setting>> overFiles() {
+    return all().subList(0, 3);
+  }
+
   private static List<Setting> arguments(Inputs inputs) {
     var settings = new ArrayList<Setting>();
     for (String argument : inputs.arguments()) {
