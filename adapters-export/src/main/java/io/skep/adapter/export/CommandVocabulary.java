@@ -1,5 +1,17 @@
 package io.skep.adapter.export;
 
+import io.skep.domain.engine.deployment.DeployedResource;
+import io.skep.domain.engine.deployment.DeployedProcess;
+import io.skep.domain.engine.deployment.DeploymentCommand.DistributeResources;
+import io.skep.domain.engine.deployment.DeploymentCommand.DistributeDeployment;
+import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.variable.VariableCommand.SetVariables;
+import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
+import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
+import io.skep.domain.engine.instance.InstanceCommand.CreateWithDetails;
+import io.skep.domain.engine.instance.ModificationCommand.CreateAtElements;
+import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
+import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.json.JsonObject;
@@ -7,7 +19,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.List;
 
 /// What commands are called, by their kinds. Their records say what their components hold, but for
-/// the content of files.
+/// the content of files. Where the protocol has another form for that, it is written out here.
 final class CommandVocabulary {
   private static final ClassValue<RecordComponent[]> COMPONENTS =
       new ClassValue<>() {
@@ -23,7 +35,37 @@ final class CommandVocabulary {
   static Vocabulary of(Command command) {
     CommandKind kind = command.kind();
     if (!kind.isNamed()) return null;
-    return new Vocabulary(kind.valueType(), kind.intent(), to -> write(command, kind, to));
+    return new Vocabulary(kind.valueType(), kind.intent(), to -> value(command, kind, to));
+  }
+
+  private static void value(Command command, CommandKind kind, JsonLine to) {
+    switch (command) {
+      case ModifyProcessInstance modify -> InstructionWords.modification(modify, to);
+      case MigrateProcessInstance migrate -> InstructionWords.migration(migrate, to);
+      case CreateAtElements(_, var elementIds) -> {
+        write(command, kind, to);
+        InstructionWords.creation(elementIds, List.of(), to);
+      }
+      case CreateWithDetails(_, var elementIds, var details, _) -> {
+        write(command, kind, to);
+        InstructionWords.creation(elementIds, details.lastElementIds(), to);
+      }
+      case UpdateUserTask update -> UserTaskVocabulary.update(update, to);
+      case CompleteJobWithResult complete -> JobVocabulary.completion(complete, to);
+      case SetVariables set ->
+          EventVocabulary.document(set, to.number("scopeKey", set.elementInstanceKey()));
+      case DeployResources(var files, String tenantId) ->
+          DeploymentVocabulary.files(files, to.text("tenantId", tenantId));
+      case DistributeDeployment(long key, var processes) ->
+          DeploymentVocabulary.files(
+              processes.stream().map(DeployedProcess::resource).toList(),
+              to.number("deploymentKey", key));
+      case DistributeResources(long key, var resources) ->
+          DeploymentVocabulary.files(
+              resources.stream().map(DeployedResource::resource).toList(),
+              to.number("deploymentKey", key));
+      default -> write(command, kind, to);
+    }
   }
 
   /// A record within a record is only ours: its components are the command's own.
@@ -42,6 +84,8 @@ final class CommandVocabulary {
             to.json(name, list.toString());
         case List<?> list when list.stream().allMatch(String.class::isInstance) ->
             to.texts(name, list.stream().map(String.class::cast).toList());
+        case List<?> list when list.stream().allMatch(java.lang.Record.class::isInstance) ->
+            to.json(name, JsonLine.list(list, (item, line) -> write(item, kind, line)));
         case null, default -> {}
       }
     }

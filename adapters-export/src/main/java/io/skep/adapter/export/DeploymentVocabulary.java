@@ -48,6 +48,14 @@ final class DeploymentVocabulary {
     };
   }
 
+  /// The files of a command by their names. The records of what is deployed have their content.
+  static void files(List<Resource> files, JsonLine to) {
+    to.json(
+        "resources",
+        JsonLine.list(
+            files, (file, line) -> line.text("resourceName", file.name()).text("resource", "")));
+  }
+
   private static Vocabulary start(String intent, StartSubscription subscription) {
     return switch (subscription.trigger()) {
       case MESSAGE -> MessageVocabulary.start(intent, subscription, _ -> {});

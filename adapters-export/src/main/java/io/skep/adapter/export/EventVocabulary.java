@@ -91,12 +91,15 @@ final class EventVocabulary {
               "UPDATED",
               to -> {
                 to.number("scopeKey", scopeKey);
-                if (cause instanceof VariableCommand.SetVariables(_, var variables, boolean local))
-                  to.text("updateSemantics", local ? "LOCAL" : "PROPAGATE")
-                      .json("variables", variables.toString());
+                if (cause instanceof VariableCommand.SetVariables command) document(command, to);
                 if (context != null) to.text("tenantId", context.place().definition().tenantId());
               });
     };
+  }
+
+  static void document(VariableCommand.SetVariables command, JsonLine to) {
+    to.text("updateSemantics", command.local() ? "LOCAL" : "PROPAGATE")
+        .json("variables", command.variables().toString());
   }
 
   private static Vocabulary variable(
@@ -223,14 +226,32 @@ final class EventVocabulary {
                     .texts("tags", details.tags())
                     .text("businessId", details.businessId());
               });
-      case InstanceEvent.ResultGiven(long key) ->
+      case InstanceEvent.ResultGiven(long key, var variables) ->
           new Vocabulary(
               "PROCESS_INSTANCE_RESULT",
               "COMPLETED",
               to -> {
-                to.number("processInstanceKey", key);
+                to.number("processInstanceKey", key).json("variables", variables.toString());
                 if (context != null) definition(context.place().definition(), to);
                 InstanceWords.details(context, to);
+              });
+      case InstanceEvent.InstanceModified(_, var instructions) ->
+          new Vocabulary(
+              "PROCESS_INSTANCE_MODIFICATION",
+              "MODIFIED",
+              to -> {
+                InstructionWords.modification(instructions, to);
+                if (context != null) definition(context.place().definition(), to);
+                InstanceWords.root(context, to);
+              });
+      case InstanceEvent.InstanceMigrated(_, var instructions) ->
+          new Vocabulary(
+              "PROCESS_INSTANCE_MIGRATION",
+              "MIGRATED",
+              to -> {
+                InstructionWords.migration(instructions, to);
+                if (context != null) definition(context.place().definition(), to);
+                InstanceWords.root(context, to);
               });
       case InstanceEvent.ResultAwaited _ -> null;
     };

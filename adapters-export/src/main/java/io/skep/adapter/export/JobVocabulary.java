@@ -1,5 +1,7 @@
 package io.skep.adapter.export;
 
+import java.util.List;
+import io.skep.domain.engine.job.JobResult;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.RecordContext;
 import io.skep.domain.engine.RecordContext.Activation;
@@ -41,7 +43,7 @@ final class JobVocabulary {
     return switch (event) {
       case JobEvent.JobCreated created -> job("CREATED", created.retries());
       case JobEvent.JobActivated activated -> activated(activated);
-      case JobEvent.JobCompleted _ -> job("COMPLETED", before, this::variables);
+      case JobEvent.JobCompleted _ -> job("COMPLETED", before, this::completion);
       case JobEvent.JobCanceled _ -> job("CANCELED", before.retries());
       case JobEvent.JobFailed(_, int retries, long againAtMs, String message) ->
           job(
@@ -119,6 +121,40 @@ final class JobVocabulary {
     InstanceWords.root(context, to);
     InstanceWords.details(context, to);
     return to;
+  }
+
+  private void completion(JsonLine to) {
+    variables(to);
+    if (cause instanceof CompleteJobWithResult command)
+      result(command.result(), origin.kind() == JobKind.AD_HOC_SUB_PROCESS, to);
+  }
+
+  /// A command does not know its job: what the worker has decided tells what it is about.
+  static void completion(CompleteJobWithResult command, JsonLine to) {
+    JobResult result = command.result();
+    to.number("jobKey", command.jobKey()).json("variables", command.variables().toString());
+    result(result, !result.activities().isEmpty() || result.done() || result.endsRest(), to);
+  }
+
+  private static void result(JobResult result, boolean isAdHoc, JsonLine to) {
+    var corrections = new JsonLine().begin();
+    List<String> corrected = UserTaskVocabulary.changes(result.corrections(), corrections);
+    String activities =
+        JsonLine.list(
+            result.activities(),
+            (activity, line) ->
+                line.text("elementId", activity.elementId())
+                    .json("variables", activity.variables().toString()));
+    var line = new JsonLine().begin();
+    line.text("type", isAdHoc ? "AD_HOC_SUB_PROCESS" : "USER_TASK")
+        .flag("denied", result.denied())
+        .text("deniedReason", result.deniedReason())
+        .texts("correctedAttributes", corrected)
+        .json("corrections", corrections.endText())
+        .json("activateElements", activities)
+        .flag("completionConditionFulfilled", result.done())
+        .flag("cancelRemainingInstances", result.endsRest());
+    to.json("result", line.endText());
   }
 
   /// What the worker has given.

@@ -82,6 +82,7 @@ final class RecordWords {
         line.shape(),
         line.end(),
         record.origin().operationReference(),
-        record.origin().username());
+        record.origin().username(),
+        record.origin().batchKey());
   }
 }

@@ -1,5 +1,14 @@
 package io.skep.adapter.export;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.stream.IntStream;
+import java.util.List;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.json.JsonArray;
+import io.skep.domain.json.Json;
+import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
+import io.skep.domain.engine.element.task.NativeUserTask;
 import io.skep.domain.engine.RecordContext;
 import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.usertask.UserTaskDetails;
@@ -28,6 +37,8 @@ final class UserTaskVocabulary {
         .text("action", event.action())
         .texts("changedAttributes", event.changed())
         .json("variables", event.variables().toString())
+        .json("customHeaders", headers(place).toString())
+        .number("creationTimestamp", event.createdAtMs() == 0 ? -1 : event.createdAtMs())
         .text("elementId", place.element().id())
         .number("elementInstanceKey", place.key())
         .number("processInstanceKey", place.processInstanceKey());
@@ -35,5 +46,51 @@ final class UserTaskVocabulary {
     to.number("processDefinitionVersion", place.definition().version());
     InstanceWords.root(context, to);
     InstanceWords.details(context, to);
+  }
+
+  private static JsonObject headers(Place place) {
+    return place.element() instanceof NativeUserTask task ? task.headers() : JsonObject.empty();
+  }
+
+  static void update(UpdateUserTask command, JsonLine to) {
+    to.number("userTaskKey", command.userTaskKey()).text("action", command.action());
+    to.texts("changedAttributes", changes(command.changes(), to));
+  }
+
+  /// Writes all attributes that can be changed. Those that stay are empty, and so are values of a
+  /// wrong type: the command is rejected, and exporters could not read them.
+  ///
+  /// @return names of those that are to change
+  static List<String> changes(JsonObject changes, JsonLine to) {
+    to.text("assignee", text(value(changes, "assignee")))
+        .texts("candidateGroupsList", names(value(changes, "candidateGroups")))
+        .texts("candidateUsersList", names(value(changes, "candidateUsers")))
+        .text("dueDate", text(value(changes, "dueDate")))
+        .text("followUpDate", text(value(changes, "followUpDate")))
+        .number("priority", priority(value(changes, "priority")));
+    return IntStream.range(0, changes.size())
+        .mapToObj(changes::name)
+        .filter(name -> value(changes, name)[0] != 'n')
+        .toList();
+  }
+
+  /// As JSON; `null` in JSON where there is none.
+  private static byte[] value(JsonObject changes, String name) {
+    int at = changes.indexOf(name);
+    return at < 0 ? "null".getBytes(UTF_8) : changes.value(at);
+  }
+
+  private static String text(byte[] value) {
+    return value[0] == '"' ? Json.unquote(value) : "";
+  }
+
+  private static List<String> names(byte[] value) {
+    List<String> names = value[0] == '[' ? JsonArray.texts(value) : null;
+    return names == null ? List.of() : names;
+  }
+
+  private static int priority(byte[] value) {
+    boolean isWhole = value[0] >= '0' && value[0] <= '9' && Json.wholeNumber(value) != null;
+    return isWhole ? Json.intValue(value) : -1;
   }
 }

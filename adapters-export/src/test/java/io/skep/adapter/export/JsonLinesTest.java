@@ -120,6 +120,20 @@ class JsonLinesTest {
   }
 
   @Test
+  void shouldTellTheBatchOperationOfAnItem() {
+    // given
+    var origin = new RecordOrigin(0, "ada", 77);
+
+    // when
+    String line =
+        linesOf(new Record(1, -1, -1, 5, new CancelProcessInstance(9), null, origin)).getFirst();
+
+    // then
+    assertTrue(
+        line.endsWith("\"ada\"},\"operationReference\":-1,\"batchOperationReference\":77}"), line);
+  }
+
+  @Test
   void shouldTellWhatCommandsHoldInTheWordsOfTheProtocol() {
     // given
     var waiting = new Waiting(1, 2, 3, "order", new Address("t", "paid", "17"), true);

@@ -316,7 +316,7 @@ public final class Engine {
       String failure = "";
       turn.sender().restrictTo(batch.tenantIds());
       turn.sender().name(batch.username());
-      turn.refer(batch.work().operationReference());
+      turn.referToBatch(batch.key(), batch.work().operationReference());
       for (Command command : Batches.commandsFor(batch, state)) {
         run(command, seed ^ batch.next().key(), -1, -1);
         if (!(outcome.answer instanceof Rejection rejection)) continue;

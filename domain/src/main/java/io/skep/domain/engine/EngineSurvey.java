@@ -166,6 +166,6 @@ public final class EngineSurvey {
     for (Step step : List.of(Step.CREATING, Step.CREATED))
       events.accept(
           new UserTaskEvent(
-              task.key(), step, place, "", task.details(), List.of(), JsonObject.empty()));
+              task.key(), step, place, "", task.details(), List.of(), JsonObject.empty(), task.createdAtMs()));
   }
 }

@@ -68,6 +68,8 @@ final class RecordContexts {
       case DecisionEvaluated(_, _, Place place) when place != null -> of(place, false, null);
       case VariableEvent.VariablesSet set -> ofElement(set.scopeKey());
       case InstanceEvent.ResultGiven given -> ofElement(given.key());
+      case InstanceEvent.InstanceModified modified -> ofElement(modified.key());
+      case InstanceEvent.InstanceMigrated migrated -> ofElement(migrated.key());
       default -> null;
     };
   }

@@ -120,6 +120,12 @@ public final class Turn {
     origin = RecordOrigin.of(operationReference, sender.username());
   }
 
+  /// Takes down for the records that the next commands are an item of a batch operation.
+  void referToBatch(long batchKey, long operationReference) {
+    // Brokers of logic version 2 could not read such records when they fetch them from this one.
+    origin = new RecordOrigin(operationReference, sender.username(), hasLogic(3) ? batchKey : 0);
+  }
+
   /// Who has sent the command that is run.
   public Sender sender() {
     return sender;

@@ -49,7 +49,8 @@ class FormerReadersTest {
 
   @Test
   void shouldStoreTasksThatWaitForAListenerAsBefore() {
-    // given
+    // given: former readers refuse a snapshot of a later logic version as a whole
+    partition.follow(2);
     partition.deploy(
         ModelBuilder.process("order")
             .start("start")

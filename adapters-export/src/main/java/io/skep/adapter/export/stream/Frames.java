@@ -15,6 +15,7 @@ import java.util.zip.CRC32C;
 ///     long   position
 ///     long   source position, key, time in epoch milliseconds, shape     (not in a mark)
 ///     long   operation reference                           (if 16 is added to the first byte)
+///     long   key of the batch operation                    (if 64 is added to the first byte)
 ///     text   who has asked for it                          (if 32 is added to the first byte)
 ///     text   value type, intent; of a rejection also type and reason     (length as int, UTF-8)
 ///     bytes  the value, up to the end of the frame
@@ -24,6 +25,7 @@ final class Frames {
   private static final int MARK = 3;
   private static final int REFERENCED = 16;
   private static final int ATTRIBUTED = 32;
+  private static final int BATCHED = 64;
   static final int MARK_BYTES = HEAD_BYTES + 1 + Long.BYTES;
 
   /// More than a record of the largest command takes.
@@ -59,6 +61,10 @@ final class Frames {
     byte[] username = record.username().isEmpty() ? null : record.username().getBytes(UTF_8);
     if (username != null) length += 4 + username.length;
     int more = (isReferenced ? REFERENCED : 0) + (username == null ? 0 : ATTRIBUTED);
+    if (record.batchKey() != 0) {
+      length += Long.BYTES;
+      more += BATCHED;
+    }
     int start = begin(length);
     buffer
         .put((byte) (record.kind().number() + more))
@@ -68,6 +74,7 @@ final class Frames {
         .putLong(record.timestampMs())
         .putLong(record.shape());
     if (isReferenced) buffer.putLong(record.operationReference());
+    if (record.batchKey() != 0) buffer.putLong(record.batchKey());
     if (username != null) put(username);
     put(valueType);
     put(intent);
@@ -150,6 +157,7 @@ final class Frames {
     long timestamp = from.getLong();
     long shape = from.getLong();
     long reference = (first & REFERENCED) == 0 ? 0 : from.getLong();
+    long batchKey = (first & BATCHED) == 0 ? 0 : from.getLong();
     String username = (first & ATTRIBUTED) == 0 ? "" : names.read(from);
     String valueType = names.read(from);
     String intent = names.read(from);
@@ -171,7 +179,8 @@ final class Frames {
         shape,
         value,
         reference,
-        username);
+        username,
+        batchKey);
   }
 
   private static String text(ByteBuffer from) {

@@ -13,6 +13,7 @@ package io.skep.adapter.export.stream;
 /// @param value a JSON object, as text
 /// @param operationReference what the client has called the command that caused it, 0 if nothing
 /// @param username who has asked for the command that caused it, empty if that is not known
+/// @param batchKey of the batch operation whose item has caused it, 0 if none has
 public record StoredRecord(
     long position,
     long sourcePosition,
@@ -26,7 +27,8 @@ public record StoredRecord(
     long shape,
     byte[] value,
     long operationReference,
-    String username) {
+    String username,
+    long batchKey) {
 
   /// A record of something that the client had no name for, and nobody is known to have asked for.
   public StoredRecord(
@@ -54,6 +56,7 @@ public record StoredRecord(
         shape,
         value,
         0,
-        "");
+        "",
+        0);
   }
 }

@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
 /// @param name in JSON
 /// @param fallback what holds where nothing was said, as JSON
 record Property(String name, Type type, String fallback) {
+  /// Names of constants that say nothing.
+  static final List<String> UNSPECIFIED = List.of("UNSPECIFIED", "UNKNOWN");
+
   private static final ClassValue<Map<String, Property>> OF_TYPE =
       new ClassValue<>() {
         @Override
@@ -66,7 +69,7 @@ record Property(String name, Type type, String fallback) {
   private static String unspecified(Class<?> type) {
     for (Object constant : type.getEnumConstants()) {
       String name = ((Enum<?>) constant).name();
-      if (List.of("UNSPECIFIED", "UNKNOWN").contains(name)) return "\"" + name + "\"";
+      if (UNSPECIFIED.contains(name)) return "\"" + name + "\"";
     }
     return "null";
   }

@@ -38,8 +38,8 @@ public record RecordTypes(
     return new RecordTypes(recordType, valueType, intent, mapping.getValueClass());
   }
 
-  /// Whether the protocol has values of this type.
+  /// Whether the protocol has this value type and this intent.
   public boolean isKnown() {
-    return valueType != ValueType.SBE_UNKNOWN;
+    return valueType != ValueType.SBE_UNKNOWN && intent != Intent.UNKNOWN;
   }
 }

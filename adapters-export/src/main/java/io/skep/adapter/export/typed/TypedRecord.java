@@ -14,9 +14,9 @@ import java.util.Map;
 
 /// A record as exporters see it. Never changes, so that they may keep it.
 public final class TypedRecord implements Record<RecordValue> {
-  /// Of the form of values. Ours has had one.
   private static final long NO_REFERENCE = -1;
 
+  /// Of the form of values. Ours has had one.
   private static final int RECORD_VERSION = 1;
 
   /// Under which Zeebe's records say who has asked for something.
@@ -134,7 +134,7 @@ public final class TypedRecord implements Record<RecordValue> {
 
   @Override
   public long getBatchOperationReference() {
-    return -1;
+    return stored.batchKey() == 0 ? NO_REFERENCE : stored.batchKey();
   }
 
   @Override
@@ -175,7 +175,8 @@ public final class TypedRecord implements Record<RecordValue> {
       Json.appendQuoted(text, stored.username());
     }
     text.append("},\"operationReference\":").append(getOperationReference());
-    return text.append(",\"batchOperationReference\":-1}").toString();
+    text.append(",\"batchOperationReference\":").append(getBatchOperationReference());
+    return text.append('}').toString();
   }
 
   @Override

@@ -94,10 +94,15 @@ final class TypedValue implements InvocationHandler {
     return from instanceof Number number ? number : Long.valueOf(from.toString());
   }
 
+  /// A constant that only this engine has counts as unspecified, if the protocol can say that.
   private static Object constant(Class<?> type, String name) {
-    for (Object constant : type.getEnumConstants())
-      if (((Enum<?>) constant).name().equals(name)) return constant;
-    return null;
+    Object unspecified = null;
+    for (Object constant : type.getEnumConstants()) {
+      String known = ((Enum<?>) constant).name();
+      if (known.equals(name)) return constant;
+      if (Property.UNSPECIFIED.contains(known)) unspecified = constant;
+    }
+    return unspecified;
   }
 
   private static Object collection(List<?> from, Type to, Class<?> type) {

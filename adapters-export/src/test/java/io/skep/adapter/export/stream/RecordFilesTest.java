@@ -102,7 +102,8 @@ class RecordFilesTest {
         3,
         value,
         reference,
-        username);
+        username,
+        0);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.skep.domain.engine.instance;
 
+import io.skep.domain.engine.instance.InstanceEvent.InstanceModified;
+import io.skep.domain.engine.instance.InstanceEvent.InstanceMigrated;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.instance.InstanceEvent.*;
 import io.skep.domain.engine.store.Aggregate;
@@ -40,8 +42,8 @@ public final class AwaitedResultTable {
     switch (event) {
       case ResultAwaited(long key, long request, var fetchVariables) ->
           rows.insert(key, aggregates.ofInstance(key), new AwaitedResult(request, fetchVariables));
-      case ResultGiven(long key) -> rows.remove(key);
-      case InstanceCreated _ -> {}
+      case ResultGiven(long key, _) -> rows.remove(key);
+      case InstanceCreated _, InstanceModified _, InstanceMigrated _ -> {}
     }
   }
 

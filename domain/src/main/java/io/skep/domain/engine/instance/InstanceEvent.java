@@ -1,5 +1,7 @@
 package io.skep.domain.engine.instance;
 
+import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.InstanceDetails;
@@ -26,5 +28,15 @@ public sealed interface InstanceEvent extends Event {
       implements InstanceEvent {}
 
   /// The one who waited was answered.
-  record ResultGiven(long key) implements InstanceEvent {}
+  ///
+  /// @param variables of the answer
+  record ResultGiven(long key, JsonObject variables) implements InstanceEvent {}
+
+  /// An instance was modified. Other events say what that changes.
+  ///
+  /// @param instructions with keys of element instances in place of moves and ids
+  record InstanceModified(long key, ModifyProcessInstance instructions) implements InstanceEvent {}
+
+  /// An instance was migrated. Other events say what that has changed.
+  record InstanceMigrated(long key, MigrateProcessInstance instructions) implements InstanceEvent {}
 }

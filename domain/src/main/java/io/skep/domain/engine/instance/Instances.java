@@ -68,7 +68,7 @@ public final class Instances {
     AwaitedResult awaited = turn.state().awaitedResults().get(key);
     if (awaited == null) return;
     var variables = Variables.local(key, awaited.fetchVariables(), turn);
-    turn.append(new ResultGiven(key));
+    turn.append(new ResultGiven(key, variables));
     turn.reply(
         awaited.request(),
         new Answer.InstanceCompleted(

@@ -50,6 +50,7 @@ final class Migrations {
       return;
     }
     plan.run();
+    if (turn.hasLogic(3)) turn.append(new InstanceEvent.InstanceMigrated(root.key(), command));
     turn.answer(new Answer.Done(root.key()));
   }
 

@@ -73,6 +73,7 @@ final class Modifications {
     }
     for (long key : ending) turn.then(new TerminateElement(key));
     entered.forEach(turn::then);
+    if (turn.hasLogic(3)) turn.append(new InstanceEvent.InstanceModified(root.key(), command));
     turn.answer(new Answer.Done(root.key()));
   }
 

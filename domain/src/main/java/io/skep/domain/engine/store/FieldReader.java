@@ -43,6 +43,11 @@ final class FieldReader extends Fields {
   }
 
   @Override
+  public long laterNumber(int id, long value) {
+    return number(id, value);
+  }
+
+  @Override
   public String text(int id, String value) {
     if (!isNext(id)) return value;
     String read = in.readText();

@@ -22,6 +22,11 @@ final class FieldWriter extends Fields {
   }
 
   @Override
+  public long laterNumber(int id, long value) {
+    return value == 0 ? 0 : number(id, value);
+  }
+
+  @Override
   public String text(int id, String value) {
     if (value != null) out.writeByte(id).writeText(value);
     return value;

@@ -28,6 +28,9 @@ public abstract sealed class Fields permits FieldWriter, FieldReader {
   /// that they do not know, read whatever does without.
   public abstract int laterInteger(int id, int value);
 
+  /// As [#laterInteger], of 64 bits.
+  public abstract long laterNumber(int id, long value);
+
   public final boolean flag(int id, boolean value) {
     return number(id, value ? 1 : 0) != 0;
   }

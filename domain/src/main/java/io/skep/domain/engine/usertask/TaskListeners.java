@@ -244,7 +244,8 @@ public final class TaskListeners {
         step.action(),
         step.to(),
         UserTaskUpdate.changed(task.details(), step.to()),
-        step.variables());
+        step.variables(),
+        task.createdAtMs());
   }
 
   private static Step begun(JobKind event) {

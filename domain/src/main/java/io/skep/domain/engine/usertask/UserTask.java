@@ -20,15 +20,24 @@ public final class UserTask extends Part {
   /// The step that somebody is asked about, `null` if there is none.
   UserTaskTransition waiting;
 
-  UserTask(long key, Place place, UserTaskDetails details) {
+  /// Epoch milliseconds; 0 for a task from before logic version 3.
+  private long createdAtMs;
+
+  UserTask(long key, Place place, UserTaskDetails details, long createdAtMs) {
     this.key = key;
     this.place = place;
     this.details = details;
+    this.createdAtMs = createdAtMs;
   }
 
   @Override
   public void fields(Fields fields) {
     details = details(details, 1, fields);
+    waiting(fields);
+    createdAtMs = fields.laterNumber(26, createdAtMs);
+  }
+
+  private void waiting(Fields fields) {
     int event = fields.integer(9, waiting == null ? 0 : waiting.event().number());
     if (event == 0) return;
     UserTaskTransition step =
@@ -93,6 +102,11 @@ public final class UserTask extends Part {
   /// The step that somebody is asked about, `null` if there is none.
   public UserTaskTransition waiting() {
     return waiting;
+  }
+
+  /// Epoch milliseconds; 0 if it is not known.
+  public long createdAtMs() {
+    return createdAtMs;
   }
 
   public UserTaskDetails details() {

@@ -20,10 +20,12 @@ public sealed interface UserTaskCommand extends Command {
       implements UserTaskCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("USER_TASK", "ASSIGN", AssignUserTask::userTaskKey).byPeople();
+    private static final CommandKind CLAIM =
+        CommandKind.toKey("USER_TASK", "CLAIM", AssignUserTask::userTaskKey).byPeople();
 
     @Override
     public CommandKind kind() {
-      return KIND;
+      return allowOverride ? KIND : CLAIM;
     }
   }
 

@@ -12,6 +12,7 @@ import java.util.List;
 /// @param details as they are from now on
 /// @param changed names of the attributes that are others than before, in the protocol's words
 /// @param variables what came with its completion
+/// @param createdAtMs when the task was created, epoch milliseconds; 0 if that is not known
 public record UserTaskEvent(
     long key,
     Step step,
@@ -19,7 +20,8 @@ public record UserTaskEvent(
     String action,
     UserTaskDetails details,
     List<String> changed,
-    JsonObject variables)
+    JsonObject variables,
+    long createdAtMs)
     implements Event {
 
   /// Steps by their names in the record stream.

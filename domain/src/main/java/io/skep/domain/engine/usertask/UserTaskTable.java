@@ -13,7 +13,7 @@ public final class UserTaskTable {
         new PartTable<>(
             PartKind.USER_TASK,
             elements,
-            (key, holder) -> new UserTask(key, holder, UserTaskDetails.UNREAD),
+            (key, holder) -> new UserTask(key, holder, UserTaskDetails.UNREAD, 0),
             _ -> {});
   }
 
@@ -28,7 +28,7 @@ public final class UserTaskTable {
 
   public void apply(UserTaskEvent event) {
     switch (event.step()) {
-      case CREATING -> rows.begin(new UserTask(event.key(), event.place(), event.details()));
+      case CREATING -> rows.begin(new UserTask(event.key(), event.place(), event.details(), event.createdAtMs()));
       case CREATED, ASSIGNED, UPDATED -> {
         UserTask task = rows.edit(event.key());
         task.details = event.details();

@@ -84,7 +84,8 @@ public final class UserTasks {
   }
 
   public static void create(ElementInstance self, UserTaskDetails details, Turn turn) {
-    var created = new UserTask(turn.nextKey(), self.place(), details.withAssignee(""));
+    long atMs = turn.hasLogic(3) ? turn.nowMs() : 0;
+    var created = new UserTask(turn.nextKey(), self.place(), details.withAssignee(""), atMs);
     UserTaskTransition step = step(JobKind.CREATING_LISTENER, created.details());
     TaskListeners.begin(created, step.toBeGivenTo(details.assignee()), turn);
   }

@@ -13,7 +13,6 @@ public sealed interface VariableCommand extends Command {
       implements VariableCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("VARIABLE_DOCUMENT", "UPDATE", SetVariables::elementInstanceKey)
-            .naming("elementInstanceKey", "scopeKey")
             .byPeople();
 
     @Override

@@ -1,0 +1,186 @@
+package io.skep.adapter.export;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.camunda.zeebe.protocol.record.intent.ProcessInstanceIntent;
+import io.camunda.zeebe.protocol.record.intent.UserTaskIntent;
+import io.camunda.zeebe.protocol.record.value.AdHocSubProcessInstructionRecordValue;
+import io.camunda.zeebe.protocol.record.value.DeploymentRecordValue;
+import io.camunda.zeebe.protocol.record.value.JobRecordValue;
+import io.camunda.zeebe.protocol.record.value.JobResultType;
+import io.camunda.zeebe.protocol.record.value.ProcessInstanceCreationRecordValue;
+import io.camunda.zeebe.protocol.record.value.ProcessInstanceMigrationRecordValue;
+import io.camunda.zeebe.protocol.record.value.ProcessInstanceModificationRecordValue;
+import io.camunda.zeebe.protocol.record.value.UserTaskRecordValue;
+import io.camunda.zeebe.protocol.record.value.VariableDocumentRecordValue;
+import io.camunda.zeebe.protocol.record.value.VariableDocumentUpdateSemantic;
+import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.deployment.Resource;
+import io.skep.domain.engine.element.AdHocCommand.ActivateActivities;
+import io.skep.domain.engine.element.AdHocCommand.Activity;
+import io.skep.domain.engine.element.InstanceDetails;
+import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
+import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.engine.instance.InstanceCommand.CreateWithDetails;
+import io.skep.domain.engine.instance.ModificationCommand.Activation;
+import io.skep.domain.engine.instance.ModificationCommand.Mapping;
+import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
+import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.instance.ModificationCommand.ScopeVariables;
+import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
+import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
+import io.skep.domain.engine.job.JobResult;
+import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
+import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
+import io.skep.domain.engine.variable.VariableCommand.SetVariables;
+import io.skep.domain.json.JsonObject;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What an exporter finds in records through the interfaces of the protocol.
+@Timeout(60)
+class ProtocolValuesTest {
+  @TempDir Path directory;
+
+  private static JsonObject json(String text) {
+    return JsonObject.parse(text.getBytes(UTF_8));
+  }
+
+  /// The first record that an exporter is given.
+  private io.camunda.zeebe.protocol.record.Record<?> exported(Object... contents) {
+    String id = UUID.randomUUID().toString();
+    var given = TestExporter.script(id).given;
+    try (var partitions = new LedPartitions(directory.resolve(id), TestExporter.settings(id))) {
+      partitions.start().lead().bring(contents);
+      Patience.await("a record", () -> !given.isEmpty());
+    }
+    return given.getFirst();
+  }
+
+  private <T> T value(Class<T> type, Object content) {
+    return type.cast(exported(content).getValue());
+  }
+
+  @Test
+  void shouldNotGiveIntentsThatTheProtocolDoesNotHave() {
+    var first = exported(new SuspendProcessInstance(1), new CancelProcessInstance(1));
+
+    assertEquals(ProcessInstanceIntent.CANCEL, first.getIntent());
+  }
+
+  @Test
+  void shouldTellTheMappingsOfAMigration() {
+    var command = new MigrateProcessInstance(1, 2, List.of(new Mapping("old", "new")));
+
+    var value = value(ProcessInstanceMigrationRecordValue.class, command);
+
+    assertEquals(2, value.getTargetProcessDefinitionKey());
+    assertEquals("old", value.getMappingInstructions().getFirst().getSourceElementId());
+    assertEquals("new", value.getMappingInstructions().getFirst().getTargetElementId());
+  }
+
+  @Test
+  void shouldTellTheInstructionsOfAModification() {
+    var variables = new ScopeVariables("scope", json("{\"a\":1}"));
+    var activation = new Activation("task", 7, List.of(variables));
+    var command = new ModifyProcessInstance(1, List.of(activation), List.of(9L));
+
+    var value = value(ProcessInstanceModificationRecordValue.class, command);
+
+    var activate = value.getActivateInstructions().getFirst();
+    assertEquals("task", activate.getElementId());
+    assertEquals(7, activate.getAncestorScopeKey());
+    assertEquals("scope", activate.getVariableInstructions().getFirst().getElementId());
+    assertEquals(Map.of("a", 1), activate.getVariableInstructions().getFirst().getVariables());
+    assertEquals(9, value.getTerminateInstructions().getFirst().getElementInstanceKey());
+  }
+
+  @Test
+  void shouldTellWhereAnInstanceBeginsAndEnds() {
+    var create = new CreateProcessInstance("order", -1, -1, JsonObject.empty(), null, "t");
+    var details = new InstanceDetails(List.of(), "", List.of("last"));
+    var command = new CreateWithDetails(create, List.of("first"), details, false);
+
+    var value = value(ProcessInstanceCreationRecordValue.class, command);
+
+    assertEquals("order", value.getBpmnProcessId());
+    assertEquals("first", value.getStartInstructions().getFirst().getElementId());
+    assertEquals("last", value.getRuntimeInstructions().getFirst().getAfterElementId());
+  }
+
+  @Test
+  void shouldTellTheChangesOfAUserTask() {
+    var changes = json("{\"candidateUsers\":[\"ada\"],\"priority\":7,\"dueDate\":null}");
+
+    var value = value(UserTaskRecordValue.class, new UpdateUserTask(1, changes, ""));
+
+    assertEquals(List.of("ada"), value.getCandidateUsersList());
+    assertEquals(7, value.getPriority());
+    assertEquals(List.of("candidateUsers", "priority"), value.getChangedAttributes());
+  }
+
+  @Test
+  void shouldKeepTheTypesOfTheProtocolThoughChangesAreWrong() {
+    var changes = json("{\"candidateUsers\":3,\"priority\":\"high\",\"a\\\"b\":1}");
+
+    var value = value(UserTaskRecordValue.class, new UpdateUserTask(1, changes, ""));
+
+    assertEquals(List.of(), value.getCandidateUsersList());
+    assertEquals(-1, value.getPriority());
+  }
+
+  @Test
+  void shouldTellAClaimFromAnAssignment() {
+    assertEquals(UserTaskIntent.CLAIM, exported(new AssignUserTask(1, "a", false, "")).getIntent());
+    assertEquals(UserTaskIntent.ASSIGN, exported(new AssignUserTask(1, "a", true, "")).getIntent());
+  }
+
+  @Test
+  void shouldTellWhereVariablesAreToBeSet() {
+    var value = value(VariableDocumentRecordValue.class, new SetVariables(4, json("{}"), true));
+
+    assertEquals(4, value.getScopeKey());
+    assertEquals(VariableDocumentUpdateSemantic.LOCAL, value.getUpdateSemantics());
+  }
+
+  @Test
+  void shouldNameWhatIsToBeDeployed() {
+    var command = new DeployResources(List.of(new Resource("a.bpmn", new byte[3])), "t");
+
+    var value = value(DeploymentRecordValue.class, command);
+
+    assertEquals("a.bpmn", value.getResources().getFirst().getResourceName());
+  }
+
+  @Test
+  void shouldTellTheActivitiesThatAreToBegin() {
+    var command = new ActivateActivities(4, List.of(new Activity("a", json("{}"))), false);
+
+    var value = value(AdHocSubProcessInstructionRecordValue.class, command);
+
+    assertEquals("a", value.getActivateElements().getFirst().getElementId());
+  }
+
+  @Test
+  void shouldTellWhatAWorkerHasDecided() {
+    var corrects = new JobResult(false, "", json("{\"assignee\":\"ada\"}"));
+    var chooses = new JobResult(List.of(new Activity("a", json("{}"))), false, true);
+
+    var corrected = value(JobRecordValue.class, new CompleteJobWithResult(1, json("{}"), corrects));
+    var chosen = value(JobRecordValue.class, new CompleteJobWithResult(1, json("{}"), chooses));
+
+    assertEquals(JobResultType.USER_TASK, corrected.getResult().getType());
+    assertEquals(List.of("assignee"), corrected.getResult().getCorrectedAttributes());
+    assertEquals("ada", corrected.getResult().getCorrections().getAssignee());
+    assertEquals(JobResultType.AD_HOC_SUB_PROCESS, chosen.getResult().getType());
+    assertEquals("a", chosen.getResult().getActivateElements().getFirst().getElementId());
+    assertTrue(chosen.getResult().isCancelRemainingInstances());
+  }
+}

@@ -1,0 +1,120 @@
+package io.skep.domain.engine;
+
+import static io.skep.domain.engine.EngineFixture.TENANT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.skep.domain.engine.batch.BatchCommand.ContinueBatches;
+import io.skep.domain.engine.batch.BatchCommand.CreateBatch;
+import io.skep.domain.engine.batch.BatchItem;
+import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.engine.batch.BatchWork;
+import io.skep.domain.engine.element.ElementEvent.ElementTerminated;
+import io.skep.domain.engine.element.task.Assignment;
+import io.skep.domain.engine.instance.InstanceEvent.InstanceMigrated;
+import io.skep.domain.engine.instance.InstanceEvent.InstanceModified;
+import io.skep.domain.engine.instance.InstanceEvent.ResultGiven;
+import io.skep.domain.engine.instance.ModificationCommand.Activation;
+import io.skep.domain.engine.instance.ModificationCommand.Mapping;
+import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
+import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.usertask.UserTaskEvent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What the engine says only for those who read its records, and from which logic version on.
+class RecordedFactsTest {
+  private final EngineFixture partition = new EngineFixture();
+  private final List<Record> records = new ArrayList<>();
+
+  RecordedFactsTest() {
+    partition.onStep(step -> records.addAll(step.records()));
+  }
+
+  private long deploy() {
+    return partition.deploy(ModelBuilder.process("order").start("start").task("work")).key();
+  }
+
+  private List<Record> of(Class<? extends Event> type) {
+    return records.stream().filter(record -> type.isInstance(record.content())).toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void shouldTellOfModificationsAndMigrations(int logic) {
+    // given
+    partition.follow(logic);
+    deploy();
+    long key = partition.create("order");
+    long target = deploy();
+
+    // when
+    var again = new Activation("work", -1, List.of());
+    partition.process(new ModifyProcessInstance(key, List.of(again), List.of()));
+    partition.process(new MigrateProcessInstance(key, target, List.of(new Mapping("work", "work"))));
+
+    // then
+    List<String> tenants = logic == 2 ? List.of() : List.of(TENANT);
+    for (var type : List.of(InstanceModified.class, InstanceMigrated.class))
+      assertEquals(
+          tenants,
+          of(type).stream().map(each -> each.context().place().definition().tenantId()).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void shouldTellWhenAUserTaskWasCreated(int logic) {
+    // given
+    partition.follow(logic);
+    var nobody = new Assignment(null, null, null, null, null, null, null);
+    partition.deploy(ModelBuilder.process("order").start("start").userTask("ask", nobody));
+    long key = partition.create("order");
+    long createdAtMs = partition.nowMs();
+    partition.pass(Duration.ofMinutes(1));
+    partition.restart();
+
+    // when
+    partition.cancel(key);
+
+    // then
+    var last = (UserTaskEvent) of(UserTaskEvent.class).getLast().content();
+    assertEquals(UserTaskEvent.Step.CANCELED, last.step());
+    assertEquals(logic == 2 ? 0 : createdAtMs, last.createdAtMs());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void shouldTellTheBatchOperationOfAnItem(int logic) {
+    // given
+    partition.follow(logic);
+    deploy();
+    long key = partition.create("order");
+    var work = BatchWork.of(BatchType.CANCEL_PROCESS_INSTANCE);
+    var batch = new CreateBatch(1, 0, work, List.of(new BatchItem(key, key)));
+    long batchKey = ((Answer.Done) partition.process(batch).answer()).key();
+
+    // when
+    partition.process(new ContinueBatches());
+    partition.create("order");
+
+    // then
+    assertEquals(logic == 2 ? 0 : batchKey, of(ElementTerminated.class).getLast().origin().batchKey());
+    assertEquals(RecordOrigin.NONE, records.getLast().origin());
+  }
+
+  @Test
+  void shouldTellTheVariablesOfAResult() {
+    // given
+    partition.deploy(ModelBuilder.process("order").start("start").end("end"));
+
+    // when
+    partition.createAwaiting("order", "{\"a\":1,\"b\":2}", "b");
+
+    // then
+    var given = (ResultGiven) of(ResultGiven.class).getFirst().content();
+    assertEquals("{\"b\":2}", given.variables().toString());
+  }
+}
