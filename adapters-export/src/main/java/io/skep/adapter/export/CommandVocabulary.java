@@ -1,19 +1,19 @@
 package io.skep.adapter.export;
 
-import io.skep.domain.engine.deployment.DeployedResource;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.deployment.DeployedProcess;
-import io.skep.domain.engine.deployment.DeploymentCommand.DistributeResources;
-import io.skep.domain.engine.deployment.DeploymentCommand.DistributeDeployment;
+import io.skep.domain.engine.deployment.DeployedResource;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
-import io.skep.domain.engine.variable.VariableCommand.SetVariables;
-import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
-import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
+import io.skep.domain.engine.deployment.DeploymentCommand.DistributeDeployment;
+import io.skep.domain.engine.deployment.DeploymentCommand.DistributeResources;
 import io.skep.domain.engine.instance.InstanceCommand.CreateWithDetails;
 import io.skep.domain.engine.instance.ModificationCommand.CreateAtElements;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
-import io.skep.domain.engine.Command;
-import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
+import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
+import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import io.skep.domain.json.JsonObject;
 import java.lang.reflect.RecordComponent;
 import java.util.List;

@@ -20,7 +20,8 @@ final class InstructionWords {
         "runtimeInstructions",
         JsonLine.list(
             lastIds,
-            (id, line) -> line.text("type", "TERMINATE_PROCESS_INSTANCE").text("afterElementId", id)));
+            (id, line) ->
+                line.text("type", "TERMINATE_PROCESS_INSTANCE").text("afterElementId", id)));
   }
 
   static void migration(MigrateProcessInstance command, JsonLine to) {
@@ -41,7 +42,9 @@ final class InstructionWords {
         JsonLine.list(
             command.terminations(), (key, line) -> line.number("elementInstanceKey", key));
     to.number("processInstanceKey", command.processInstanceKey())
-        .json("activateInstructions", JsonLine.list(command.activations(), InstructionWords::activation))
+        .json(
+            "activateInstructions",
+            JsonLine.list(command.activations(), InstructionWords::activation))
         .json("terminateInstructions", terminations)
         .texts("terminatedElementIds", command.terminatedElementIds())
         .json("moveInstructions", JsonLine.list(command.moves(), InstructionWords::move));

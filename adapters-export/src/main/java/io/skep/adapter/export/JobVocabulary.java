@@ -1,7 +1,5 @@
 package io.skep.adapter.export;
 
-import java.util.List;
-import io.skep.domain.engine.job.JobResult;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.RecordContext;
 import io.skep.domain.engine.RecordContext.Activation;
@@ -14,6 +12,8 @@ import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
 import io.skep.domain.engine.job.JobEvent;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.job.JobOrigin;
+import io.skep.domain.engine.job.JobResult;
+import java.util.List;
 import java.util.function.Consumer;
 
 /// What is said of jobs: all that is known of them, whatever has become of them.

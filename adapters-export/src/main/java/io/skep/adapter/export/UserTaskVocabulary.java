@@ -2,17 +2,17 @@ package io.skep.adapter.export;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.stream.IntStream;
-import java.util.List;
-import io.skep.domain.json.JsonObject;
-import io.skep.domain.json.JsonArray;
-import io.skep.domain.json.Json;
-import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
-import io.skep.domain.engine.element.task.NativeUserTask;
 import io.skep.domain.engine.RecordContext;
 import io.skep.domain.engine.element.Place;
+import io.skep.domain.engine.element.task.NativeUserTask;
+import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
 import io.skep.domain.engine.usertask.UserTaskDetails;
 import io.skep.domain.engine.usertask.UserTaskEvent;
+import io.skep.domain.json.Json;
+import io.skep.domain.json.JsonArray;
+import io.skep.domain.json.JsonObject;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /// What the steps of tasks for people are called.
 final class UserTaskVocabulary {

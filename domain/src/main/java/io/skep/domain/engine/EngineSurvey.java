@@ -166,6 +166,13 @@ public final class EngineSurvey {
     for (Step step : List.of(Step.CREATING, Step.CREATED))
       events.accept(
           new UserTaskEvent(
-              task.key(), step, place, "", task.details(), List.of(), JsonObject.empty(), task.createdAtMs()));
+              task.key(),
+              step,
+              place,
+              "",
+              task.details(),
+              List.of(),
+              JsonObject.empty(),
+              task.createdAtMs()));
   }
 }

@@ -54,7 +54,8 @@ class RecordedFactsTest {
     // when
     var again = new Activation("work", -1, List.of());
     partition.process(new ModifyProcessInstance(key, List.of(again), List.of()));
-    partition.process(new MigrateProcessInstance(key, target, List.of(new Mapping("work", "work"))));
+    partition.process(
+        new MigrateProcessInstance(key, target, List.of(new Mapping("work", "work"))));
 
     // then
     List<String> tenants = logic == 2 ? List.of() : List.of(TENANT);
@@ -101,7 +102,8 @@ class RecordedFactsTest {
     partition.create("order");
 
     // then
-    assertEquals(logic == 2 ? 0 : batchKey, of(ElementTerminated.class).getLast().origin().batchKey());
+    assertEquals(
+        logic == 2 ? 0 : batchKey, of(ElementTerminated.class).getLast().origin().batchKey());
     assertEquals(RecordOrigin.NONE, records.getLast().origin());
   }
 

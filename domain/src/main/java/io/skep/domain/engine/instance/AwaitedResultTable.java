@@ -1,9 +1,9 @@
 package io.skep.domain.engine.instance;
 
-import io.skep.domain.engine.instance.InstanceEvent.InstanceModified;
-import io.skep.domain.engine.instance.InstanceEvent.InstanceMigrated;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.instance.InstanceEvent.*;
+import io.skep.domain.engine.instance.InstanceEvent.InstanceMigrated;
+import io.skep.domain.engine.instance.InstanceEvent.InstanceModified;
 import io.skep.domain.engine.store.Aggregate;
 import io.skep.domain.engine.store.Aggregates;
 import io.skep.domain.engine.store.Journal;

@@ -1,10 +1,10 @@
 package io.skep.domain.engine.instance;
 
-import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
-import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.InstanceDetails;
+import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
+import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 

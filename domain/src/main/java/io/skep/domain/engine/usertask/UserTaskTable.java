@@ -28,7 +28,9 @@ public final class UserTaskTable {
 
   public void apply(UserTaskEvent event) {
     switch (event.step()) {
-      case CREATING -> rows.begin(new UserTask(event.key(), event.place(), event.details(), event.createdAtMs()));
+      case CREATING ->
+          rows.begin(
+              new UserTask(event.key(), event.place(), event.details(), event.createdAtMs()));
       case CREATED, ASSIGNED, UPDATED -> {
         UserTask task = rows.edit(event.key());
         task.details = event.details();
