@@ -1,5 +1,6 @@
 package io.skep.cli;
 
+import java.nio.charset.Charset;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -301,5 +302,22 @@ class TerminalTest {
     assertTrue(script.startsWith("#!/usr/bin/env bash"), script);
     assertTrue(script.contains("incidents"));
     assertTrue(script.contains("_picocli_skep_broker"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-8", "UTF-16LE"})
+  void shouldReadVariablesBehindAByteOrderMark(String encoding, @TempDir Path folder)
+      throws IOException {
+    // given
+    api.answers("POST /v2/process-instances", "{\"processInstanceKey\":\"5\"}");
+    Path file = folder.resolve("order.json");
+    Files.writeString(file, "\uFEFF{\"a\":1}", Charset.forName(encoding));
+
+    // when
+    Result result = api.type("start", "order", "-v", "@" + file);
+
+    // then
+    assertEquals(0, result.code(), result.err());
+    assertEquals(1, api.requests.getFirst().json().path("variables").path("a").asInt());
   }
 }
