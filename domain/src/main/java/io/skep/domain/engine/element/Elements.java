@@ -246,7 +246,7 @@ public final class Elements {
     else turn.then(new CompleteElement(callerKey, result));
   }
 
-  private static void take(Flow flow, Place from, Turn turn) {
+  static void take(Flow flow, Place from, Turn turn) {
     boolean counted = from.definition().model().element(flow.target()).isJoin();
     turn.append(new FlowTaken(turn.nextKey(), from, flow, counted));
     turn.then(new ActivateElement(from.scopeKey(), flow.target(), flow.index()));

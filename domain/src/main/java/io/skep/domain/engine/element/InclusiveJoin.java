@@ -108,6 +108,25 @@ final class InclusiveJoin {
     return false;
   }
 
+  /// The places of those incoming flows of any join over which something in a scope can still come.
+  static BitSet stillReached(Element join, ElementInstance scope, Turn turn) {
+    ProcessModel model = scope.definition().model();
+    BitSet[] reach = new InclusiveJoin(join, before(model.elements())).reach;
+    var living = new ArrayList<Integer>();
+    for (long key = scope.firstChild(); key != 0; ) {
+      ElementInstance child = turn.state().elements().get(key);
+      if (child.endedBy() >= 0) living.add(child.endedBy());
+      else if (child.state() != ElementState.TERMINATING) living.add(child.element().index());
+      key = child.nextSibling();
+    }
+    long[] waiting = scope.attachments().countedTokens;
+    for (int i = 0; i < waiting.length; i += 2)
+      living.add(model.flows().get((int) waiting[i]).target());
+    var reached = new BitSet();
+    for (int at : living) if (reach[at] != null) reached.or(reach[at]);
+    return reached;
+  }
+
   /// Joins may wait for each other in a circle, or for one that waits for ever. If nothing else
   /// moves in the scope, the first of them goes on.
   private boolean isFirstInCircle(ElementInstance scope, Turn turn) {

@@ -5,11 +5,14 @@ import io.skep.domain.engine.element.ElementCommand.EnterElement;
 import io.skep.domain.engine.element.ElementEvent.Cause;
 import io.skep.domain.engine.element.ElementEvent.ElementActivated;
 import io.skep.domain.engine.element.ElementEvent.ElementActivating;
+import io.skep.domain.engine.element.ElementEvent.TokenDropped;
 import io.skep.domain.engine.element.ElementEvent.TokensSpent;
 import io.skep.domain.engine.element.container.AdHocSubProcess;
 import io.skep.domain.engine.element.event.Subscriptions;
 import io.skep.domain.engine.variable.Variables;
 import io.skep.domain.json.JsonObject;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /// Enters elements where no flow leads to them, and makes the scopes for them.
@@ -34,15 +37,41 @@ public final class Insertions {
       return;
     }
     Element element = scope.definition().model().element(index);
-    if (element.isJoin() && turn.hasLogic(3)) takeAlong(element, scope, turn);
+    if (element.isJoin() && turn.hasLogic(3)) {
+      // A token that waits has no room for variables.
+      if (variables.size() == 0 && waitAt(element, scope, turn)) return;
+      takeAlong(element, scope, turn);
+    }
     Place place = Elements.placeIn(scope, element, turn);
     turn.append(new ElementActivating(place, Cause.TOKEN));
     Variables.setLocal(place.key(), place.processInstanceKey(), variables, turn);
     Elements.begin(turn.state().elements().get(place.key()), turn);
   }
 
-  /// A token that is put on a join stands for those that are missing: one of each flow that waits
-  /// there goes on with it.
+  /// A token that is put on a join stands for those that cannot come any more, and waits for those
+  /// that can. If all can, somebody wants the join to go on without them.
+  ///
+  /// @return whether it waits
+  private static boolean waitAt(Element join, ElementInstance scope, Turn turn) {
+    BitSet reached = InclusiveJoin.stillReached(join, scope, turn);
+    List<Flow> incoming = join.node().incoming();
+    var deserted = new ArrayList<Flow>();
+    boolean isAnyAwaited = false;
+    for (int i = 0; i < incoming.size(); i++) {
+      if (scope.tokensOn(incoming.get(i)) > 0) continue;
+      if (reached.get(i)) isAnyAwaited = true;
+      else deserted.add(incoming.get(i));
+    }
+    if (!isAnyAwaited || deserted.isEmpty()) return false;
+    for (Flow flow : deserted) {
+      Element source = scope.definition().model().element(flow.source());
+      Elements.take(flow, Elements.placeIn(scope, source, turn), turn);
+    }
+    turn.append(new TokenDropped(scope.key()));
+    return true;
+  }
+
+  /// One token of each flow that waits at a join goes on with one that is put there.
   private static void takeAlong(Element join, ElementInstance scope, Turn turn) {
     List<Flow> arrived =
         join.node().incoming().stream().filter(flow -> scope.tokensOn(flow) > 0).toList();

@@ -7,6 +7,7 @@ import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.Element;
 import io.skep.domain.engine.element.ElementCommand.EnterElement;
 import io.skep.domain.engine.element.ElementCommand.TerminateElement;
+import io.skep.domain.engine.element.ElementEvent.TokenDropped;
 import io.skep.domain.engine.element.ElementEvent.TokenMade;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.ElementType;
@@ -69,12 +70,26 @@ final class Modifications {
       Activation activation = command.activations().get(i);
       FlowScopes now = scopesOf(activation, root, ending, turn);
       FlowScopes scopes = now.problem() == null || !turn.hasLogic(2) ? now : before.get(i);
-      entered.add(prepare(root, activation, scopes, steps, turn));
+      EnterElement enter = prepare(root, activation, scopes, steps, turn);
+      if (turn.hasLogic(3) && isJoined(enter, entered, root.definition().model()))
+        turn.append(new TokenDropped(enter.scopeKey()));
+      else entered.add(enter);
     }
     for (long key : ending) turn.then(new TerminateElement(key));
     entered.forEach(turn::then);
     if (turn.hasLogic(3)) turn.append(new InstanceEvent.InstanceModified(root.key(), command));
     turn.answer(new Answer.Done(root.key()));
+  }
+
+  /// Whether a token is put on a join together with another: they become one there.
+  private static boolean isJoined(
+      EnterElement enter, List<EnterElement> others, ProcessModel model) {
+    return model.element(enter.element()).isJoin()
+        && enter.variables().size() == 0
+        && others.stream()
+            .anyMatch(
+                other ->
+                    other.scopeKey() == enter.scopeKey() && other.element() == enter.element());
   }
 
   /// How many instances lie in each other below one.

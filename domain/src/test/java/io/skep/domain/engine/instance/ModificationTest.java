@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ModificationTest {
   private final EngineFixture partition = new EngineFixture();
@@ -297,5 +298,27 @@ class ModificationTest {
     assertEquals(jobs, after.size());
     after.forEach(job -> partition.complete(job, "{}"));
     assertEquals(isStuck, partition.isRunning(instance));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldJoinTokensThatAreMovedOntoAJoinWithThoseThatAreStillToCome(boolean isInclusive) {
+    // given
+    var model = ModelBuilder.process("all").start("start").parallel("fork").task("a");
+    (isInclusive ? model.inclusive("join") : model.parallel("join")).task("after");
+    partition.deploy(model.at("fork").task("b").to("join").at("fork").task("c").to("join"));
+    long instance = partition.create("all");
+
+    // when
+    var activation = new Activation("join", -1, List.of());
+    modify(
+        instance,
+        List.of(activation, activation),
+        List.of(partition.element("b").key(), partition.element("c").key()));
+
+    // then
+    assertEquals(0, partition.elements("after").size());
+    partition.work("a", "after");
+    partition.assertNothingLeft();
   }
 }
