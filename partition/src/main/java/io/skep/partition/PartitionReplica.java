@@ -466,6 +466,7 @@ final class PartitionReplica implements Replica {
     turns.restore(stored);
     outcomes = new OutcomeChecks();
     position = turns.engine().position();
+    environment.records().restored(partitionId, position);
     history.restored();
   }
 

@@ -43,6 +43,11 @@ record RecordSinks(List<RecordSink> open) implements RecordSink {
   }
 
   @Override
+  public void restored(int partitionId, long position) {
+    for (RecordSink sink : open) sink.restored(partitionId, position);
+  }
+
+  @Override
   public boolean isWhole(int partitionId, long restored) {
     return open.stream().allMatch(sink -> sink.isWhole(partitionId, restored));
   }

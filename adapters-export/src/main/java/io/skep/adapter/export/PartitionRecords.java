@@ -155,12 +155,19 @@ final class PartitionRecords {
   ///
   /// @param restored see [io.skep.port.out.RecordSink#isWhole]
   void settle(long restored) {
-    then(() -> {
-          if (restored <= seen) return;
-          miss(new Gap(seen, restored));
-          seen = restored;
-        })
-        .join();
+    then(() -> missUpTo(restored)).join();
+  }
+
+  /// See [io.skep.port.out.RecordSink#restored]. The next record would show the gap too, but
+  /// exporters that had begun by then would read across it.
+  void restored(long position) {
+    afterwards(() -> missUpTo(position));
+  }
+
+  private void missUpTo(long position) {
+    if (position <= seen) return;
+    miss(new Gap(seen, position));
+    seen = position;
   }
 
   /// See [io.skep.port.out.RecordSink#copy].
@@ -239,7 +246,7 @@ final class PartitionRecords {
     words.follow(record);
     // The log is run again from a checkpoint, and makes again what is there.
     if (position <= seen) return;
-    if (position > seen + 1) miss(new Gap(seen, position - 1));
+    missUpTo(position - 1);
     seen = position;
     StoredRecord stored = words.of(record);
     if (stored != null) untilDone(() -> files.append(stored));

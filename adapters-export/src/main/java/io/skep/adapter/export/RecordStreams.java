@@ -128,6 +128,11 @@ public final class RecordStreams implements RecordSink {
   }
 
   @Override
+  public void restored(int partitionId, long position) {
+    if (isOpen()) partition(partitionId).records.restored(position);
+  }
+
+  @Override
   public void copy(int partitionId, long position, Path directory) throws IOException {
     if (isOpen()) partition(partitionId).records.copy(position, directory);
   }

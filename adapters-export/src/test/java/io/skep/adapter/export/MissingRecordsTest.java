@@ -66,6 +66,32 @@ class MissingRecordsTest {
     }
   }
 
+  @Test
+  void shouldFetchWhatASnapshotHasJumpedOverThoughNothingHasHappenedSince() {
+    // given: nobody takes anything
+    script.behaviour =
+        (_, _) -> {
+          throw new IllegalStateException("away");
+        };
+    try (var replicas = new Replicas(directory, 2, TestExporter.settings(id))) {
+      bring(replicas, 3);
+      replicas.away(1, true);
+      bring(replicas, 5);
+      replicas.away(1, false);
+      Patience.await("the first leader to begin", () -> script.calls.contains("open"));
+
+      // when
+      replicas.of(1).restored(1, 8);
+      replicas.lead(1);
+      Patience.await("the former leader to stop", () -> script.calls.contains("close"));
+      script.behaviour = (_, _) -> {};
+
+      // then
+      Patience.await("the last", () -> script.positions().contains(8L));
+      assertEquals(replicas.exported(1, 8), script.positions().stream().distinct().toList());
+    }
+  }
+
   /// The last one before the gap is nothing that exporters are given.
   @Test
   void shouldKeepOverAStartWhatHasComeIntoAGap() {
