@@ -1,20 +1,18 @@
 package io.skep.adapter.export;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.skep.domain.json.Json;
+import io.skep.adapter.export.stream.JsonBytes;
 import java.util.List;
 import java.util.function.BiConsumer;
 
 /// Writes a flat JSON object, and another one after that.
 final class JsonLine {
-  private final StringBuilder text = new StringBuilder();
+  private final JsonBytes text = new JsonBytes(128);
   private boolean first;
   private long shape;
 
   JsonLine begin() {
-    text.setLength(0);
-    text.append('{');
+    text.cutTo(0);
+    text.ascii('{');
     first = true;
     shape = 0;
     return this;
@@ -22,12 +20,12 @@ final class JsonLine {
 
   /// @return the object, as text
   String endText() {
-    return text.append('}').toString();
+    return text.ascii('}').toString();
   }
 
   /// @return the object, as text in UTF-8
   byte[] end() {
-    return endText().getBytes(UTF_8);
+    return text.ascii('}').toBytes();
   }
 
   /// A hash of the names and their order. It is stored, and stays as it is.
@@ -49,45 +47,45 @@ final class JsonLine {
 
   JsonLine number(String name, long value) {
     name(name);
-    text.append(value);
+    text.number(value);
     return this;
   }
 
   JsonLine flag(String name, boolean value) {
     name(name);
-    text.append(value);
+    text.ascii(value ? "true" : "false");
     return this;
   }
 
   JsonLine text(String name, String value) {
     name(name);
-    Json.appendQuoted(text, value);
+    text.quoted(value);
     return this;
   }
 
   JsonLine texts(String name, List<String> values) {
     name(name);
-    text.append('[');
+    text.ascii('[');
     for (int i = 0; i < values.size(); i++) {
-      if (i > 0) text.append(',');
-      Json.appendQuoted(text, values.get(i));
+      if (i > 0) text.ascii(',');
+      text.quoted(values.get(i));
     }
-    text.append(']');
+    text.ascii(']');
     return this;
   }
 
   /// @param json a whole JSON value
   JsonLine json(String name, String json) {
     name(name);
-    text.append(json);
+    text.raw(json);
     return this;
   }
 
-  /// @param name a word, without anything that JSON would escape
+  /// @param name a word in ASCII, without anything that JSON would escape
   private void name(String name) {
-    if (!first) text.append(',');
+    if (!first) text.ascii(',');
     first = false;
-    text.append('"').append(name).append("\":");
+    text.ascii('"').ascii(name).ascii("\":");
     shape = shape * 0x9E37_79B9_7F4A_7C15L + name.hashCode();
   }
 }

@@ -33,10 +33,10 @@ final class PartitionRecords {
   private static final int PLENTY = 1 << 18;
 
   /// Records come in crowds: to look again soon is cheaper, for whoever brings them, than to be
-  /// woken.
-  private static final long LOOK_NANOS = 1_000_000;
+  /// woken. Each look that finds some is a write, and wakes every exporter.
+  private static final long LOOK_NANOS = 4_000_000;
 
-  private static final int LOOKS = 20;
+  private static final int LOOKS = 5;
   private static final long RETRY_NANOS = 1_000_000_000;
 
   private final int partitionId;
@@ -135,7 +135,7 @@ final class PartitionRecords {
   private CompletableFuture<Void> then(IoStep work) {
     var step = new Step(work, new CompletableFuture<>());
     items.add(step);
-    wake();
+    LockSupport.unpark(thread);
     return step.done;
   }
 

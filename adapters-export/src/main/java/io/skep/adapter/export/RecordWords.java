@@ -5,6 +5,8 @@ import io.skep.adapter.export.stream.StoredRecord;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Record;
+import io.skep.domain.engine.RecordContext;
+import io.skep.domain.engine.element.ElementEvent.LifeEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +22,14 @@ final class RecordWords {
   private long commandPosition;
 
   private Command command;
+
+  /// Of the last step in the life of an element. Most records are such steps, and those of one
+  /// element instance say the same.
+  private RecordContext lifeContext;
+
+  private Value lifeValue;
+
+  private record Value(long shape, byte[] json) {}
 
   RecordWords(int partitionId) {
     this.partitionId = partitionId;
@@ -50,6 +60,31 @@ final class RecordWords {
     }
   }
 
+  private Value value(Record record, Vocabulary words) {
+    RecordContext context = record.context();
+    if (context == null || !(record.content() instanceof LifeEvent)) return write(words);
+    if (!isAsBefore(context)) {
+      lifeValue = write(words);
+      lifeContext = context;
+    }
+    return lifeValue;
+  }
+
+  /// By identity, for a place leads to a whole model.
+  @SuppressWarnings("ReferenceEquality")
+  private boolean isAsBefore(RecordContext context) {
+    return lifeContext != null
+        && context.place() == lifeContext.place()
+        && context.details() == lifeContext.details()
+        && context.caller() == lifeContext.caller()
+        && context.scopes().equals(lifeContext.scopes());
+  }
+
+  private Value write(Vocabulary words) {
+    words.value().accept(line.begin());
+    return new Value(line.shape(), line.end());
+  }
+
   private StoredRecord words(Record record) {
     Vocabulary words =
         switch (record.content()) {
@@ -62,8 +97,7 @@ final class RecordWords {
           default -> null;
         };
     if (words == null) return null;
-    line.begin();
-    words.value().accept(line);
+    Value value = value(record, words);
     boolean isRejection = record.rejection() != null;
     RecordKind kind =
         isRejection
@@ -79,8 +113,8 @@ final class RecordWords {
         words.intent(),
         isRejection ? record.rejection().reason().name() : "",
         isRejection ? record.rejection().message() : "",
-        line.shape(),
-        line.end(),
+        value.shape(),
+        value.json(),
         record.origin().operationReference(),
         record.origin().username(),
         record.origin().batchKey());

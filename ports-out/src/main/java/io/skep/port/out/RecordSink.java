@@ -24,8 +24,9 @@ public interface RecordSink {
   ///   tried again later
   default void persist(int partitionId, long position) {}
 
-  /// The partition goes on from a checkpoint, which another broker may have sent: records up to this
-  /// position that were not accepted never will be. Comes before this broker leads. Must not wait.
+  /// The partition goes on from a checkpoint, which another broker may have sent: records up to
+  /// this position that were not accepted never will be. Comes before this broker leads. Must not
+  /// wait.
   default void restored(int partitionId, long position) {}
 
   /// Gives another replica records that it lacks.

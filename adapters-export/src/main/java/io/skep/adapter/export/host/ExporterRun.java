@@ -220,7 +220,7 @@ final class ExporterRun implements Controller {
   private void export() {
     TypedRecord record = current;
     given = record.getPosition();
-    if (call("take record " + given, () -> exporter.export(record))) {
+    if (call(() -> "take record " + given, () -> exporter.export(record))) {
       current = null;
       if (retryMs > 0) succeeded();
     } else {
@@ -270,14 +270,20 @@ final class ExporterRun implements Controller {
     void run() throws Exception;
   }
 
-  /// Calls the exporter, which may throw whatever it likes.
   private boolean call(String what, Call call) {
+    return call(() -> what, call);
+  }
+
+  /// Calls the exporter, which may throw whatever it likes.
+  ///
+  /// @param what is asked only if it fails
+  private boolean call(Supplier<String> what, Call call) {
     busySinceNanos = System.nanoTime() | 1;
     try {
       call.run();
       return true;
     } catch (Throwable e) {
-      failed(what, e);
+      failed(what.get(), e);
       return false;
     } finally {
       busySinceNanos = 0;

@@ -1,13 +1,11 @@
 package io.skep.adapter.export.host;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.camunda.zeebe.exporter.api.Exporter;
 import io.camunda.zeebe.exporter.api.context.Context;
 import io.camunda.zeebe.exporter.api.context.Controller;
 import io.camunda.zeebe.protocol.record.Record;
+import io.skep.adapter.export.stream.JsonBytes;
 import io.skep.adapter.export.typed.TypedRecord;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -41,7 +39,7 @@ public final class JsonLinesExporter implements Exporter {
   private static final Duration AGAIN = Duration.ofSeconds(1);
 
   /// What is not written yet.
-  private final ByteArrayOutputStream lines = new ByteArrayOutputStream();
+  private final JsonBytes lines = new JsonBytes(2 * PLENTY);
 
   /// The position of the last record in it.
   private long last;
@@ -100,9 +98,9 @@ public final class JsonLinesExporter implements Exporter {
   @Override
   public void export(Record<?> record) {
     if (lines.size() >= PLENTY) write();
-    String json = record instanceof TypedRecord typed ? typed.toWholeJson() : record.toJson();
-    lines.writeBytes(json.getBytes(UTF_8));
-    lines.write('\n');
+    if (record instanceof TypedRecord typed) typed.writeWhole(lines);
+    else lines.raw(record.toJson());
+    lines.ascii('\n');
     last = record.getPosition();
     if (isScheduled) return;
     isScheduled = true;
@@ -128,12 +126,12 @@ public final class JsonLinesExporter implements Exporter {
       try {
         if (torn) writeAll(ByteBuffer.wrap(new byte[] {'\n'}));
         torn = false;
-        writeAll(ByteBuffer.wrap(lines.toByteArray()));
+        writeAll(lines.view());
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
     }
-    lines.reset();
+    lines.cutTo(0);
     controller.updateLastExportedRecordPosition(last);
   }
 

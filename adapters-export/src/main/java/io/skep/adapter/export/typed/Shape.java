@@ -1,7 +1,6 @@
 package io.skep.adapter.export.typed;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.skep.adapter.export.stream.JsonBytes;
 import io.skep.domain.json.JsonObject;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -38,24 +37,23 @@ record Shape(Class<?> type, String added, boolean isLarger) {
   }
 
   /// All that the value says, and what the protocol has besides.
-  String whole(byte[] value) {
-    return completed(new String(value, UTF_8));
+  void whole(byte[] value, JsonBytes to) {
+    to.raw(value, value.length - 1);
+    if (!added.isEmpty() && value.length > 2) to.ascii(',');
+    to.ascii(added).ascii('}');
   }
 
   /// Exactly what the protocol has: some who take records refuse others.
-  String exact(byte[] value) {
-    if (!isLarger) return whole(value);
+  void exact(byte[] value, JsonBytes to) {
+    whole(isLarger ? trimmed(value) : value, to);
+  }
+
+  private byte[] trimmed(byte[] value) {
     JsonObject said = JsonObject.parse(value);
     Map<String, Property> properties = Property.of(type);
     var exact = new JsonObject.Builder();
     for (int i = 0; i < said.size(); i++)
       if (properties.containsKey(said.name(i))) exact.append(said.name(i), said, i);
-    return completed(exact.build().toString());
-  }
-
-  private String completed(String json) {
-    if (added.isEmpty()) return json;
-    String open = json.substring(0, json.length() - 1);
-    return open + (open.length() > 1 ? "," : "") + added + "}";
+    return exact.build().text();
   }
 }

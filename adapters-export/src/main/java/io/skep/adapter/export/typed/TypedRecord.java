@@ -8,8 +8,8 @@ import io.camunda.zeebe.protocol.record.RecordValue;
 import io.camunda.zeebe.protocol.record.RejectionType;
 import io.camunda.zeebe.protocol.record.ValueType;
 import io.camunda.zeebe.protocol.record.intent.Intent;
+import io.skep.adapter.export.stream.JsonBytes;
 import io.skep.adapter.export.stream.StoredRecord;
-import io.skep.domain.json.Json;
 import java.util.Map;
 
 /// A record as exporters see it. Never changes, so that they may keep it.
@@ -21,6 +21,9 @@ public final class TypedRecord implements Record<RecordValue> {
 
   /// Under which Zeebe's records say who has asked for something.
   private static final String USERNAME = "authorized_username";
+
+  /// What the text of a record usually has beside its stored value.
+  private static final int ROOM_BYTES = 700;
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -113,7 +116,9 @@ public final class TypedRecord implements Record<RecordValue> {
   }
 
   private RecordValue parse() {
-    String text = shape().exact(stored.value());
+    var exact = new JsonBytes(stored.value().length + ROOM_BYTES);
+    shape().exact(stored.value(), exact);
+    String text = exact.toString();
     try {
       Map<?, ?> said = JSON.readValue(text, Map.class);
       return (RecordValue) TypedValue.of(types.valueClass(), said, text);
@@ -144,39 +149,44 @@ public final class TypedRecord implements Record<RecordValue> {
 
   @Override
   public synchronized String toJson() {
-    if (json == null) json = json(shape().exact(stored.value()));
+    if (json != null) return json;
+    var text = new JsonBytes(stored.value().length + ROOM_BYTES);
+    beforeValue(text);
+    shape().exact(stored.value(), text);
+    afterValue(text);
+    json = text.toString();
     return json;
   }
 
-  /// As [#toJson], with what this engine says beyond the protocol.
-  public String toWholeJson() {
-    return json(shape().whole(stored.value()));
+  /// Writes what [#toJson] gives, with what this engine says beyond the protocol.
+  public void writeWhole(JsonBytes to) {
+    Shape shape = shape();
+    beforeValue(to);
+    shape.whole(stored.value(), to);
+    afterValue(to);
   }
 
-  private String json(String value) {
-    var text = new StringBuilder(360 + value.length());
-    text.append("{\"partitionId\":").append(partitionId);
-    text.append(",\"position\":").append(stored.position());
-    text.append(",\"sourceRecordPosition\":").append(stored.sourcePosition());
-    text.append(",\"key\":").append(stored.key());
-    text.append(",\"timestamp\":").append(stored.timestampMs());
-    text.append(",\"recordType\":\"").append(stored.kind());
-    text.append("\",\"valueType\":\"").append(stored.valueType());
-    text.append("\",\"intent\":\"").append(stored.intent());
-    text.append("\",\"rejectionType\":\"").append(getRejectionType());
-    text.append("\",\"rejectionReason\":");
-    Json.appendQuoted(text, stored.rejectionReason());
-    text.append(",\"value\":").append(value);
-    text.append(",\"brokerVersion\":\"").append(brokerVersion);
-    text.append("\",\"recordVersion\":").append(RECORD_VERSION);
-    text.append(",\"authorizations\":{");
-    if (!stored.username().isEmpty()) {
-      text.append('"').append(USERNAME).append("\":");
-      Json.appendQuoted(text, stored.username());
-    }
-    text.append("},\"operationReference\":").append(getOperationReference());
-    text.append(",\"batchOperationReference\":").append(getBatchOperationReference());
-    return text.append('}').toString();
+  private void beforeValue(JsonBytes to) {
+    to.ascii("{\"partitionId\":").number(partitionId);
+    to.ascii(",\"position\":").number(stored.position());
+    to.ascii(",\"sourceRecordPosition\":").number(stored.sourcePosition());
+    to.ascii(",\"key\":").number(stored.key());
+    to.ascii(",\"timestamp\":").number(stored.timestampMs());
+    to.ascii(",\"recordType\":\"").ascii(stored.kind().name());
+    to.ascii("\",\"valueType\":\"").ascii(stored.valueType());
+    to.ascii("\",\"intent\":\"").ascii(stored.intent());
+    to.ascii("\",\"rejectionType\":\"").ascii(getRejectionType().name());
+    to.ascii("\",\"rejectionReason\":").quoted(stored.rejectionReason());
+    to.ascii(",\"value\":");
+  }
+
+  private void afterValue(JsonBytes to) {
+    to.ascii(",\"brokerVersion\":").quoted(brokerVersion);
+    to.ascii(",\"recordVersion\":").number(RECORD_VERSION);
+    to.ascii(",\"authorizations\":{");
+    if (!stored.username().isEmpty()) to.quoted(USERNAME).ascii(':').quoted(stored.username());
+    to.ascii("},\"operationReference\":").number(getOperationReference());
+    to.ascii(",\"batchOperationReference\":").number(getBatchOperationReference()).ascii('}');
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.camunda.zeebe.protocol.record.intent.JobIntent;
 import io.camunda.zeebe.protocol.record.value.DeploymentRecordValue;
 import io.camunda.zeebe.protocol.record.value.JobKind;
 import io.camunda.zeebe.protocol.record.value.JobRecordValue;
+import io.skep.adapter.export.stream.JsonBytes;
 import io.skep.adapter.export.stream.RecordKind;
 import io.skep.adapter.export.stream.StoredRecord;
 import java.lang.reflect.Method;
@@ -143,7 +144,9 @@ class TypedRecordTest {
     for (Method method : value.getClass().getInterfaces()[0].getMethods())
       if (Property.nameOf(method) != null) method.invoke(value);
     assertEquals(json.get("value"), JSON.readTree(value.toJson()));
-    assertEquals(1, JSON.readTree(record.toWholeJson()).at("/value/ours").asInt());
+    var whole = new JsonBytes(0);
+    record.writeWhole(whole);
+    assertEquals(1, JSON.readTree(whole.toString()).at("/value/ours").asInt());
   }
 
   @Test
