@@ -69,6 +69,11 @@ final class Api {
     }
   }
 
+  /// The JVM would wait 300 ms at its exit for the client's thread, which is in a call to the system.
+  void close() {
+    client.shutdownNow();
+  }
+
   JsonNode send(String method, String path, JsonNode body) {
     var request = request(path);
     if (body != null) request.header("Content-Type", "application/json");

@@ -23,6 +23,10 @@ final class Monitoring {
     this.variables = variables;
   }
 
+  void close() {
+    if (api != null) api.close();
+  }
+
   /// @param path below `/actuator`
   /// @param body `null` for none
   JsonNode send(String method, String path, JsonNode body) {

@@ -25,6 +25,10 @@ final class Server {
     this.variables = variables;
   }
 
+  void close() {
+    if (api != null) api.close();
+  }
+
   private Api api() {
     if (api == null)
       api = new Api(base(), "/v2", "--address or SKEP_ADDRESS", authorization(variables));

@@ -1,6 +1,7 @@
 package io.skep.cli;
 
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,6 +57,7 @@ public final class Terminal {
         });
     line.setParameterExceptionHandler(Terminal::explain);
     int code = line.execute(arguments.toArray(String[]::new));
+    ((Factory) line.getFactory()).toClose().forEach(Runnable::run);
     out.flush();
     err.flush();
     return code;
@@ -71,7 +73,7 @@ public final class Terminal {
 
   /// @param names of the commands that it has to know
   static CommandLine line(Map<String, String> variables, Set<String> names) {
-    var line = new CommandLine(new Terminal(), new Factory(variables));
+    var line = new CommandLine(new Terminal(), new Factory(variables, new ArrayList<>()));
     for (String name : new TreeSet<>(names)) line.addSubcommand(type(name));
     return line;
   }
@@ -120,12 +122,18 @@ public final class Terminal {
   }
 
   /// Gives commands the environment.
-  private record Factory(Map<String, String> variables) implements CommandLine.IFactory {
+  private record Factory(Map<String, String> variables, List<Runnable> toClose) implements CommandLine.IFactory {
     @Override
     public <K> K create(Class<K> type) throws Exception {
       K made = CommandLine.defaultFactory().create(type);
-      if (made instanceof Server server) server.use(variables);
-      if (made instanceof Monitoring monitoring) monitoring.use(variables);
+      if (made instanceof Server server) {
+ server.use(variables);
+ toClose.add(server::close);
+}
+      if (made instanceof Monitoring monitoring) {
+ monitoring.use(variables);
+ toClose.add(monitoring::close);
+}
       return made;
     }
   }
