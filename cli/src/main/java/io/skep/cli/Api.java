@@ -69,7 +69,8 @@ final class Api {
     }
   }
 
-  /// The JVM would wait 300 ms at its exit for the client's thread, which is in a call to the system.
+  /// The JVM would wait 300 ms at its exit for the client's thread, which is in a call to the
+  /// system.
   void close() {
     client.shutdownNow();
   }

@@ -122,18 +122,19 @@ public final class Terminal {
   }
 
   /// Gives commands the environment.
-  private record Factory(Map<String, String> variables, List<Runnable> toClose) implements CommandLine.IFactory {
+  private record Factory(Map<String, String> variables, List<Runnable> toClose)
+      implements CommandLine.IFactory {
     @Override
     public <K> K create(Class<K> type) throws Exception {
       K made = CommandLine.defaultFactory().create(type);
       if (made instanceof Server server) {
- server.use(variables);
- toClose.add(server::close);
-}
+        server.use(variables);
+        toClose.add(server::close);
+      }
       if (made instanceof Monitoring monitoring) {
- monitoring.use(variables);
- toClose.add(monitoring::close);
-}
+        monitoring.use(variables);
+        toClose.add(monitoring::close);
+      }
       return made;
     }
   }
