@@ -28,7 +28,7 @@ public final class Turn {
   static final long LONG_STEPS = 3_000_000;
 
   /// How many bytes of variables the steps of one turn may make.
-  private static final long LONG_BYTES = 16 << 20;
+  private static final long LONG_BYTES = 4 << 20;
 
   /// How many tokens, element instances, variables and so on they may make.
   private static final long LONG_KEYS = 20_000;

@@ -268,7 +268,7 @@ class RunawayTest {
 
     // then
     assertStopped(instance, "MB of variables");
-    assertTrue(engine.state().jobs().size() < 60, "jobs: " + engine.state().jobs().size());
+    assertTrue(engine.state().jobs().size() < 30, "jobs: " + engine.state().jobs().size());
     assertCancels(instance);
   }
 
@@ -315,8 +315,10 @@ class RunawayTest {
             .call("call", "line")
             .endSubProcess());
 
-    // when
-    create("order", "{\"list\":\"" + "x".repeat(50_000) + "\"}");
+    // when: they change meanwhile
+    long instance = create("order", "{\"list\":\"" + "x".repeat(20_000) + "\"}");
+    for (int i = 0; i < 50; i++) process(new ContinueFollowUps());
+    process(new SetVariables(instance, json("{\"list\":\"" + "x".repeat(20_001) + "\"}"), false));
 
     // then
     assertTrue(settle() > 10, "in slices");

@@ -24,13 +24,14 @@ final class Runaways {
   /// By how many element instances and tokens it may grow.
   static final int MAX_ELEMENTS = 150_000;
 
-  /// By how many megabytes of variables it may grow.
-  static final int MAX_MEGABYTES = 100;
+  /// By how many megabytes of variables it may grow. On their way to the disk they take twice that,
+  /// and a small broker has 300 MB of heap.
+  static final int MAX_MEGABYTES = 64;
 
   /// To measure takes as long as the instance is large, so it is done when so much has been made.
   private static final int KEYS_UNMEASURED = 20_000;
 
-  private static final int BYTES_UNMEASURED = 16 << 20;
+  private static final int BYTES_UNMEASURED = 4 << 20;
 
   private Runaways() {}
 
