@@ -16,6 +16,7 @@ import io.skep.domain.engine.element.ProcessModel;
 import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.incident.IncidentEvent.IncidentCreated;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
+import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import io.skep.domain.expression.Expression;
@@ -198,6 +199,9 @@ class RunawayTest {
     // then
     assertStopped(
         instance, "element instances and tokens without waiting, and was stopped at 'again'");
+    long definitionKey = engine.state().elements().get(instance).definition().key();
+    Answer answer = process(new MigrateProcessInstance(instance, definitionKey, List.of()));
+    assertTrue(answer.toString().contains("Resolve its incident first"), answer::toString);
     assertCancels(instance);
   }
 

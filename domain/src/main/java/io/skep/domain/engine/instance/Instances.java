@@ -56,7 +56,7 @@ public final class Instances {
     turn.answer(new Answer.Done(key));
   }
 
-  private static long rootOf(ElementInstance instance, Turn turn) {
+  static long rootOf(ElementInstance instance, Turn turn) {
     ElementInstance at = instance;
     while (at.aroundKey() != 0) at = turn.state().elements().get(at.aroundKey());
     return at.key();

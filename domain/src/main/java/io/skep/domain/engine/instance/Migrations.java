@@ -43,6 +43,15 @@ final class Migrations {
       reject(root, Reason.INVALID_ARGUMENT, wrong, turn);
       return;
     }
+    long outermostKey = Instances.rootOf(root, turn);
+    if (turn.state().elements().get(outermostKey).isStopped()) {
+      // The steps that it has left name elements by their places in the former definition.
+      String stopped =
+          "process instance '%d' was stopped with steps left. Resolve its incident first."
+              .formatted(outermostKey);
+      reject(root, Reason.INVALID_STATE, stopped, turn);
+      return;
+    }
     var plan = new MigrationPlan(target, targets(command), turn);
     String problem = plan.add(root);
     if (problem != null) {
