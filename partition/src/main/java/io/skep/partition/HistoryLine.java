@@ -5,9 +5,12 @@ import io.skep.domain.engine.Outcome;
 import io.skep.port.out.HistoryFeed;
 import java.util.List;
 
-/// What happens on a partition on its way to the history, from the moment on that there is one:
-/// what is there by then is surveyed.
+/// What happens on a partition on its way to the history, from the moment on that there is one.
+/// It then gets the [EarlyTurns]; if those were too many to keep, what is there by then is surveyed.
 final class HistoryLine {
+  /// Memory for early turns, which all partitions share.
+  private static final long EARLY_BYTES = 8 << 20;
+
   private final int partitionId;
   private final HistoryFeed feed;
   private final EngineTurns turns;
@@ -16,26 +19,45 @@ final class HistoryLine {
   /// Changes in turn only, and once. A new partition has nothing to be surveyed.
   private volatile boolean isBegun;
 
-  HistoryLine(int partitionId, HistoryFeed feed, EngineTurns turns, Withheld withheld) {
-    this.partitionId = partitionId;
+  private final long earlyBytes;
+
+  /// `null` once the history has begun, there were too many, or if none will begin. Used in turn.
+  private EarlyTurns early;
+
+  HistoryLine(PartitionOrigin origin, HistoryFeed feed, EngineTurns turns, Withheld withheld) {
+    this.partitionId = origin.partitionId();
+    this.earlyBytes = EARLY_BYTES / Math.max(partitionId, origin.messagePartitions());
     this.feed = feed;
     this.turns = turns;
     this.withheld = withheld;
     isBegun = feed.isOpen();
+    keepEarly(0, null);
+  }
+
+  private void keepEarly(long position, HistoryFeed.Survey start) {
+    early = isBegun || !feed.mayOpen() ? null : new EarlyTurns(partitionId, feed, earlyBytes, position, start);
   }
 
   boolean isBegun() {
     return isBegun;
   }
 
+  /// In turn, before the commands of a log entry are run.
+  void entry(int bytes) {
+    if (early != null) early.countEntry(bytes);
+  }
+
   /// In turn, after a command was run.
   void turn(Outcome outcome) {
-    if (!isBegun) return;
+    if (early != null && !early.countTurn(outcome.events())) early = null;
+    if (!isBegun && early == null) return;
     // The list is the engine's and is used again.
     List<Event> events = List.copyOf(outcome.events());
     long position = turns.engine().position();
     long timeMs = turns.engine().nowMs();
-    withheld.add(() -> feed.accept(partitionId, position, timeMs, events));
+    EarlyTurns keeping = early;
+    if (keeping == null) withheld.add(() -> feed.accept(partitionId, position, timeMs, events));
+    else withheld.add(() -> keeping.accept(position, timeMs, events));
   }
 
   /// The partition goes on from a checkpoint.
@@ -44,6 +66,7 @@ final class HistoryLine {
     turns.inTurn(
         () -> {
           if (feed.isOpen()) isBegun = true;
+          keepEarly(turns.engine().position(), turns.survey());
         });
     // Not in turn: this may wait for an older survey, which needs turns.
     if (isBegun) survey();
@@ -60,7 +83,9 @@ final class HistoryLine {
     turns.inTurn(
         () -> {
           begins[0] = !isBegun;
-          if (begins[0]) survey();
+          if (early != null) early.handOver();
+          else if (begins[0]) survey();
+          early = null;
           isBegun = true;
         });
     return begins[0];

@@ -94,7 +94,7 @@ final class PartitionReplica implements Replica {
     this.observer = new EngineObserver(partitionId, environment.metrics());
     this.deferred = new DeferredRequests(partitionId, environment.clock());
     this.turns = new EngineTurns(origin, environment);
-    this.history = new HistoryLine(partitionId, environment.feed(), turns, withheld);
+    this.history = new HistoryLine(origin, environment.feed(), turns, withheld);
     this.historyPeers =
         new HistoryPeers(
             partitionId, environment, () -> sequencer.isLeading() && history.isBegun());
@@ -193,6 +193,7 @@ final class PartitionReplica implements Replica {
   private void applyInTurn(long index, byte[] content, PartitionLog.Proposal own) {
     long startNanos = environment.clock().nanoTime();
     long before = turns.engine().position();
+    history.entry(content.length);
     int count;
     if (own instanceof Sequencer.Batch batch) {
       count = batch.commands.size();

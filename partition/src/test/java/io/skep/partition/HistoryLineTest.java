@@ -1,5 +1,6 @@
 package io.skep.partition;
 
+import io.skep.domain.engine.EngineFixture;
 import static io.skep.partition.SimulatedPartition.complete;
 import static io.skep.partition.SimulatedPartition.create;
 import static io.skep.partition.SimulatedPartition.oneTask;
@@ -39,9 +40,10 @@ class HistoryLineTest {
   private final BrokerWorld world = new BrokerWorld(3, 1);
   private final Map<Integer, Told> told = new TreeMap<>();
   private SimulatedPartition partition;
+  private boolean keepsEarly;
 
   /// What one broker's history was told.
-  private static final class Told implements HistoryFeed {
+  private final class Told implements HistoryFeed {
     private final List<Long> starts = new ArrayList<>();
 
     /// The positions of turns.
@@ -53,6 +55,11 @@ class HistoryLineTest {
     @Override
     public boolean isOpen() {
       return isOpen;
+    }
+
+    @Override
+    public boolean mayOpen() {
+      return keepsEarly;
     }
 
     @Override
@@ -225,6 +232,67 @@ class HistoryLineTest {
     assertEquals(
         told.get(1).turns.stream().filter(position -> position > asked.starts.getFirst()).toList(),
         asked.turns);
+  }
+
+  /// Starts a broker anew that keeps early turns, and one that is told everything.
+  private void keepEarlyOn(int nodeId, Image image, long index) {
+    keepsEarly = true;
+    told.get(1).want();
+    partition.crash(1, 0);
+    partition.start(1, image, index);
+    partition.crash(nodeId, 0);
+    partition.start(nodeId, image, index);
+    partition.log.settle();
+  }
+
+  @Test
+  void shouldTellOfWhatHappenedBeforeTheFirstSearch() {
+    // given
+    keepEarlyOn(2, null, 0);
+    partition.run(complete(partition.jobs("work").getFirst()));
+    partition.member(2).keepSilent();
+    partition.run(create("order"));
+    assertEquals(List.of(), told.get(2).turns);
+
+    // when: the last turn is applied, and not committed yet
+    partition.submit(SEARCH);
+    partition.member(2).sayCommitted();
+    partition.run(create("order"));
+
+    // then
+    assertEquals(List.of(), told.get(2).starts);
+    assertEquals(told.get(1).turns, told.get(2).turns);
+  }
+
+  @Test
+  void shouldTellOfEarlyTurnsBehindASurveyOfTheirCheckpoint() {
+    // given
+    long before = position(2);
+    keepEarlyOn(2, partition.snapshot(2), partition.log.committedIndex());
+    partition.run(create("order"));
+
+    // when
+    partition.submit(SEARCH);
+
+    // then
+    assertEquals(List.of(before), told.get(2).starts);
+    assertEquals(List.of(position(2)), told.get(2).turns);
+    assertEquals(1, told.get(2).running());
+  }
+
+  @Test
+  void shouldDropEarlyTurnsThatTakeTooMuchMemory() {
+    // given
+    keepEarlyOn(2, null, 0);
+    String large = "{\"text\":\"%s\"}".formatted("x".repeat(500_000));
+    for (int i = 0; i < 20; i++) partition.run(EngineFixture.createCommand("order", large));
+
+    // when
+    partition.submit(SEARCH);
+
+    // then
+    assertEquals(List.of(position(2)), told.get(2).starts);
+    assertEquals(List.of(), told.get(2).turns);
   }
 
   private static void await(CountDownLatch latch) {

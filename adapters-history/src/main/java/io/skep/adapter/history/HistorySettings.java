@@ -12,17 +12,32 @@ import java.time.Duration;
 /// @param keepFor how long after their end process instances are kept
 /// @param keepInstances how many that have ended are kept of each partition
 /// @param postgres takes what is not kept here any more; `null` if it is deleted
+/// @param fromStart whether it is kept before anybody has asked for it
 public record HistorySettings(
     boolean enabled,
     Path directory,
     Duration keepFor,
     long keepInstances,
-    PostgresSettings postgres) {
+    PostgresSettings postgres,
+    boolean fromStart) {
   /// The key that users know the first setting by.
   public static final String ENABLED_KEY = "skep.broker.history.enabled";
 
-  /// Without PostgreSQL.
+  /// For a history that begins when somebody asks for it.
+  public HistorySettings(boolean enabled, Path directory, Duration keepFor, long keepInstances, PostgresSettings postgres) {
+    this(enabled, directory, keepFor, keepInstances, postgres, false);
+  }
+
+  /// Likewise, without PostgreSQL.
   public HistorySettings(boolean enabled, Path directory, Duration keepFor, long keepInstances) {
     this(enabled, directory, keepFor, keepInstances, null);
+  }
+
+  /// How long what has ended is kept, here or in PostgreSQL.
+  long keepAnywhereMs() {
+    if (postgres == null) return keepFor.toMillis();
+    return postgres.keepFor() == null
+        ? Long.MAX_VALUE
+        : Math.max(keepFor.toMillis(), postgres.keepFor().toMillis());
   }
 }

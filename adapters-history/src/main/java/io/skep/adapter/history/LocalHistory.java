@@ -55,7 +55,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
     this.settings = settings;
     postgres = settings.postgres() == null ? null : new PostgresHistory(settings.postgres());
     // Tests of processes end within milliseconds and search afterwards.
-    isWanted = settings.directory() == null || Files.exists(settings.directory());
+    isWanted = settings.fromStart() || settings.directory() == null || Files.exists(settings.directory());
   }
 
   private PartitionIndex of(int partitionId) {
@@ -89,6 +89,11 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   @Override
   public boolean isOpen() {
     return settings.enabled() && isWanted;
+  }
+
+  @Override
+  public boolean mayOpen() {
+    return settings.enabled();
   }
 
   @Override

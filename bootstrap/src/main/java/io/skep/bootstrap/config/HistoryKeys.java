@@ -16,6 +16,13 @@ final class HistoryKeys {
           "Whether process instances and what belongs to them can be searched for, see"
               + " [History](history.md)");
 
+  static final Key<Boolean> FROM_START =
+      Key.of(
+          "skep.broker.history.fromStart",
+          ValueType.bool(),
+          "false",
+          "Whether the history is kept from the broker's start, and not only from the first request to the REST API or the console");
+
   static final Key<Duration> KEEP_FOR =
       Key.of(
           "skep.broker.history.keepFor",
@@ -64,6 +71,7 @@ final class HistoryKeys {
   static final List<Key<?>> ALL =
       List.of(
           ENABLED,
+          FROM_START,
           KEEP_FOR,
           KEEP_INSTANCES,
           POSTGRES_URL,
@@ -96,7 +104,8 @@ final class HistoryKeys {
         directory,
         configuration.of(KEEP_FOR),
         configuration.of(KEEP_INSTANCES),
-        postgres(configuration));
+        postgres(configuration),
+        configuration.of(FROM_START));
   }
 
   private static PostgresSettings postgres(Configuration configuration) {

@@ -18,6 +18,11 @@ public interface HistoryFeed {
   /// Whether a history is kept. If not, nothing has to be given.
   boolean isOpen();
 
+  /// Whether [#want] would open it.
+  default boolean mayOpen() {
+    return false;
+  }
+
   /// Somebody asks for it: from now on it is kept, unless it is switched off.
   default void want() {}
 
