@@ -1,5 +1,6 @@
 package io.skep.adapter.history;
 
+import io.skep.adapter.history.store.DrainingDefinitions;
 import io.skep.adapter.history.TurnQueue.Turn;
 import io.skep.adapter.history.index.Indexer;
 import io.skep.adapter.history.store.Batch;
@@ -38,6 +39,10 @@ final class IndexWriter implements AutoCloseable {
   private final BatchWriter writer;
   private final PreparedStatement progress;
   private final Retention retention;
+  private final DrainingDefinitions draining;
+
+  /// How long batch operations are kept after their end: as long as their items may be.
+  private final long keepBatchesMs;
 
   /// Whether instances go elsewhere from here, and have to be deleted there as well.
   private final boolean isMoving;
@@ -70,8 +75,10 @@ final class IndexWriter implements AutoCloseable {
     places = new Places(connection);
     indexer = new Indexer(batch, places, new StoredValues(connection));
     writer = new BatchWriter(connection);
-    retention = new Retention(connection, settings.keepFor().toMillis(), settings.keepInstances());
     isMoving = settings.postgres() != null;
+    retention = new Retention(connection, settings.keepFor().toMillis(), settings.keepInstances(), isMoving);
+    keepBatchesMs = settings.keepAnywhereMs();
+    draining = new DrainingDefinitions(connection);
     progress = connection.prepareStatement("UPDATE progress SET position = ? WHERE id = ?");
     written = progress(1);
     writtenMs = progress(2);
@@ -180,6 +187,7 @@ final class IndexWriter implements AutoCloseable {
         () -> {
           places.write(connection);
           writer.write(batch);
+          if (!isIncomplete()) draining.update();
           if (isMoving) Removals.add(connection, batch.removals());
           // If it ends before nothing is missing, it starts anew.
           setProgress(1, isIncomplete() ? 0 : gathered);
@@ -213,6 +221,16 @@ final class IndexWriter implements AutoCloseable {
     boolean[] isMore = {false};
     inTransaction(() -> isMore[0] = retention.removeSome(nowMs, limit));
     return isMore[0];
+  }
+
+  /// Removes some batch operations that are too old.
+  ///
+  /// @return whether there may be more
+  boolean removeBatches() throws SQLException {
+    long nowMs = Math.max(System.currentTimeMillis(), lastMs);
+    List<Long> old = retention.oldBatches(nowMs - keepBatchesMs);
+    if (!old.isEmpty()) inTransaction(() -> retention.removeBatches(old));
+    return !old.isEmpty();
   }
 
   /// Removes some of what was deleted by a user, wherever the rest goes.

@@ -233,6 +233,7 @@ final class PartitionIndex implements AutoCloseable {
         if (writer.isIncomplete()) writer.survey();
         write(writer);
         removeOld(writer);
+        if (writer.removeBatches()) isMoreToRemove = true;
       }
       if (hasFailed) return;
       gather(writer);

@@ -1,5 +1,10 @@
 package io.skep.adapter.history;
 
+import io.skep.domain.engine.batch.BatchItem;
+import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.engine.batch.BatchWork;
+import io.skep.domain.engine.batch.BatchCommand.ContinueBatches;
+import io.skep.domain.engine.batch.BatchCommand.CreateBatch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.engine.EngineFixture;
@@ -94,6 +99,30 @@ class RetentionTest {
 
       // then
       assertEquals(List.of(running), instances(fixture));
+    }
+  }
+
+  @Test
+  void shouldKeepABatchWithItsItemsAndRemoveThemTogether() throws Exception {
+    try (var fixture = fixture(Duration.ofHours(1), 0)) {
+      // given
+      fixture.engine.setClock(System.currentTimeMillis());
+      deploy(fixture.engine);
+      long key = fixture.engine.create("order");
+      var work = BatchWork.of(BatchType.CANCEL_PROCESS_INSTANCE);
+      fixture.engine.process(new CreateBatch(1, 0, work, List.of(new BatchItem(key, key))));
+      fixture.engine.process(new ContinueBatches());
+      assertEquals(List.of(), instances(fixture));
+      assertEquals(1, fixture.all(Entity.BATCH_OPERATION_ITEM).size());
+
+      // when
+      fixture.engine.pass(Duration.ofMinutes(61));
+      fixture.engine.create("order");
+      instances(fixture);
+
+      // then
+      assertEquals(List.of(), fixture.all(Entity.BATCH_OPERATION));
+      assertEquals(List.of(), fixture.all(Entity.BATCH_OPERATION_ITEM));
     }
   }
 }

@@ -63,12 +63,18 @@ public final class EngineSurvey {
   private void tell(Aggregate aggregate, Consumer<Event> events) {
     long key = aggregate.key();
     switch (aggregate.kind()) {
-      case DEFINITION ->
-          events.accept(new DeploymentEvent.ProcessDeployed(state.processes().resident(key)));
+      case DEFINITION -> definition(key, events);
       case RESOURCE -> resource(state.resources().get(key), events);
       case INSTANCE -> instance(state.elements().get(key), events);
       case MESSAGE, MESSAGE_SUBSCRIPTION -> {}
     }
+  }
+
+  private void definition(long key, Consumer<Event> events) {
+    var definition = state.processes().resident(key);
+    events.accept(new DeploymentEvent.ProcessDeployed(definition));
+    int running = state.processes().drainingInstances(key);
+    if (running > 0) events.accept(new DeploymentEvent.ProcessDeleted(definition, running));
   }
 
   private static void resource(DeployedResource resource, Consumer<Event> events) {

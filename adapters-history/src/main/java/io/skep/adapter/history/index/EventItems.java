@@ -1,5 +1,6 @@
 package io.skep.adapter.history.index;
 
+import io.skep.adapter.history.store.Row;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.history.store.Batch;
@@ -93,6 +94,13 @@ final class EventItems {
       case ConditionEvent.ConditionTriggered _, ConditionEvent.ConditionDeleted _ ->
           end(event.key());
     }
+  }
+
+  /// A subscription was migrated with the element instance at a place.
+  void move(long key, Place place, int event) {
+    Row row = batch.change(ENTITY, key).set(PLACE, places.of(place.definition(), event));
+    if (place.definition().model().element(event) instanceof IntermediateCatchEvent(_, ConditionDefinition _))
+      row.set(DETAILS, condition(place, event).build().toString());
   }
 
   private static JsonObject.Builder condition(Place place, int at) {

@@ -37,6 +37,7 @@ public final class Indexer {
   private final BatchItems batches;
   private final ClusterVariableItems clusterVariables;
   private final EventItems events;
+  private final MigratedItems migrated;
 
   /// @param batch takes what has changed
   /// @param stored reads what was written before
@@ -56,6 +57,7 @@ public final class Indexer {
     batches = new BatchItems(batch);
     clusterVariables = new ClusterVariableItems(batch);
     events = new EventItems(batch, places);
+    migrated = new MigratedItems(batch, places, events);
   }
 
   /// Says whether some of what was there before is still missing.
@@ -71,11 +73,20 @@ public final class Indexer {
   public void apply(Event event, long timeMs, long number) {
     formerValues.apply(event, timeMs, number);
     switch (event) {
-      case ElementEvent e -> instances.apply(e, timeMs);
+      case ElementEvent e -> {
+        instances.apply(e, timeMs);
+        if (e instanceof ElementEvent.ElementMigrated moved) migrated.apply(moved);
+      }
       case VariableEvent e -> variables.apply(e);
-      case IncidentEvent e -> incidents.apply(e, timeMs);
+      case IncidentEvent e -> {
+        incidents.apply(e, timeMs);
+        jobs.apply(e);
+      }
       case JobEvent e -> jobs.apply(e, timeMs);
-      case UserTaskEvent e -> userTasks.apply(e, timeMs);
+      case UserTaskEvent e -> {
+        userTasks.apply(e, timeMs);
+        jobs.apply(e);
+      }
       case ProcessSubscriptionEvent e -> subscriptions.apply(e, timeMs, number);
       case MessageEvent e -> subscriptions.apply(e, timeMs, number);
       case DeploymentEvent e -> definitions.apply(e);

@@ -1,5 +1,7 @@
 package io.skep.adapter.history.index;
 
+import io.skep.domain.engine.usertask.UserTaskEvent;
+import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Places;
 import io.skep.adapter.history.store.Row;
@@ -38,6 +40,8 @@ final class JobItems {
   private static final int ERROR_CODE = column("errorCode");
   private static final int ERROR_MESSAGE = column("errorMessage");
   private static final int HAS_RETRIES_LEFT = column("hasFailedWithRetriesLeft");
+  private static final int IS_DENIED = column("isDenied");
+  private static final int DENIED_REASON = column("deniedReason");
   private static final int HEADERS = column("customHeaders");
   private static final int ELEMENT = column("elementInstanceKey");
   private static final int INSTANCE = column("processInstanceKey");
@@ -48,6 +52,9 @@ final class JobItems {
 
   /// Whether some of what was there before is still missing.
   boolean isSurveying;
+
+  /// The job of a task listener that was completed last: a denial is the next thing to happen.
+  private JobOrigin lastListener;
 
   JobItems(Batch batch, Places places, Stored stored) {
     this.batch = batch;
@@ -89,17 +96,17 @@ final class JobItems {
       // A worker has it, which is no state of its own outside.
       case JobEvent.JobActivated(JobOrigin origin, String worker, long deadlineMs) ->
           changed(origin, timeMs).set(WORKER, worker).set(DEADLINE, deadlineMs);
-      case JobEvent.JobCompleted(JobOrigin origin) -> end(origin, COMPLETED, timeMs);
-      case JobEvent.JobCanceled(JobOrigin origin) -> end(origin, CANCELED, timeMs);
+      case JobEvent.JobCompleted(JobOrigin origin) -> complete(origin, timeMs);
+      case JobEvent.JobCanceled(JobOrigin origin) -> cancel(origin, timeMs);
       case JobEvent.JobFailed(JobOrigin origin, int retries, _, String message) ->
           changed(origin, timeMs)
               .set(STATE, FAILED)
               .set(RETRIES, retries)
               .set(HAS_RETRIES_LEFT, retries > 0)
               .set(ERROR_MESSAGE, message);
+      // It ends with that, unless an incident follows.
       case JobEvent.JobErrorThrown(JobOrigin origin, String code, String message) ->
-          changed(origin, timeMs)
-              .set(STATE, ERROR_THROWN)
+          end(origin, ERROR_THROWN, timeMs)
               .set(ERROR_CODE, code)
               .set(ERROR_MESSAGE, message);
       case JobEvent.JobTimedOut(JobOrigin origin) -> changed(origin, timeMs).set(STATE, TIMED_OUT);
@@ -113,6 +120,34 @@ final class JobItems {
           JobEvent.JobSuspended _,
           JobEvent.JobResumed _ -> {}
     }
+  }
+
+  /// A job whose error nobody catches waits for its incident.
+  void apply(IncidentEvent event) {
+    if (event instanceof IncidentEvent.IncidentCreated created && created.jobKey() != 0)
+      batch.change(Entity.JOB, created.jobKey()).clear(END);
+  }
+
+  void apply(UserTaskEvent event) {
+    if (!event.step().isDenial() || lastListener == null) return;
+    if (lastListener.elementInstanceKey() != event.place().key()) return;
+    String reason = event.deniedReason();
+    batch
+        .change(Entity.JOB, lastListener.key())
+        .set(IS_DENIED, true)
+        .set(DENIED_REASON, reason.isEmpty() ? null : reason);
+  }
+
+  private void complete(JobOrigin origin, long timeMs) {
+    Row row = end(origin, COMPLETED, timeMs);
+    if (!origin.kind().isTaskListener()) return;
+    row.set(IS_DENIED, false);
+    lastListener = origin;
+  }
+
+  /// A caught error terminates the element, which cancels the job that has ended with the error.
+  private void cancel(JobOrigin origin, long timeMs) {
+    if (stored.number(Entity.JOB, origin.key(), END) == 0) end(origin, CANCELED, timeMs);
   }
 
   private void begin(JobOrigin origin, int retries, long timeMs) {
@@ -136,10 +171,10 @@ final class JobItems {
     return batch.change(Entity.JOB, origin.key()).set(UPDATE, timeMs);
   }
 
-  private void end(JobOrigin origin, int state, long timeMs) {
+  private Row end(JobOrigin origin, int state, long timeMs) {
     // It may end before the survey has come to it. It had one retry at least.
     if (isSurveying && stored.number(Entity.JOB, origin.key(), ELEMENT) == 0)
       begin(origin, 1, timeMs);
-    changed(origin, timeMs).set(STATE, state).set(END, timeMs);
+    return changed(origin, timeMs).set(STATE, state).set(END, timeMs);
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /// Removes process instances that ended long ago, or first among too many, with all that belongs to
-/// them. What runs stays.
+/// them, and old batch operations. What runs stays.
 public final class Retention {
   private static final String BY_END =
       "SELECT id, endDate, startDate FROM process_instance WHERE endDate IS NOT NULL"
@@ -25,15 +25,25 @@ public final class Retention {
       "SELECT id, evaluationDate, 0 FROM decision_instance WHERE processInstanceKey IS NULL"
           + " ORDER BY id LIMIT ?";
 
+  private static final String BATCHES =
+      "SELECT id, operationsTotalCount FROM batch_operation WHERE endDate < ? ORDER BY endDate LIMIT 1000";
+
+  /// No further batch operation is removed in a transaction that has so many items.
+  private static final int BATCH_ITEMS_AT_ONCE = 10_000;
+
   private final Connection connection;
   private final ValueCleaning values;
   private final long keepMs;
   private final long keepInstances;
+  private final boolean isMoving;
   private long ended;
 
   /// @param keepMs how long after their end
   /// @param keepInstances how many that have ended
-  public Retention(Connection connection, long keepMs, long keepInstances) throws SQLException {
+  /// @param isMoving whether instances go elsewhere from here; their items of batch operations then
+  ///   go with them, and else stay as long as the batch does
+  public Retention(Connection connection, long keepMs, long keepInstances, boolean isMoving) throws SQLException {
+    this.isMoving = isMoving;
     this.connection = connection;
     this.values = new ValueCleaning(connection);
     this.keepMs = keepMs;
@@ -106,11 +116,34 @@ public final class Retention {
     for (Entity entity : Entity.values()) {
       Table table = Table.of(entity);
       if (!table.isOfInstances()) continue;
+      if (entity == Entity.BATCH_OPERATION_ITEM && !isMoving) continue;
       int removed = remove(table, "processInstanceKey", instances);
       if (entity == Entity.VARIABLE) values.removed(removed);
     }
     ended -= remove(Table.of(Entity.PROCESS_INSTANCE), "id", instances);
     remove(Table.of(Entity.DECISION_INSTANCE), "id", leaving.decisions());
+  }
+
+  /// The keys of the first batch operations that ended before a time, epoch milliseconds.
+  public List<Long> oldBatches(long beforeMs) throws SQLException {
+    var keys = new ArrayList<Long>();
+    try (PreparedStatement statement = connection.prepareStatement(BATCHES)) {
+      statement.setLong(1, beforeMs);
+      try (ResultSet old = statement.executeQuery()) {
+        long items = 0;
+        while (items < BATCH_ITEMS_AT_ONCE && old.next()) {
+          keys.add(old.getLong(1));
+          items += old.getLong(2);
+        }
+      }
+    }
+    return keys;
+  }
+
+  /// Removes batch operations with their items.
+  public void removeBatches(List<Long> keys) throws SQLException {
+    remove(Table.of(Entity.BATCH_OPERATION_ITEM), "batchOperationKey", keys);
+    remove(Table.of(Entity.BATCH_OPERATION), "id", keys);
   }
 
   /// Removes rows, and tells how many.

@@ -99,6 +99,7 @@ public final class Row {
 
   /// Takes a value away: the item has none from now on.
   public Row clear(int column) {
+    numbers[column] = 0;
     set |= 1L << column;
     empty |= 1L << column;
     return this;

@@ -64,9 +64,7 @@ final class BatchReads implements RouteTable.Source {
   }
 
   private CompletionStage<List<Hit>> batches(Request request, Condition condition) {
-    return lookups
-        .of(request)
-        .all(BATCH, condition, false)
+    return BatchParts.read(lookups.of(request)::search, condition)
         .thenApply(
             parts -> {
               Map<Long, Hit> byKey = new LinkedHashMap<>();

@@ -79,11 +79,8 @@ final class Lookup {
   /// Those that deal with nothing but things of these tenants. There are few batches, so all are
   /// looked at.
   private CompletionStage<List<Long>> batches() {
-    var all = new Search(BATCH, Condition.ALWAYS, List.of(), Page.first(Page.MAX_LIMIT), false);
-    return reading
-        .search(all, PATIENCE_MS)
-        .thenApply(
-            hits -> keys(hits.hits().stream().filter(this::isVisible).toList(), BATCH.key()));
+    return BatchParts.read(search -> reading.search(search, PATIENCE_MS), Condition.ALWAYS)
+        .thenApply(parts -> keys(parts.stream().filter(this::isVisible).toList(), BATCH.key()));
   }
 
   private boolean isVisible(Hit batch) {

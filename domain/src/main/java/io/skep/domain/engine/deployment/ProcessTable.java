@@ -117,6 +117,11 @@ public final class ProcessTable implements Journal.Undoable {
     return rows.size();
   }
 
+  /// How many instances still run of a version that was deleted; 0 if it was not.
+  public int drainingInstances(long key) {
+    return retired.getOrDefault(key, 0);
+  }
+
   /// How many deleted versions are kept for the sake of their instances.
   public int retiredCount() {
     return retired.size();

@@ -90,8 +90,10 @@ public sealed interface ElementEvent extends Event {
   /// @param before where it was
   /// @param events what it waits for, by indexes of the new definition
   /// @param countedTokens flows by which tokens wait at joins, and how many, in pairs
+  /// @param jobKeys of its jobs, which move with it
+  /// @param userTaskKey of its task, likewise; 0 if it has none
   record ElementMigrated(
-      Place place, Place before, List<MovedEvent> events, List<Long> countedTokens)
+      Place place, Place before, List<MovedEvent> events, List<Long> countedTokens, List<Long> jobKeys, long userTaskKey)
       implements LifeEvent {}
 
   /// @param subscriptionKey of the waiting

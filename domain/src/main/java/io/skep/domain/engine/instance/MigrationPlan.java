@@ -1,5 +1,6 @@
 package io.skep.domain.engine.instance;
 
+import java.util.stream.LongStream;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.Element;
@@ -251,7 +252,9 @@ final class MigrationPlan {
     }
     Place before = move.instance().place();
     var place = new Place(key, before.processInstanceKey(), before.scopeKey(), target, move.to());
-    turn.append(new ElementMigrated(place, before, move.kept(), move.countedTokens()));
+    List<Long> jobKeys = LongStream.of(move.instance().parts(PartKind.JOB)).boxed().toList();
+    long taskKey = move.instance().part(PartKind.USER_TASK);
+    turn.append(new ElementMigrated(place, before, move.kept(), move.countedTokens(), jobKeys, taskKey));
     ElementInstance migrated = turn.state().elements().get(key);
     if (turn.hasLogic(2)) MigratedListeners.move(migrated, before.element(), turn);
     for (long incident : migrated.parts(PartKind.INCIDENT)) {

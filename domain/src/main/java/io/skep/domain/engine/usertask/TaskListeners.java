@@ -166,7 +166,7 @@ public final class TaskListeners {
           case UPDATING_LISTENER -> Step.UPDATE_DENIED;
           default -> Step.COMPLETION_DENIED;
         };
-    turn.append(event(task, denied, step.with(task.details())));
+    turn.append(event(task, denied, step.with(task.details())).because(reason));
     if (!step.awaited()) return;
     turn.reply(
         step.request(),

@@ -13,6 +13,7 @@ import java.util.List;
 /// @param changed names of the attributes that are others than before, in the protocol's words
 /// @param variables what came with its completion
 /// @param createdAtMs when the task was created, epoch milliseconds; 0 if that is not known
+/// @param deniedReason why a listener has denied the step; empty if none has, or it gave no reason
 public record UserTaskEvent(
     long key,
     Step step,
@@ -21,8 +22,18 @@ public record UserTaskEvent(
     UserTaskDetails details,
     List<String> changed,
     JsonObject variables,
-    long createdAtMs)
+    long createdAtMs,
+    String deniedReason)
     implements Event {
+
+  /// One without a reason for a denial.
+  public UserTaskEvent(long key, Step step, Place place, String action, UserTaskDetails details, List<String> changed, JsonObject variables, long createdAtMs) {
+    this(key, step, place, action, details, changed, variables, createdAtMs, "");
+  }
+
+  UserTaskEvent because(String reason) {
+    return new UserTaskEvent(key, step, place, action, details, changed, variables, createdAtMs, reason);
+  }
 
   /// Steps by their names in the record stream.
   public enum Step {
@@ -39,6 +50,10 @@ public record UserTaskEvent(
     CORRECTED,
     ASSIGNMENT_DENIED,
     UPDATE_DENIED,
-    COMPLETION_DENIED
+    COMPLETION_DENIED;
+
+    public boolean isDenial() {
+      return this == ASSIGNMENT_DENIED || this == UPDATE_DENIED || this == COMPLETION_DENIED;
+    }
   }
 }

@@ -1,0 +1,38 @@
+package io.skep.adapter.history.index;
+
+import io.skep.adapter.history.store.Batch;
+import io.skep.adapter.history.store.Places;
+import io.skep.adapter.history.store.Table;
+import io.skep.domain.engine.element.ElementEvent.ElementMigrated;
+import io.skep.domain.engine.element.ElementEvent.MovedEvent;
+import io.skep.domain.search.Entity;
+
+/// Moves what a migrated element instance waits for to its new definition. Jobs and tasks that have
+/// ended stay where they happened.
+final class MigratedItems {
+  private final Batch batch;
+  private final Places places;
+  private final EventItems events;
+
+  MigratedItems(Batch batch, Places places, EventItems events) {
+    this.batch = batch;
+    this.places = places;
+    this.events = events;
+  }
+
+  void apply(ElementMigrated migrated) {
+    long place = places.of(migrated.place());
+    for (long key : migrated.jobKeys()) move(Entity.JOB, key, place);
+    if (migrated.userTaskKey() != 0) move(Entity.USER_TASK, migrated.userTaskKey(), place);
+    for (MovedEvent moved : migrated.events()) {
+      // The key is in one of the two tables at most; a change of a missing row writes nothing.
+      long event = places.of(migrated.place().definition(), moved.event());
+      move(Entity.MESSAGE_SUBSCRIPTION, moved.subscriptionKey(), event);
+      events.move(moved.subscriptionKey(), migrated.place(), moved.event());
+    }
+  }
+
+  private void move(Entity entity, long key, long place) {
+    batch.change(entity, key).set(Table.of(entity).column(Table.PLACE), place);
+  }
+}
