@@ -9,6 +9,10 @@ import io.camunda.zeebe.client.api.command.ClientException;
 import io.camunda.zeebe.client.api.response.ActivatedJob;
 import io.grpc.Status;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +24,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -78,8 +84,17 @@ class FailoverIT {
   }
 
   @Test
-  void shouldGoOnWaitingForJobsWhenALeaderIsLost() {
-    // given
+  void shouldGoOnWaitingForJobsAndFindEverythingWhenALeaderIsLost() {
+    // given: instances on each partition that ended before and after the first search
+    Models.deploy(client, Models.oneTask("searched", "searched-work"));
+    var ended = new HashSet<Long>();
+    for (int round = 0; round < 2; round++) {
+      for (long key : Models.createOnEach(client, "searched", Cluster.PARTITIONS)) {
+        client.newCancelInstanceCommand(key).send().join();
+        ended.add(key);
+      }
+      assertEquals(ended, cancelled("searched"));
+    }
     Models.deploy(client, Models.oneTask("parked", "parked-work"));
     var jobs =
         client
@@ -100,6 +115,7 @@ class FailoverIT {
       // then
       var found = jobs.join(30, TimeUnit.SECONDS).getJobs();
       assertEquals(1, found.size());
+      assertEquals(ended, cancelled("searched"), cluster::logs);
     } finally {
       leader.start();
     }
@@ -146,6 +162,30 @@ class FailoverIT {
       assertEquals(created, completed, cluster::logs);
     } finally {
       other.start();
+    }
+  }
+
+  /// The instances of a process that a search over REST finds as cancelled.
+  private static Set<Long> cancelled(String processId) {
+    int port = cluster.gateways.getFirst().ports.rest();
+    String filter =
+        "{\"filter\":{\"processDefinitionId\":\"%s\",\"state\":\"TERMINATED\"}}"
+            .formatted(processId);
+    var request =
+        HttpRequest.newBuilder(
+                URI.create("http://127.0.0.1:%d/v2/process-instances/search".formatted(port)))
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(filter));
+    try (var http = HttpClient.newHttpClient()) {
+      var response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+      assertEquals(200, response.statusCode(), response::body);
+      return Pattern.compile("\"processInstanceKey\":\"(\\d+)\"")
+          .matcher(response.body())
+          .results()
+          .map(found -> Long.parseLong(found.group(1)))
+          .collect(Collectors.toSet());
+    } catch (IOException | InterruptedException e) {
+      throw new AssertionError(e);
     }
   }
 

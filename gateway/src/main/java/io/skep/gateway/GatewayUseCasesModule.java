@@ -13,6 +13,7 @@ import io.skep.port.in.JobActivation;
 import io.skep.port.in.JobStreaming;
 import io.skep.port.in.ProcessTestSettings;
 import io.skep.port.in.Reading;
+import io.skep.port.in.ResourceHistory;
 import io.skep.port.in.TopologyQuery;
 
 /// What a gateway offers. Needs [GatewaySettings], [ProcessTestSettings] and the ports
@@ -31,6 +32,9 @@ public interface GatewayUseCasesModule {
 
   @Binds
   Batches batches(BatchesUseCase useCase);
+
+  @Binds
+  ResourceHistory resourceHistory(ResourceHistoryUseCase useCase);
 
   @Binds
   Reading reading(ReadingUseCase useCase);

@@ -36,7 +36,12 @@ final class EarlyTurns {
   private record Turn(long position, long timeMs, List<Event> events) {}
 
   /// @param maxBytes of memory, by an estimate
-  EarlyTurns(int partitionId, HistoryFeed feed, long maxBytes, long startPosition, HistoryFeed.Survey start) {
+  EarlyTurns(
+      int partitionId,
+      HistoryFeed feed,
+      long maxBytes,
+      long startPosition,
+      HistoryFeed.Survey start) {
     this.partitionId = partitionId;
     this.feed = feed;
     this.bytesLeft = maxBytes;

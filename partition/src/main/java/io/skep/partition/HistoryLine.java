@@ -5,8 +5,8 @@ import io.skep.domain.engine.Outcome;
 import io.skep.port.out.HistoryFeed;
 import java.util.List;
 
-/// What happens on a partition on its way to the history, from the moment on that there is one.
-/// It then gets the [EarlyTurns]; if those were too many to keep, what is there by then is surveyed.
+/// What happens on a partition on its way to the history, from the moment on that there is one. It
+/// then gets the [EarlyTurns]; if those were too many to keep, what is there by then is surveyed.
 final class HistoryLine {
   /// Memory for early turns, which all partitions share.
   private static final long EARLY_BYTES = 8 << 20;
@@ -35,7 +35,10 @@ final class HistoryLine {
   }
 
   private void keepEarly(long position, HistoryFeed.Survey start) {
-    early = isBegun || !feed.mayOpen() ? null : new EarlyTurns(partitionId, feed, earlyBytes, position, start);
+    early =
+        isBegun || !feed.mayOpen()
+            ? null
+            : new EarlyTurns(partitionId, feed, earlyBytes, position, start);
   }
 
   boolean isBegun() {

@@ -1,6 +1,5 @@
 package io.skep.partition;
 
-import io.skep.domain.engine.EngineFixture;
 import static io.skep.partition.SimulatedPartition.complete;
 import static io.skep.partition.SimulatedPartition.create;
 import static io.skep.partition.SimulatedPartition.oneTask;
@@ -10,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.element.ElementEvent.ElementActivating;
 import io.skep.domain.search.Entity;

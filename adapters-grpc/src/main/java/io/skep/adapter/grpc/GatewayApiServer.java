@@ -21,6 +21,7 @@ import io.skep.port.in.Access;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.JobStreaming;
+import io.skep.port.in.ResourceHistory;
 import io.skep.port.in.TopologyQuery;
 import io.skep.port.out.Credentials;
 import io.skep.port.out.GatewayMetrics;
@@ -51,6 +52,7 @@ public final class GatewayApiServer {
   private final JobActivation jobs;
   private final JobStreaming streaming;
   private final TopologyQuery topology;
+  private final ResourceHistory history;
   private final GatewayMetrics metrics;
   private final Access access;
   private final Duration ping;
@@ -71,6 +73,7 @@ public final class GatewayApiServer {
       JobActivation jobs,
       JobStreaming streaming,
       TopologyQuery topology,
+      ResourceHistory history,
       GatewayMetrics metrics,
       Access access) {
     this(
@@ -81,6 +84,7 @@ public final class GatewayApiServer {
         jobs,
         streaming,
         topology,
+        history,
         metrics,
         access,
         PING,
@@ -95,6 +99,7 @@ public final class GatewayApiServer {
       JobActivation jobs,
       JobStreaming streaming,
       TopologyQuery topology,
+      ResourceHistory history,
       GatewayMetrics metrics,
       Access access,
       Duration ping,
@@ -106,6 +111,7 @@ public final class GatewayApiServer {
     this.jobs = jobs;
     this.streaming = streaming;
     this.topology = topology;
+    this.history = history;
     this.metrics = metrics;
     this.access = access;
     this.ping = ping;
@@ -123,7 +129,8 @@ public final class GatewayApiServer {
     health.setStatus(GatewayGrpc.SERVICE_NAME, ServingStatus.SERVING);
     var open = new OpenCalls(settings.limits(), settings.maxMessageBytes());
     var service =
-        new GatewayService(commands, jobs, streaming, topology, settings, open::isRoomForAnswers);
+        new GatewayService(
+            commands, jobs, streaming, topology, history, settings, open::isRoomForAnswers);
     var streams = new StreamCallers(access);
     try {
       Server server = build(address, health, service, open, streams).start();

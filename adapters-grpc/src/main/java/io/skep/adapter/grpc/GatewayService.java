@@ -65,6 +65,7 @@ import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.JobStreaming;
+import io.skep.port.in.ResourceHistory;
 import io.skep.port.in.TopologyQuery;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -88,6 +89,7 @@ final class GatewayService extends GatewayImplBase {
   private final JobActivation jobs;
   private final JobStreaming streaming;
   private final TopologyQuery topology;
+  private final ResourceHistory history;
   private final GatewayApiSettings settings;
   private final BooleanSupplier roomForAnswers;
   private final Set<WorkerCall<?>> workerCalls = ConcurrentHashMap.newKeySet();
@@ -99,12 +101,14 @@ final class GatewayService extends GatewayImplBase {
       JobActivation jobs,
       JobStreaming streaming,
       TopologyQuery topology,
+      ResourceHistory history,
       GatewayApiSettings settings,
       BooleanSupplier roomForAnswers) {
     this.commands = commands;
     this.jobs = jobs;
     this.streaming = streaming;
     this.topology = topology;
+    this.history = history;
     this.settings = settings;
     this.roomForAnswers = roomForAnswers;
   }
@@ -379,14 +383,16 @@ final class GatewayService extends GatewayImplBase {
   @Override
   public void deleteResource(
       DeleteResourceRequest request, StreamObserver<DeleteResourceResponse> client) {
-    run(
+    var call = new HistoryDeletionCall(commands, history, request);
+    UnaryCall.run(
+        call,
         client,
         () ->
             ReferencedCommand.of(
                 new DeleteResource(request.getResourceKey()), request.getOperationReference()),
-        DeleteResourceResponse.newBuilder()
-            .setResourceKey(Long.toString(request.getResourceKey()))
-            .build());
+        CONFIGURED_TIMEOUT,
+        Done.class,
+        _ -> call.response());
   }
 
   /// For what is answered with nothing but that it is done.

@@ -6,22 +6,33 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.batch.BatchType;
 import io.skep.domain.engine.job.JobCommand.ActivateJobs;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.JobStreaming;
+import io.skep.port.in.ResourceHistory;
 import io.skep.port.in.TopologyQuery;
 import io.skep.port.out.GatewayMetrics;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Reason;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 
 /// The use cases as the test wants them.
 final class FakeGateway
-    implements CommandGateway, JobActivation, JobStreaming, TopologyQuery, GatewayMetrics {
+    implements CommandGateway,
+        JobActivation,
+        JobStreaming,
+        TopologyQuery,
+        ResourceHistory,
+        GatewayMetrics {
   final BlockingQueue<Sent> sent = new LinkedBlockingQueue<>();
   private final BlockingQueue<Sent> unanswered = new LinkedBlockingQueue<>();
   final BlockingQueue<Activation> activations = new LinkedBlockingQueue<>();
@@ -42,6 +53,13 @@ final class FakeGateway
     Reply reply = replies.apply(command);
     if (reply != null) listener.onReply(reply);
     else unanswered.add(all);
+  }
+
+  @Override
+  public CompletionStage<Optional<Deletion>> delete(
+      long resourceKey, long operationReference, List<String> tenantIds, String username) {
+    return CompletableFuture.completedFuture(
+        Optional.of(new Deletion(resourceKey + 1, BatchType.DELETE_PROCESS_INSTANCE)));
   }
 
   @Override

@@ -242,6 +242,7 @@ class GatewayApiServerTest {
             gateway,
             gateway,
             gateway,
+            gateway,
             Access.OPEN,
             Duration.ofSeconds(10),
             Duration.ofMillis(100));

@@ -9,6 +9,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Message;
 import io.camunda.zeebe.gateway.protocol.GatewayGrpc;
+import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.DeleteResourceRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.StreamActivatedJobsRequest;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
@@ -52,14 +53,14 @@ class ProtocolFieldsTest {
           "CompleteJobRequest.result",
           "it has a test of its own, TaskListenerJobsTest",
           "DeleteResourceRequest.deleteHistory",
-          "no history is kept");
+          "it comes after the command, and has a test of its own below");
 
   /// Fields of responses that always have their default value, and why.
   private static final Map<String, String> UNSET =
       Map.ofEntries(
           Map.entry("ActivatedJob.kind", "BPMN_ELEMENT is the default"),
           Map.entry("ActivatedJob.userTask", "for listeners of user tasks only"),
-          Map.entry("DeleteResourceResponse.batchOperation", "no history is kept"),
+          Map.entry("DeleteResourceResponse.batchOperation", "with deleteHistory only"),
           Map.entry("Deployment.decision", "not in this deployment"),
           Map.entry("Deployment.decisionRequirements", "not in this deployment"),
           Map.entry("Deployment.form", "not in this deployment"),
@@ -132,6 +133,20 @@ class ProtocolFieldsTest {
 
     // then
     assertEquals(new TreeSet<>(UNSET.keySet()), unset);
+  }
+
+  @Test
+  void shouldNameTheBatchThatDeletesTheHistoryOfAResource() {
+    // given
+    var request = DeleteResourceRequest.newBuilder().setResourceKey(7).setDeleteHistory(true);
+
+    // when
+    var response = GatewayGrpc.newBlockingStub(fixture.channel).deleteResource(request.build());
+
+    // then
+    assertEquals("8", response.getBatchOperation().getBatchOperationKey());
+    assertEquals(
+        "DELETE_PROCESS_INSTANCE", response.getBatchOperation().getBatchOperationType().name());
   }
 
   private List<MethodDescriptor<Message, Message>> implemented() throws Exception {

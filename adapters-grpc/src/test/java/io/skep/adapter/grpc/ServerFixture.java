@@ -77,6 +77,7 @@ final class ServerFixture implements AutoCloseable {
         gateway,
         gateway,
         gateway,
+        gateway,
         access);
   }
 

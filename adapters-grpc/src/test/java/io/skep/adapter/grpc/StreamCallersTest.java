@@ -64,6 +64,7 @@ class StreamCallersTest {
             gateway,
             gateway,
             gateway,
+            gateway,
             access,
             Duration.ofMillis(20),
             Duration.ofSeconds(20));

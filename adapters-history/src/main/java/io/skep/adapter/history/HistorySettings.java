@@ -24,7 +24,12 @@ public record HistorySettings(
   public static final String ENABLED_KEY = "skep.broker.history.enabled";
 
   /// For a history that begins when somebody asks for it.
-  public HistorySettings(boolean enabled, Path directory, Duration keepFor, long keepInstances, PostgresSettings postgres) {
+  public HistorySettings(
+      boolean enabled,
+      Path directory,
+      Duration keepFor,
+      long keepInstances,
+      PostgresSettings postgres) {
     this(enabled, directory, keepFor, keepInstances, postgres, false);
   }
 

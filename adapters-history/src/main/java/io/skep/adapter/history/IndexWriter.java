@@ -1,11 +1,11 @@
 package io.skep.adapter.history;
 
-import io.skep.adapter.history.store.DrainingDefinitions;
 import io.skep.adapter.history.TurnQueue.Turn;
 import io.skep.adapter.history.index.Indexer;
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.BatchWriter;
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.DrainingDefinitions;
 import io.skep.adapter.history.store.Leaving;
 import io.skep.adapter.history.store.Places;
 import io.skep.adapter.history.store.Removal;
@@ -76,7 +76,9 @@ final class IndexWriter implements AutoCloseable {
     indexer = new Indexer(batch, places, new StoredValues(connection));
     writer = new BatchWriter(connection);
     isMoving = settings.postgres() != null;
-    retention = new Retention(connection, settings.keepFor().toMillis(), settings.keepInstances(), isMoving);
+    retention =
+        new Retention(
+            connection, settings.keepFor().toMillis(), settings.keepInstances(), isMoving);
     keepBatchesMs = settings.keepAnywhereMs();
     draining = new DrainingDefinitions(connection);
     progress = connection.prepareStatement("UPDATE progress SET position = ? WHERE id = ?");

@@ -55,7 +55,8 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
     this.settings = settings;
     postgres = settings.postgres() == null ? null : new PostgresHistory(settings.postgres());
     // Tests of processes end within milliseconds and search afterwards.
-    isWanted = settings.fromStart() || settings.directory() == null || Files.exists(settings.directory());
+    isWanted =
+        settings.fromStart() || settings.directory() == null || Files.exists(settings.directory());
   }
 
   private PartitionIndex of(int partitionId) {

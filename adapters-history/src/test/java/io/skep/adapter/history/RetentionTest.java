@@ -1,14 +1,14 @@
 package io.skep.adapter.history;
 
-import io.skep.domain.engine.batch.BatchItem;
-import io.skep.domain.engine.batch.BatchType;
-import io.skep.domain.engine.batch.BatchWork;
-import io.skep.domain.engine.batch.BatchCommand.ContinueBatches;
-import io.skep.domain.engine.batch.BatchCommand.CreateBatch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.batch.BatchCommand.ContinueBatches;
+import io.skep.domain.engine.batch.BatchCommand.CreateBatch;
+import io.skep.domain.engine.batch.BatchItem;
+import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.engine.batch.BatchWork;
 import io.skep.domain.search.Entity;
 import java.nio.file.Path;
 import java.time.Duration;

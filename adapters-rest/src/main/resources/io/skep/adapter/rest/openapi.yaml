@@ -181,7 +181,7 @@ paths:
               type: object
               properties:
                 operationReference: {type: integer, format: int64, description: "A number of yours that records carry"}
-                deleteHistory: {type: boolean, description: "Not supported yet"}
+                deleteHistory: {type: boolean, description: "Also delete the ended instances of the process, or the evaluations of the decisions"}
       responses:
         '200':
           description: What came of it.

@@ -8,6 +8,8 @@ import java.util.concurrent.CompletionStage;
 
 /// Has partitions deal with many things, in the background. Answers fail with [ReadingException].
 public interface Batches {
+  /// So many items fit into one command.
+  int MAX_ITEMS = 100_000;
 
   /// Begins a batch. If it has begun on some partitions only, the failure says that nobody knows
   /// what was run, and names the key.

@@ -1,6 +1,7 @@
 package io.skep.port.in;
 
 import io.skep.port.out.Reply;
+import java.util.concurrent.CompletionException;
 
 /// A partition could not be asked.
 public final class ReadingException extends RuntimeException {
@@ -17,5 +18,13 @@ public final class ReadingException extends RuntimeException {
   /// The refusal or rejection of the partition.
   public Reply reply() {
     return reply;
+  }
+
+  /// The reply behind what a stage has failed with; an internal fault if that is something else.
+  public static Reply replyOf(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof ReadingException told
+        ? told.reply
+        : new Reply.Refused(Reply.Reason.INTERNAL, String.valueOf(cause), -1);
   }
 }

@@ -1,10 +1,10 @@
 package io.skep.adapter.history.index;
 
-import io.skep.adapter.history.store.Row;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Places;
+import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.Table;
 import io.skep.domain.engine.condition.ConditionEvent;
 import io.skep.domain.engine.element.Element;
@@ -99,7 +99,8 @@ final class EventItems {
   /// A subscription was migrated with the element instance at a place.
   void move(long key, Place place, int event) {
     Row row = batch.change(ENTITY, key).set(PLACE, places.of(place.definition(), event));
-    if (place.definition().model().element(event) instanceof IntermediateCatchEvent(_, ConditionDefinition _))
+    if (place.definition().model().element(event)
+        instanceof IntermediateCatchEvent(_, ConditionDefinition _))
       row.set(DETAILS, condition(place, event).build().toString());
   }
 

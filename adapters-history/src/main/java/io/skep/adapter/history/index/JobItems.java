@@ -1,14 +1,14 @@
 package io.skep.adapter.history.index;
 
-import io.skep.domain.engine.usertask.UserTaskEvent;
-import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Places;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.Table;
+import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.job.JobEvent;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.job.JobOrigin;
+import io.skep.domain.engine.usertask.UserTaskEvent;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.Entity;
 import java.util.Map;
@@ -106,9 +106,7 @@ final class JobItems {
               .set(ERROR_MESSAGE, message);
       // It ends with that, unless an incident follows.
       case JobEvent.JobErrorThrown(JobOrigin origin, String code, String message) ->
-          end(origin, ERROR_THROWN, timeMs)
-              .set(ERROR_CODE, code)
-              .set(ERROR_MESSAGE, message);
+          end(origin, ERROR_THROWN, timeMs).set(ERROR_CODE, code).set(ERROR_MESSAGE, message);
       case JobEvent.JobTimedOut(JobOrigin origin) -> changed(origin, timeMs).set(STATE, TIMED_OUT);
       case JobEvent.JobRetriesUpdated(JobOrigin origin, int retries) ->
           changed(origin, timeMs).set(STATE, RETRIES_UPDATED).set(RETRIES, retries);

@@ -42,7 +42,8 @@ public final class Retention {
   /// @param keepInstances how many that have ended
   /// @param isMoving whether instances go elsewhere from here; their items of batch operations then
   ///   go with them, and else stay as long as the batch does
-  public Retention(Connection connection, long keepMs, long keepInstances, boolean isMoving) throws SQLException {
+  public Retention(Connection connection, long keepMs, long keepInstances, boolean isMoving)
+      throws SQLException {
     this.isMoving = isMoving;
     this.connection = connection;
     this.values = new ValueCleaning(connection);

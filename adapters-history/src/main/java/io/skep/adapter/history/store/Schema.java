@@ -48,7 +48,8 @@ public final class Schema {
           "decision_instance_instance ON decision_instance(processInstanceKey)",
           "decision_instance_key ON decision_instance(decisionEvaluationInstanceKey)",
           "process_definition_id ON process_definition(processDefinitionId)",
-          "process_definition_draining ON process_definition(state) WHERE " + DrainingDefinitions.CONDITION,
+          "process_definition_draining ON process_definition(state) WHERE "
+              + DrainingDefinitions.CONDITION,
           "batch_operation_end ON batch_operation(endDate)",
           "batch_item_batch ON batch_operation_item(batchOperationKey)",
           "decision_definition_id ON decision_definition(decisionDefinitionId)",

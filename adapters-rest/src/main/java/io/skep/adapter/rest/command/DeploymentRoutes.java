@@ -1,22 +1,20 @@
 package io.skep.adapter.rest.command;
 
-import io.skep.adapter.rest.http.Client;
 import io.skep.adapter.rest.http.JsonWriter;
 import io.skep.adapter.rest.http.Part;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.RouteTable;
-import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.deployment.DeployedDecision;
 import io.skep.domain.engine.deployment.DeployedProcess;
 import io.skep.domain.engine.deployment.DeployedResource;
-import io.skep.domain.engine.deployment.DeploymentCommand.DeleteResource;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.deployment.Resource;
 import io.skep.port.in.CommandGateway;
+import io.skep.port.in.ResourceHistory;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +26,12 @@ public final class DeploymentRoutes implements RouteTable.Source {
           "processDefinition", "decisionDefinition", "decisionRequirements", "form", "resource");
 
   private final CommandGateway commands;
+  private final ResourceHistory history;
 
   @Inject
-  DeploymentRoutes(CommandGateway commands) {
+  DeploymentRoutes(CommandGateway commands, ResourceHistory history) {
     this.commands = commands;
+    this.history = history;
   }
 
   @Override
@@ -44,7 +44,7 @@ public final class DeploymentRoutes implements RouteTable.Source {
                 DeploymentRoutes::deploy,
                 ResourcesDeployed.class,
                 DeploymentRoutes::deployed))
-        .post("/v2/resources/{resourceKey}/deletion", this::delete);
+        .post("/v2/resources/{resourceKey}/deletion", new ResourceDeletion(commands, history));
   }
 
   private static Command deploy(Request request) {
@@ -59,30 +59,6 @@ public final class DeploymentRoutes implements RouteTable.Source {
       }
     }
     return new DeployResources(resources, Tenants.of(request, tenantId));
-  }
-
-  private void delete(Request request, Client client) {
-    CommandCall.of(commands, DeploymentRoutes::deletion, Done.class, _ -> deleted(request))
-        .handle(request, client);
-  }
-
-  private static Command deletion(Request request) {
-    if (request.body().bool("deleteHistory", false)) {
-      throw new Problem(
-          501,
-          "NOT_IMPLEMENTED",
-          "To delete a resource together with its history is not supported yet");
-    }
-    return References.of(request.body(), new DeleteResource(request.key("resourceKey")));
-  }
-
-  private static Response deleted(Request request) {
-    return Response.json(
-        new JsonWriter()
-            .open()
-            .key("resourceKey", request.key("resourceKey"))
-            .nothing("batchOperation")
-            .close());
   }
 
   private static Response deployed(ResourcesDeployed answer) {

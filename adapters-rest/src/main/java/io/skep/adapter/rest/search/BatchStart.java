@@ -21,9 +21,6 @@ import java.util.concurrent.CompletionStage;
 
 /// Begins a batch for all that fulfils a condition.
 final class BatchStart {
-  /// So many fit into one command.
-  private static final int MAX_ITEMS = 100_000;
-
   private final Lookups lookups;
   private final Batches batches;
 
@@ -71,10 +68,10 @@ final class BatchStart {
             hits -> {
               for (Hit hit : hits.hits()) found.add(item(hit, instance));
               // The total does not tell: counting stops early.
-              if (found.size() > MAX_ITEMS) {
+              if (found.size() > Batches.MAX_ITEMS) {
                 throw Problem.invalid(
                     "Expected a filter for at most %d items, but it finds more: narrow it down"
-                        .formatted(MAX_ITEMS));
+                        .formatted(Batches.MAX_ITEMS));
               }
               boolean isLast = hits.hits().size() < Page.MAX_LIMIT && !hits.isCut();
               if (isLast || hits.hits().isEmpty()) return CompletableFuture.completedFuture(found);

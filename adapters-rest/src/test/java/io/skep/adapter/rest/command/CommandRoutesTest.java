@@ -336,4 +336,15 @@ class CommandRoutesTest {
     // then
     if (answer.startsWith("503")) assertTrue(reason.isCertainlyNotRun());
   }
+
+  @Test
+  void shouldDeleteTheHistoryOfAResourceOnlyIfAsked() {
+    String call = "POST /v2/resources/7/deletion";
+
+    assertEquals("200 {\"resourceKey\":\"7\",\"batchOperation\":null}", engine.call(call, "{}"));
+    assertEquals(
+        "200 {\"resourceKey\":\"7\",\"batchOperation\":{\"batchOperationKey\":\"8\","
+            + "\"batchOperationType\":\"DELETE_PROCESS_INSTANCE\"}}",
+        engine.call(call, "{\"deleteHistory\":true}"));
+  }
 }

@@ -6,14 +6,18 @@ import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.http.TestClient;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.batch.BatchType;
 import io.skep.domain.engine.job.JobCommand.ActivateJobs;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.JobActivation;
+import io.skep.port.in.ResourceHistory;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Answered;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /// Takes commands and answers as the test wants it.
 final class FakeEngine implements CommandGateway, JobActivation {
@@ -41,7 +45,13 @@ final class FakeEngine implements CommandGateway, JobActivation {
             "8.9.0",
             null,
             new DocumentSettings(null, 0));
-    new DeploymentRoutes(this).addTo(table);
+    new DeploymentRoutes(
+            this,
+            (key, _, _, _) ->
+                CompletableFuture.completedFuture(
+                    Optional.of(
+                        new ResourceHistory.Deletion(key + 1, BatchType.DELETE_PROCESS_INSTANCE))))
+        .addTo(table);
     new InstanceRoutes(this).addTo(table);
     new JobRoutes(this, this, settings).addTo(table);
     new MessageRoutes(this).addTo(table);

@@ -93,7 +93,12 @@ public sealed interface ElementEvent extends Event {
   /// @param jobKeys of its jobs, which move with it
   /// @param userTaskKey of its task, likewise; 0 if it has none
   record ElementMigrated(
-      Place place, Place before, List<MovedEvent> events, List<Long> countedTokens, List<Long> jobKeys, long userTaskKey)
+      Place place,
+      Place before,
+      List<MovedEvent> events,
+      List<Long> countedTokens,
+      List<Long> jobKeys,
+      long userTaskKey)
       implements LifeEvent {}
 
   /// @param subscriptionKey of the waiting

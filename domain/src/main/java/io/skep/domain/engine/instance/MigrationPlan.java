@@ -1,6 +1,5 @@
 package io.skep.domain.engine.instance;
 
-import java.util.stream.LongStream;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.Element;
@@ -29,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /// What becomes of each element instance of a process instance that goes on by another definition.
 final class MigrationPlan {
@@ -254,7 +254,8 @@ final class MigrationPlan {
     var place = new Place(key, before.processInstanceKey(), before.scopeKey(), target, move.to());
     List<Long> jobKeys = LongStream.of(move.instance().parts(PartKind.JOB)).boxed().toList();
     long taskKey = move.instance().part(PartKind.USER_TASK);
-    turn.append(new ElementMigrated(place, before, move.kept(), move.countedTokens(), jobKeys, taskKey));
+    turn.append(
+        new ElementMigrated(place, before, move.kept(), move.countedTokens(), jobKeys, taskKey));
     ElementInstance migrated = turn.state().elements().get(key);
     if (turn.hasLogic(2)) MigratedListeners.move(migrated, before.element(), turn);
     for (long incident : migrated.parts(PartKind.INCIDENT)) {

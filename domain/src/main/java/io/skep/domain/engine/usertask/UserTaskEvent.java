@@ -27,12 +27,21 @@ public record UserTaskEvent(
     implements Event {
 
   /// One without a reason for a denial.
-  public UserTaskEvent(long key, Step step, Place place, String action, UserTaskDetails details, List<String> changed, JsonObject variables, long createdAtMs) {
+  public UserTaskEvent(
+      long key,
+      Step step,
+      Place place,
+      String action,
+      UserTaskDetails details,
+      List<String> changed,
+      JsonObject variables,
+      long createdAtMs) {
     this(key, step, place, action, details, changed, variables, createdAtMs, "");
   }
 
   UserTaskEvent because(String reason) {
-    return new UserTaskEvent(key, step, place, action, details, changed, variables, createdAtMs, reason);
+    return new UserTaskEvent(
+        key, step, place, action, details, changed, variables, createdAtMs, reason);
   }
 
   /// Steps by their names in the record stream.

@@ -1,0 +1,76 @@
+package io.skep.adapter.rest.command;
+
+import io.skep.adapter.rest.http.Client;
+import io.skep.adapter.rest.http.Handler;
+import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.Response;
+import io.skep.domain.engine.Answer.Done;
+import io.skep.domain.engine.deployment.DeploymentCommand.DeleteResource;
+import io.skep.port.in.CommandGateway;
+import io.skep.port.in.ReadingException;
+import io.skep.port.in.ResourceHistory;
+import io.skep.port.in.ResourceHistory.Deletion;
+import io.skep.port.out.Reply;
+import java.util.concurrent.atomic.AtomicReference;
+
+/// Deletes a resource, and then its history if the client asks for that.
+final class ResourceDeletion implements Handler {
+  private final CommandGateway commands;
+  private final ResourceHistory history;
+
+  ResourceDeletion(CommandGateway commands, ResourceHistory history) {
+    this.commands = commands;
+    this.history = history;
+  }
+
+  @Override
+  public void handle(Request request, Client client) {
+    long key = request.key("resourceKey");
+    var begun = new AtomicReference<Deletion>();
+    CommandCall.of(
+            request.body().bool("deleteHistory", false)
+                ? withHistory(key, request, begun)
+                : commands,
+            _ -> References.of(request.body(), new DeleteResource(key)),
+            Done.class,
+            _ -> deleted(key, begun.get()))
+        .handle(request, client);
+  }
+
+  /// Holds the answer to the command back until the deletion of the history has begun.
+  private CommandGateway withHistory(long key, Request request, AtomicReference<Deletion> begun) {
+    long reference = request.body().number("operationReference", 0);
+    return (command, timeoutMs, patienceMs, listener) ->
+        commands.send(
+            command,
+            timeoutMs,
+            patienceMs,
+            reply -> {
+              if (!(reply instanceof Reply.Answered(Done _))) {
+                listener.onReply(reply);
+                return;
+              }
+              history
+                  .delete(key, reference, request.tenants().tenantIds(), request.caller().name())
+                  .whenComplete(
+                      (deletion, failure) -> {
+                        if (failure == null) deletion.ifPresent(begun::set);
+                        listener.onReply(
+                            failure == null ? reply : ReadingException.replyOf(failure));
+                      });
+            });
+  }
+
+  /// @param batch `null` if no history is deleted
+  private static Response deleted(long key, Deletion batch) {
+    var body = new JsonWriter().open().key("resourceKey", key);
+    if (batch == null) body.nothing("batchOperation");
+    else
+      body.open("batchOperation")
+          .key("batchOperationKey", batch.batchKey())
+          .text("batchOperationType", batch.type().name())
+          .close();
+    return Response.json(body.close());
+  }
+}
