@@ -3,6 +3,7 @@ package io.skep.adapter.rest.search;
 import io.skep.adapter.rest.http.Client;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.port.in.Caller;
 import io.skep.port.in.ChangeWatch;
 import io.skep.port.out.Scheduler;
 import jakarta.inject.Inject;
@@ -26,6 +27,7 @@ final class ChangeRoutes implements RouteTable.Source {
   private void tell(Request request, Client client) {
     var stream = new ChangeStream(client.stream("text/event-stream"), request.tenants(), scheduler);
     Runnable end = watch.watch(stream::take);
+    if (!request.caller().equals(Caller.ANYBODY)) stream.expire(end);
     client.onGone(
         () -> {
           end.run();

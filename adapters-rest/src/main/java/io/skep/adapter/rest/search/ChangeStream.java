@@ -24,6 +24,9 @@ final class ChangeStream {
   /// How long after an event the next one comes at the earliest.
   private static final long PAUSE_MS = 200;
 
+  /// How long a stream lasts whose client has said who it is.
+  private static final long CREDENTIALS_MS = 300_000;
+
   private static final byte[] NOTHING_NEW = ":\n\n".getBytes(UTF_8);
 
   private final ResponseStream out;
@@ -35,6 +38,7 @@ final class ChangeStream {
   private boolean isPausing;
   private boolean ended;
   private Scheduler.Cancellable signOfLife;
+  private Scheduler.Cancellable expiry = () -> {};
 
   ChangeStream(ResponseStream out, TenantScope tenants, Scheduler scheduler) {
     this.out = out;
@@ -47,6 +51,20 @@ final class ChangeStream {
     if (ended) return;
     out.write(NOTHING_NEW);
     signOfLife = scheduler.schedule(SIGN_OF_LIFE_MS, this::live);
+  }
+
+  /// Has the stream end after a while, so that it does not outlive the client's token or user: the
+  /// client asks again, and is identified anew.
+  ///
+  /// @param ending runs then, before the answer ends
+  synchronized void expire(Runnable ending) {
+    expiry =
+        scheduler.schedule(
+            CREDENTIALS_MS,
+            () -> {
+              ending.run();
+              end();
+            });
   }
 
   synchronized void take(Changes changes) {
@@ -97,6 +115,7 @@ final class ChangeStream {
   synchronized void gone() {
     ended = true;
     signOfLife.cancel();
+    expiry.cancel();
   }
 
   /// Ends the answer in order: the client asks again, perhaps somebody else.

@@ -110,4 +110,20 @@ class ChangeStreamTest {
     assertTrue(ended);
     assertEquals(List.of(), sent);
   }
+
+  @Test
+  void shouldEndAfterAWhileForAClientThatHasToBeIdentifiedAnew() {
+    // given
+    var endings = new ArrayList<String>();
+    stream().expire(() -> endings.add("unwatched"));
+
+    // when
+    time.pass(299_000);
+    boolean endedEarly = ended;
+    time.pass(1_000);
+
+    // then
+    assertEquals(List.of(false, true), List.of(endedEarly, ended));
+    assertEquals(List.of("unwatched"), endings);
+  }
 }
