@@ -3,6 +3,7 @@ package io.skep.adapter.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +51,18 @@ class BackupPagesTest {
     assertEquals(404, monitoring.send("POST", PATH + "/8/check").statusCode());
     assertEquals(400, monitoring.send("POST", PATH + "/x/check").statusCode());
     assertEquals(405, monitoring.read(PATH + "/7/check").statusCode());
+  }
+
+  @Test
+  void shouldAnswerACheckThatTakesLongerThanARequestMay() throws Exception {
+    try (var impatient = new MonitoringFixture(Duration.ofSeconds(60), Duration.ofMillis(500))) {
+      // given
+      impatient.backups.take(7);
+      impatient.backups.checkMs = 800;
+
+      // when, then
+      assertEquals(200, impatient.send("POST", PATH + "/7/check").statusCode());
+    }
   }
 
   @Test

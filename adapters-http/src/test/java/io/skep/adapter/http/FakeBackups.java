@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 
 /// Backups of one partition that are complete at once.
 final class FakeBackups implements Backups {
@@ -16,6 +17,7 @@ final class FakeBackups implements Backups {
 
   final TreeMap<Long, BackupReport> reports = new TreeMap<>();
   boolean isOpen = true;
+  volatile long checkMs;
 
   @Override
   public boolean isOpen() {
@@ -62,7 +64,9 @@ final class FakeBackups implements Backups {
   public CompletionStage<BackupReport> check(long backupId) {
     reports.computeIfPresent(
         backupId, (_, was) -> new BackupReport(backupId, State.FAILED, "torn", was.partitions()));
-    return find(backupId);
+    return find(backupId)
+        .thenApplyAsync(
+            report -> report, CompletableFuture.delayedExecutor(checkMs, TimeUnit.MILLISECONDS));
   }
 
   @Override

@@ -79,8 +79,11 @@ class ObjectStoreTest {
       Path back = directory.resolve("back-" + bytes);
       assertTrue(store.download("1/a/file-" + bytes, back));
       assertEquals(-1, Files.mismatch(file, back));
+      long mismatch = store.inspect("1/a/file-" + bytes, found -> Files.mismatch(file, found));
+      assertEquals(-1, mismatch);
     }
     assertFalse(store.download("1/a/other", directory.resolve("other")));
+    assertNull(store.inspect("1/a/other", found -> found));
   }
 
   @ParameterizedTest
