@@ -74,10 +74,13 @@ final class ShowBackups implements Runnable {
   static void showComplete(JsonNode backup, Output output) {
     show(backup, output);
     String state = backup.path("state").asText();
-    if (!state.equals("COMPLETED"))
-      throw new Problem(
-          "Expected backup %s to be complete, but it is %s"
-              .formatted(backup.path("backupId").asText(), state));
+    if (state.equals("COMPLETED")) return;
+    // The table cuts it short.
+    String reason = backup.path("failureReason").asText();
+    throw new Problem(
+        "Expected backup %s to be complete, but it is %s%s"
+            .formatted(
+                backup.path("backupId").asText(), state, reason.isEmpty() ? "" : ": " + reason));
   }
 
   /// Its partitions, and what is wrong with it.
