@@ -2,10 +2,13 @@ package io.skep.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.command.ClientStatusException;
 import io.grpc.Status;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -13,12 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A cluster of a former version goes on while its brokers are upgraded, one after the other.
-/// `.ci/former` builds that version.
+/// A cluster of a former version goes on while its brokers are upgraded, one after the other,
+/// and while one of them steps back. `.ci/former` builds that version.
 @Tag("slow")
 @EnabledIfSystemProperty(named = "skep.former", matches = ".+")
 class RollingUpgradeIT {
   private static final Path FORMER = Path.of(System.getProperty("skep.former", ""));
+  private static final String READMIT = "SKEP_BROKER_DATA_READMIT";
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @TempDir Path directory;
@@ -39,11 +43,27 @@ class RollingUpgradeIT {
         awaitMore(load, cluster);
 
         // then
-        if (broker != cluster.brokers.getLast()) assertWaitsForUpgrade(client);
+        if (broker != cluster.brokers.getLast()) assertWaitsForUpgrade(client, cluster);
+        if (broker == cluster.brokers.get(1)) stepBackAndForth(broker, cluster, client, load);
       }
       awaitDeployment(client, cluster);
       load.check();
     }
+  }
+
+  /// As `docs/formats.md` says. The broker gets its partitions from leaders of both versions.
+  private static void stepBackAndForth(
+      SkepProcess broker, Cluster cluster, ZeebeClient client, Load load) throws IOException {
+    assertEquals(0, broker.terminate());
+    Files.move(broker.directory.resolve("data"), broker.directory.resolve("upgraded-data"));
+    broker.of(FORMER).with(READMIT, true).start().without(READMIT);
+    // It leads again as soon as it has caught up.
+    cluster.awaitRest(client);
+    awaitMore(load, cluster);
+
+    assertEquals(0, broker.terminate());
+    broker.of(SkepProcess.home()).start();
+    awaitMore(load, cluster);
   }
 
   /// More than what can have been on its way.
@@ -57,7 +77,7 @@ class RollingUpgradeIT {
   }
 
   /// Some leader may still be a former version, which takes what it knows.
-  private static void assertWaitsForUpgrade(ZeebeClient client) {
+  private static void assertWaitsForUpgrade(ZeebeClient client, Cluster cluster) {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (System.nanoTime() < deadline) {
       try {
@@ -70,6 +90,7 @@ class RollingUpgradeIT {
       }
       SkepProcess.pause(500);
     }
+    fail("Expected a deployment to be refused until all are upgraded\n" + cluster.logs());
   }
 
   private static void awaitDeployment(ZeebeClient client, Cluster cluster) {
