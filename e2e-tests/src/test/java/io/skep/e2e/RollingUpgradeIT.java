@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A cluster of a former version goes on while its brokers are upgraded, one after the other,
-/// and while one of them steps back. `.ci/former` builds that version.
+/// A cluster of a former version goes on while its brokers are upgraded, one after the other, and
+/// while one of them steps back. `.ci/former` builds that version.
 @Tag("slow")
 @EnabledIfSystemProperty(named = "skep.former", matches = ".+")
 class RollingUpgradeIT {
