@@ -89,9 +89,10 @@ class FailoverIT {
     Models.deploy(client, Models.oneTask("searched", "searched-work"));
     var ended = new HashSet<Long>();
     for (int round = 0; round < 2; round++) {
-      for (long key : Models.createOnEach(client, "searched", Cluster.PARTITIONS)) {
-        client.newCancelInstanceCommand(key).send().join();
-        ended.add(key);
+      long[] keys = Models.createOnEach(client, "searched", Cluster.PARTITIONS);
+      for (int partition = 1; partition <= Cluster.PARTITIONS; partition++) {
+        client.newCancelInstanceCommand(keys[partition]).send().join();
+        ended.add(keys[partition]);
       }
       assertEquals(ended, cancelled("searched"));
     }
