@@ -36,15 +36,35 @@ final class SearchSql {
   ///
   /// @param isFrequent see [ConditionSql]
   static Sql page(Search search, boolean isFrequent) {
-    return new SearchSql(search.entity()).select(search, isFrequent);
+    var statement = new SearchSql(search.entity());
+    statement.select(search.whole());
+    statement.from(search.condition(), isFrequent);
+    return statement.cut(search);
   }
 
-  /// Gives how many hits there are on all pages.
+  /// The same out of the hits that [#totalWithHits] gave, without testing the condition again.
+  static Sql page(Search search, String hits) {
+    var statement = new SearchSql(search.entity());
+    statement.select(search.whole());
+    statement.sql.add(" FROM ").add(Table.of(search.entity()).name());
+    statement.sql.add(" t WHERE t.id IN (SELECT value FROM json_each(").bind(hits).add("))");
+    return statement.cut(search);
+  }
+
+  /// Like [#total], and gives the numbers of the hits as a JSON array.
+  static Sql totalWithHits(Search search, int most) {
+    var statement = new SearchSql(search.entity());
+    statement.sql.add("SELECT count(*), json_group_array(id) FROM (SELECT t.id");
+    statement.from(search.condition(), false);
+    return statement.sql.add(" LIMIT ").add(most).add(")");
+  }
+
+  /// Gives how many hits there are on all pages, and `NULL`.
   ///
   /// @param most where counting stops
   static Sql total(Search search, int most) {
     var statement = new SearchSql(search.entity());
-    statement.sql.add("SELECT count(*) FROM (SELECT 1");
+    statement.sql.add("SELECT count(*), NULL FROM (SELECT 1");
     statement.from(search.condition(), false);
     return statement.sql.add(" LIMIT ").add(most).add(")");
   }
@@ -88,9 +108,8 @@ final class SearchSql {
     for (Field field : entity.fields()) sql.add(", ").add(whole ? value(field) : shortValue(field));
   }
 
-  private Sql select(Search search, boolean isFrequent) {
-    select(search.whole());
-    from(search.condition(), isFrequent);
+  /// Sorts, and limits to the page.
+  private Sql cut(Search search) {
     Page page = search.page();
     boolean isBackwards = page.after() == null && page.before() != null;
     Cursor cursor = isBackwards ? page.before() : page.after();

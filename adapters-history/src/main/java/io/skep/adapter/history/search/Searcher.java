@@ -3,7 +3,9 @@ package io.skep.adapter.history.search;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.history.store.LocalStart;
+import io.skep.adapter.history.store.Table;
 import io.skep.domain.json.JsonArray;
+import io.skep.domain.search.Condition;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Field;
 import io.skep.domain.search.Hit;
@@ -64,10 +66,15 @@ public final class Searcher {
   public Hits search(Search search) throws SQLException {
     return atOnce(
         () -> {
-          long total = total(search);
+          Counted counted = total(search);
+          long total = counted.total;
           var hits = new ArrayList<Hit>();
           boolean isFrequent = total > mostCounted;
-          boolean isCut = total > 0 && page(search, isFrequent, hits);
+          Sql sql =
+              isFrequent || counted.hits == null
+                  ? SearchSql.page(search, isFrequent)
+                  : SearchSql.page(search, counted.hits);
+          boolean isCut = total > 0 && page(search, sql, hits);
           return new Hits(hits, Math.min(total, mostCounted), isFrequent, isCut);
         });
   }
@@ -91,10 +98,9 @@ public final class Searcher {
   /// Reads a page.
   ///
   /// @return whether it would have grown too large with all that it has room for
-  private boolean page(Search search, boolean isFrequent, List<Hit> hits) throws SQLException {
+  private boolean page(Search search, Sql sql, List<Hit> hits) throws SQLException {
     Page page = search.page();
     boolean isCut;
-    Sql sql = SearchSql.page(search, isFrequent);
     try (PreparedStatement statement = connection.prepareStatement(sql.text())) {
       sql.bindTo(statement);
       try (ResultSet found = statement.executeQuery()) {
@@ -144,12 +150,31 @@ public final class Searcher {
     };
   }
 
-  private long total(Search search) throws SQLException {
-    Sql sql = SearchSql.total(search, mostCounted + 1);
+  /// @param hits the numbers of those that were counted, as JSON; `null` if they were not noted
+  private record Counted(long total, String hits) {}
+
+  /// Whether a condition looks into other tables, which is too dear to do again for the page.
+  private static boolean relates(Condition condition) {
+    return switch (condition) {
+      case Condition.All(List<Condition> all) -> all.stream().anyMatch(Searcher::relates);
+      case Condition.Any(List<Condition> any) -> any.stream().anyMatch(Searcher::relates);
+      case Condition.Related _, Condition.Unrelated _ -> true;
+      case Condition.Compare _ -> false;
+    };
+  }
+
+  private Counted total(Search search) throws SQLException {
+    // Rows of views are not found by their numbers.
+    Sql sql =
+        relates(search.condition()) && !Table.of(search.entity()).isView()
+            ? SearchSql.totalWithHits(search, mostCounted + 1)
+            : SearchSql.total(search, mostCounted + 1);
     try (PreparedStatement statement = connection.prepareStatement(sql.text())) {
       sql.bindTo(statement);
       try (ResultSet total = statement.executeQuery()) {
-        return total.next() ? total.getLong(1) : 0;
+        return total.next()
+            ? new Counted(total.getLong(1), total.getString(2))
+            : new Counted(0, null);
       }
     }
   }

@@ -1,0 +1,137 @@
+package io.skep.adapter.history;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.skep.adapter.history.TurnQueue.Turn;
+import io.skep.adapter.history.search.Searcher;
+import io.skep.adapter.history.store.Database;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.Event;
+import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.job.JobCommand.FailJob;
+import io.skep.domain.engine.job.JobEvent.JobCreated;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.search.Condition;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Order;
+import io.skep.domain.search.Page;
+import io.skep.domain.search.Search;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Measures the figures of `docs/history.md`: `-Dinstances=1000000`. With `-Dhistory=FILE` the
+/// database stays, and the next run searches it again.
+class PageTimesTest {
+  private static final int INSTANCES = Integer.getInteger("instances", 1_000);
+  private static final int STUCK = 50;
+  private static final int PAGE = 100;
+  private static final int RUNS = 5;
+  private static final Entity INSTANCE = Entity.PROCESS_INSTANCE;
+  private static final Entity VARIABLE = Entity.VARIABLE;
+
+  @TempDir private Path directory;
+  private final EngineFixture fixture = new EngineFixture();
+  private long nowMs = EngineFixture.START_MS;
+  private Searcher searcher;
+
+  @Test
+  void shouldFindPagesAmongManyInstances() throws Exception {
+    // given
+    Path file = Path.of(System.getProperty("history", directory.resolve("1.db").toString()));
+    var database = new Database(file);
+    if (!database.exists()) fill(database);
+    System.out.printf("%d instances, %d bytes each%n", INSTANCES, Files.size(file) / INSTANCES);
+
+    try (Connection _ = database.openForWriting();
+        Connection connection = database.openForReading()) {
+      searcher = new Searcher(connection);
+
+      // when, then
+      long key = newest("the newest", Condition.ALWAYS, INSTANCES);
+      newest("of a process", Condition.equal(INSTANCE, "processDefinitionId", "order"), INSTANCES);
+      newest("running", Condition.equal(INSTANCE, "state", "ACTIVE"), STUCK);
+      newest("with an incident", Condition.equal(INSTANCE, "hasIncident", true), STUCK);
+      newest("a value that one has", with(1), 1);
+      newest("a value that one in a hundred has", with(0), INSTANCES / 100);
+      newest("a value that half have", with(-1), INSTANCES / 2 - 1);
+      Entity element = Entity.ELEMENT_INSTANCE;
+      Condition its = Condition.equal(element, "processInstanceKey", key);
+      measure(
+          "elements of an instance",
+          new Search(element, its, List.of(), Page.first(PAGE), false),
+          3);
+    }
+  }
+
+  private static Condition with(int value) {
+    return new Condition.Related(
+        VARIABLE,
+        VARIABLE.field("processInstanceKey"),
+        INSTANCE.key(),
+        new Condition.All(
+            List.of(
+                Condition.equal(VARIABLE, "name", "customer"),
+                Condition.equal(VARIABLE, "value", Integer.toString(value)))));
+  }
+
+  private long newest(String what, Condition condition, int expected) throws SQLException {
+    List<Order> newest = List.of(new Order(INSTANCE.field("startDate"), true));
+    return measure(
+        what, new Search(INSTANCE, condition, newest, Page.first(PAGE), false), expected);
+  }
+
+  /// Prints the median processor time of a search, which other programs change little, and gives
+  /// the key of its first hit.
+  private long measure(String what, Search search, int expected) throws SQLException {
+    var threads = ManagementFactory.getThreadMXBean();
+    long[] nanos = new long[RUNS];
+    for (int i = 0; i < RUNS; i++) {
+      long start = threads.getCurrentThreadCpuTime();
+      long total = searcher.search(search).total();
+      nanos[i] = threads.getCurrentThreadCpuTime() - start;
+      assertEquals(Math.min(expected, Searcher.MOST_COUNTED), total, what);
+    }
+    Arrays.sort(nanos);
+    System.out.printf("%s: %.1f ms%n", what, nanos[RUNS / 2] / 1e6);
+    return searcher.search(search).hits().getFirst().id();
+  }
+
+  /// Runs instances with three elements, a job, a variable and two flows. The first ones get stuck.
+  private void fill(Database database) throws SQLException, IOException {
+    var settings = new HistorySettings(true, directory, Duration.ofDays(1), INSTANCES);
+    fixture.deploy(ModelBuilder.process("order").start("start").task("pay").end("end"));
+    try (var writer = new IndexWriter(1, database, settings)) {
+      for (int i = 0; i < INSTANCES; i++) {
+        int value = i % 100 == 0 ? 0 : i % 2 == 1 && i > 1 ? -1 : i;
+        String variables = "{\"customer\":%d}".formatted(value);
+        long job = 0;
+        for (Event event : run(EngineFixture.createCommand("order", variables), writer))
+          if (event instanceof JobCreated created) job = created.key();
+        JsonObject none = JsonObject.empty();
+        run(i < STUCK ? new FailJob(job, 0, 0, "", none) : new CompleteJob(job, none), writer);
+        if (writer.size() > 10_000) writer.write(false);
+      }
+      writer.write(true);
+    }
+  }
+
+  /// Past the fixture, which checks and remembers too much for so many.
+  private List<Event> run(Command command, IndexWriter writer) throws SQLException {
+    Engine engine = fixture.engine();
+    List<Event> events = List.copyOf(engine.process(command, ++nowMs, 0, 0).events());
+    writer.take(new Turn(engine.position(), nowMs, events, null));
+    return events;
+  }
+}
