@@ -15,12 +15,17 @@ record Action(int number, long atMs, Kind kind, long seed) {
 
   /// What can be done, each with how often in comparison.
   enum Kind {
-    CREATE(30),
+    CREATE(22),
     PUBLISH(16),
     BROADCAST(3),
     REPAIR(3),
     CANCEL(3),
-    DEPLOY(10),
+    DEPLOY(7),
+    CREATE_DRAWN(7),
+    ATTEND(6),
+    SUSPEND(2),
+    MODIFY(3),
+    MIGRATE(3),
     BACK_UP(5),
     CRASH_BROKER(6, true),
     CRASH_ALL_BROKERS(2, true),
@@ -33,7 +38,8 @@ record Action(int number, long atMs, Kind kind, long seed) {
     DISTURB(3, true),
     STEP_DOWN(2, true),
     HAND_OVER(4, true),
-    FILL_DISK(3, true);
+    FILL_DISK(3, true),
+    STOP_EXPORT_TARGET(2, true);
 
     private final int weight;
     private final boolean isFault;

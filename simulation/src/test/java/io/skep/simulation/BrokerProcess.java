@@ -4,7 +4,6 @@ import dagger.BindsInstance;
 import dagger.Component;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.Record;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.gateway.LeaderCallsModule;
 import io.skep.partition.BrokerUseCasesModule;
@@ -33,7 +32,6 @@ import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -97,7 +95,7 @@ final class BrokerProcess {
             this::open,
             Plants.codec(cluster),
             Plants.reader(nodeId, cluster),
-            Set.of(new Records()),
+            Set.of(new RecordStreams(this, cluster)),
             new NoHistory(),
             new Operator(),
             NoMetrics.create(),
@@ -179,18 +177,6 @@ final class BrokerProcess {
     @Override
     public long usedBytes() {
       return 0;
-    }
-  }
-
-  private final class Records implements RecordSink {
-    @Override
-    public void accept(int partitionId, List<Record> records) {
-      cluster.history().accept(nodeId, partitionId, records);
-    }
-
-    @Override
-    public boolean isOpen() {
-      return true;
     }
   }
 

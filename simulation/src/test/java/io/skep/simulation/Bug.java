@@ -22,5 +22,9 @@ enum Bug {
   /// Acknowledgements do not tell of the backups that the other partition has marked.
   BACKUP_OF_LOOSE_ENDS,
   /// A job is given back without saying from whom.
-  YIELD_OF_ANY_ACTIVATION
+  YIELD_OF_ANY_ACTIVATION,
+  /// A checkpoint takes the place of the log while its records are not on disk.
+  CHECKPOINT_WITHOUT_RECORDS,
+  /// The replicas are told that an exporter has what it was not given yet.
+  ACKNOWLEDGED_BEFORE_EXPORT
 }

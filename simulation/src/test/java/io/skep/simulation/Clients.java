@@ -3,15 +3,14 @@ package io.skep.simulation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.engine.deployment.Resource;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.deployment.DeployedProcess;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
-import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.instance.InstanceCommand.ResultRequest;
-import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.json.JsonObject;
@@ -50,19 +49,21 @@ final class Clients {
 
   /// Deploys all processes, again and again until that is done.
   void deployAll() {
-    for (String id : Models.ids()) deployUntilDone(id);
+    deployUntilDone(Models.ids());
+    // So that there is something to migrate to.
+    deployUntilDone(Models.DRAWN);
   }
 
-  private void deployUntilDone(String id) {
+  private void deployUntilDone(List<String> ids) {
     GatewayProcess gateway = cluster.gateway(0);
-    Runnable again = () -> cluster.timeline().in(500, () -> deployUntilDone(id));
+    Runnable again = () -> cluster.timeline().in(500, () -> deployUntilDone(ids));
     if (gateway == null) {
       again.run();
       return;
     }
     send(
         gateway,
-        deployment(id),
+        deployment(ids),
         reply -> {
           if (reply instanceof Reply.Answered(Answer.ResourcesDeployed answer)) {
             deployed++;
@@ -74,18 +75,21 @@ final class Clients {
   }
 
   boolean haveDeployedAll() {
-    return deployed >= Models.ids().size();
+    return deployed >= 2;
   }
 
-  private DeployResources deployment(String id) {
-    return new DeployResources(List.of(cluster.models().file(id)), TENANT);
+  private DeployResources deployment(List<String> ids) {
+    var files = new ArrayList<Resource>();
+    for (String id : ids) files.add(cluster.models().file(id));
+    if (ids.containsAll(Models.DRAWN)) files.add(cluster.models().decisionFile());
+    return new DeployResources(files, TENANT);
   }
 
   void deploy(SplittableRandom random) {
     String id = Models.ids().get(random.nextInt(Models.ids().size()));
     send(
         any(random),
-        deployment(id),
+        deployment(List.of(id)),
         reply -> {
           if (reply instanceof Reply.Answered(Answer.ResourcesDeployed answer))
             acknowledged(answer);
@@ -100,8 +104,18 @@ final class Clients {
 
   void create(SplittableRandom random) {
     String id = Models.CREATABLE.get(random.nextInt(Models.CREATABLE.size()));
+    create(id, variables(random), random);
+  }
+
+  /// Some instances lack what their expressions need, and meet incidents.
+  void createDrawn(SplittableRandom random) {
+    String id = Models.DRAWN.get(random.nextInt(3) == 0 ? 1 : 0);
+    create(id, random.nextInt(3) == 0 ? JsonObject.empty() : Operators.REPAIR, random);
+  }
+
+  private void create(String id, JsonObject variables, SplittableRandom random) {
     var result = random.nextInt(4) == 0 ? new ResultRequest(List.of()) : null;
-    var command = new CreateProcessInstance(id, -1, -1, variables(random), result, TENANT);
+    var command = new CreateProcessInstance(id, -1, -1, variables, result, TENANT);
     int atLeast = versions.getOrDefault(id, 0);
     send(
         any(random),
@@ -122,7 +136,7 @@ final class Clients {
   private void acknowledged(Answer.InstanceCreated instance, int version) {
     long key = instance.processInstanceKey();
     assertTrue(
-        instance.version() >= version,
+        instance.version() >= version || cluster.history().living().wasMigrated(key),
         () -> "instance %d is of a version older than %d".formatted(key, version));
     cluster.history().instanceAcknowledged(key);
     instances.add(key);
@@ -160,24 +174,8 @@ final class Clients {
     send(any(random), new BroadcastSignal(Models.SIGNAL, JsonObject.empty(), TENANT), _ -> {});
   }
 
-  /// Repairs one thing that cannot go on by itself.
-  void repair(SplittableRandom random) {
-    var incidents = List.copyOf(cluster.history().incidents().entrySet());
-    if (incidents.isEmpty()) return;
-    var chosen = incidents.get(random.nextInt(incidents.size()));
-    repair(any(random), chosen.getKey(), chosen.getValue());
-  }
-
-  private void repair(GatewayProcess gateway, long incidentKey, long jobKey) {
-    send(
-        gateway,
-        new UpdateJobRetries(jobKey, 2),
-        _ -> send(gateway, new ResolveIncident(incidentKey), _ -> {}));
-  }
-
-  /// Lets everybody go on who still waits for a message, a signal or a repair.
+  /// Lets everybody go on who still waits for a message or a signal, but for drawn processes.
   void release(SplittableRandom random) {
-    cluster.history().incidents().forEach((incident, job) -> repair(any(random), incident, job));
     for (int key = 0; key < KEYS; key++) publish(any(random), Models.MESSAGE, "key-" + key, 0, "");
     broadcast(random);
   }
@@ -188,6 +186,16 @@ final class Clients {
     send(any(random), new CancelProcessInstance(key), _ -> {});
   }
 
+  /// Sends commands through some gateway, each when the one before is answered.
+  void sendInTurn(SplittableRandom random, List<Command> commands) {
+    sendInTurn(any(random), commands);
+  }
+
+  private void sendInTurn(GatewayProcess gateway, List<Command> commands) {
+    if (commands.isEmpty()) return;
+    send(gateway, commands.getFirst(), _ -> sendInTurn(gateway, commands.subList(1, commands.size())));
+  }
+
   private GatewayProcess any(SplittableRandom random) {
     List<GatewayProcess> gateways = cluster.gateways();
     return gateways.isEmpty() ? null : gateways.get(random.nextInt(gateways.size()));
@@ -196,9 +204,8 @@ final class Clients {
   /// @param gateway `null` if there is none: then nothing happens
   private void send(GatewayProcess gateway, Command command, Consumer<Reply> then) {
     if (gateway == null) return;
-    String request =
-        "request %d through gateway %d: %s"
-            .formatted(requests++, gateway.number, command.getClass().getSimpleName());
+    String name = command.getClass().getSimpleName();
+    String request = "request " + requests++ + " through gateway " + gateway.number + ": " + name;
     open.put(request, gateway);
     gateway.machine.run(
         () ->

@@ -40,10 +40,12 @@ final class Cluster {
   private final Timeline timeline = new Timeline();
   private final Network network;
   private final ObjectCodec codec = new ObjectCodec();
-  private final Models models = new Models();
+  private final Models models;
   private final Member.Profiles profiles = new Member.Profiles();
   private final History history;
   private final Map<String, Disk> disks = new TreeMap<>();
+  private final Map<String, KeptRecords> keptRecords = new TreeMap<>();
+  private final ExportTarget target;
   private final Set<Integer> fullDisks = new TreeSet<>();
   private final Map<Integer, BrokerProcess> brokers = new TreeMap<>();
   private final Map<Integer, GatewayProcess> gateways = new TreeMap<>();
@@ -59,7 +61,9 @@ final class Cluster {
     this.random = random;
     this.bugs = bugs;
     this.network = new Network(timeline, random.split());
+    this.models = new Models(random.nextLong());
     this.history = new History(partitionCount, models, tally);
+    this.target = new ExportTarget(partitionCount, history, tally);
     for (int node = 0; node < brokerCount; node++) startBroker(node);
     for (int number = 0; number < GATEWAYS; number++) startGateway(number);
   }
@@ -117,6 +121,14 @@ final class Cluster {
 
   Disk disk(int nodeId, int partitionId) {
     return disks.computeIfAbsent(nodeId + "/" + partitionId, _ -> new Disk());
+  }
+
+  KeptRecords keptRecords(int nodeId, int partitionId) {
+    return keptRecords.computeIfAbsent(nodeId + "/" + partitionId, _ -> new KeptRecords());
+  }
+
+  ExportTarget target() {
+    return target;
   }
 
   PartitionSettings partitionSettings(int nodeId) {
@@ -211,8 +223,10 @@ final class Cluster {
     BrokerProcess broker = brokers.remove(nodeId);
     if (broker == null) return;
     broker.machine.die();
-    for (int p = 1; p <= partitionCount; p++)
+    for (int p = 1; p <= partitionCount; p++) {
       tally.count(What.WRITES_LOST, disk(nodeId, p).crash(random));
+      keptRecords(nodeId, p).crash(random);
+    }
     brokers.values().forEach(other -> other.client.lost(nodeId));
     gateways.values().forEach(gateway -> gateway.client.lost(nodeId));
   }

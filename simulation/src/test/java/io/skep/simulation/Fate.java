@@ -9,11 +9,13 @@ import java.util.SplittableRandom;
 final class Fate {
   private final Cluster cluster;
   private final Clients clients;
+  private final Operators operators;
   private final List<String> told = new ArrayList<>();
 
-  Fate(Cluster cluster, Clients clients) {
+  Fate(Cluster cluster, Clients clients, Operators operators) {
     this.cluster = cluster;
     this.clients = clients;
+    this.operators = operators;
   }
 
   /// What was done, in order.
@@ -38,7 +40,7 @@ final class Fate {
             yield "broadcast a signal";
           }
           case REPAIR -> {
-            clients.repair(random);
+            operators.repair(random);
             yield "resolve an incident";
           }
           case CANCEL -> {
@@ -49,6 +51,15 @@ final class Fate {
             clients.deploy(random);
             yield "deploy a new version";
           }
+          case CREATE_DRAWN -> {
+            clients.createDrawn(random);
+            yield "create an instance of a drawn process";
+          }
+          case ATTEND -> operators.attend(random);
+          case SUSPEND -> operators.suspend(random);
+          case MODIFY -> operators.modify(random);
+          case MIGRATE -> operators.migrate(random);
+          case STOP_EXPORT_TARGET -> stopExportTarget(2_000 + random.nextInt(12_000));
           case BACK_UP -> backUp(random);
           case CRASH_BROKER ->
               crash(random.nextInt(cluster.brokerCount()), 200 + random.nextInt(6_000));
@@ -196,9 +207,16 @@ final class Fate {
     return "the disk of broker-%d fills up".formatted(nodeId);
   }
 
+  private String stopExportTarget(long ms) {
+    cluster.target().goAway();
+    later(ms, cluster.target()::comeBack);
+    return "nothing can be exported for %d ms".formatted(ms);
+  }
+
   /// All is well from now on.
   void end() {
     for (int node = 0; node < cluster.brokerCount(); node++) cluster.clearDisk(node);
+    cluster.target().stay();
     cluster.network().heal();
     cluster.network().behave(0, 0, 3);
     for (Machine machine : cluster.machines()) {

@@ -1,8 +1,12 @@
 package io.skep.simulation;
 
+import java.util.List;
+import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
+import io.skep.domain.engine.job.JobResult;
+import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.job.JobCommand;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.job.JobCommand.FailJob;
 import io.skep.domain.engine.job.JobCommand.ThrowError;
@@ -35,23 +39,26 @@ final class Hands {
     int mood = diligent ? 9 : random.nextInt(10);
     if (mood == 0) return;
     long workMs = mood == 1 ? 6_000 : random.nextInt(diligent ? 50 : 1_000);
-    JobCommand end = end(job, mood);
+    Command end = end(job, mood);
     gateway.machine.schedule(workMs, () -> gateway.commands.send(end, TIMEOUT_MS, ended(end)));
   }
 
-  private JobCommand end(ActivatedJob job, int mood) {
+  private Command end(ActivatedJob job, int mood) {
     JsonObject nothing = JsonObject.empty();
     if (mood == 2)
       return new FailJob(job.key(), random.nextInt(3), random.nextInt(1_500), "no", nothing);
+    if (job.kind() == JobKind.AD_HOC_SUB_PROCESS)
+      return new CompleteJobWithResult(job.key(), nothing, new JobResult(List.of(), true, mood == 3));
     // What handles an error has nobody to handle its own.
     boolean mayThrow =
-        job.bpmnProcessId().equals(Models.HANDLED) && !job.elementId().equals("repair");
+        Models.DRAWN.contains(job.bpmnProcessId())
+            || (job.bpmnProcessId().equals(Models.HANDLED) && !job.elementId().equals("repair"));
     return mood == 3 && mayThrow
         ? new ThrowError(job.key(), "code", "", nothing)
         : new CompleteJob(job.key(), nothing);
   }
 
-  private Reply.Listener ended(JobCommand end) {
+  private Reply.Listener ended(Command end) {
     return reply -> {
       if (end instanceof CompleteJob(long key, _) && reply instanceof Reply.Answered(Answer.Done _))
         cluster.history().completionAcknowledged(key);

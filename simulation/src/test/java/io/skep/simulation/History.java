@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Event;
@@ -15,7 +16,6 @@ import io.skep.domain.engine.deployment.DeploymentEvent;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.ElementType;
 import io.skep.domain.engine.element.Place;
-import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.job.JobEvent;
 import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
@@ -30,7 +30,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /// What has happened in each partition, as the first replica told it that ran it. The others must
 /// tell the same, whatever became of the first.
@@ -40,14 +39,12 @@ final class History {
   private final Tally tally;
   private final List<Partition> partitions = new ArrayList<>();
 
-  /// Those that nobody has resolved, with the job of each.
-  private final Map<Long, Long> incidents = new TreeMap<>();
-
   /// Which other partitions have each deployment.
   private final Map<Long, Set<Integer>> distributed = new HashMap<>();
 
   private final Set<String> correlations = new LinkedHashSet<>();
   private final MailHistory mail;
+  private final Living living;
 
   private static final class Partition {
     final List<Record> records = new ArrayList<>();
@@ -73,6 +70,7 @@ final class History {
     this.partitionCount = partitionCount;
     this.models = models;
     this.tally = tally;
+    this.living = new Living(tally);
     this.mail = new MailHistory(tally);
     for (int p = 1; p <= partitionCount; p++) partitions.add(new Partition(p));
   }
@@ -88,9 +86,9 @@ final class History {
       int at = (int) record.position() - 1;
       if (at < partition.records.size()) {
         assertEquals(
-            shape(partition.records.get(at)),
-            shape(record),
-            () -> "partition %d: broker %d ran something else".formatted(partitionId, nodeId));
+            Shape.of(partition.records.get(at)),
+            Shape.of(record),
+            () -> "partition %d: broker %d ran something else at %d".formatted(partitionId, nodeId, record.position()));
       } else {
         assertEquals(partition.records.size(), at, "a gap in partition " + partitionId);
         partition.records.add(record);
@@ -100,17 +98,10 @@ final class History {
   }
 
   /// All of a record that can be compared quickly. Snapshots are compared in full.
-  private static String shape(Record record) {
-    return record.content().getClass().getSimpleName()
-        + " "
-        + record.position()
-        + " of "
-        + record.key()
-        + " at "
-        + record.timestampMs()
-        + " by "
-        + record.sourcePosition()
-        + (record.rejection() == null ? "" : " " + record.rejection());
+  private record Shape(Class<?> type, long key, long timestampMs, long sourcePosition, Rejection rejection) {
+    static Shape of(Record record) {
+      return new Shape(record.content().getClass(), record.key(), record.timestampMs(), record.sourcePosition(), record.rejection());
+    }
   }
 
   private void first(int partitionId, Partition partition, Record record) {
@@ -118,6 +109,7 @@ final class History {
     mail.check(partitionId, record);
     if (!(record.content() instanceof Event event)) return;
     partition.invariants.check(event, record.timestampMs());
+    living.follow(event);
     switch (event) {
       case JobEvent job -> check(partition, job);
       case ElementEvent.ElementActivating(Place place, _) when isRoot(place) -> {
@@ -131,11 +123,6 @@ final class History {
       case DeploymentEvent.DistributionAcknowledged(long key, int other) -> {
         distributed.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(other);
       }
-      case IncidentEvent.IncidentCreated created -> {
-        tally.count(What.INCIDENTS_RAISED);
-        incidents.put(created.key(), created.jobKey());
-      }
-      case IncidentEvent.IncidentResolved resolved -> incidents.remove(resolved.key());
       case MessageEvent.MessagePublished(long key, _) -> partition.published.add(key);
       case MessageEvent.InstanceStarted started -> {
         tally.count(What.MESSAGES_THAT_STARTED);
@@ -255,9 +242,13 @@ final class History {
     return mail;
   }
 
-  /// Incidents that nobody has resolved, with the job of each.
-  Map<Long, Long> incidents() {
-    return new TreeMap<>(incidents);
+  Living living() {
+    return living;
+  }
+
+  /// All of a partition, the first at position 1.
+  List<Record> records(int partitionId) {
+    return of(partitionId).records;
   }
 
   /// How much has happened.

@@ -1,5 +1,9 @@
 package io.skep.simulation;
 
+import java.util.SplittableRandom;
+import io.skep.domain.engine.FakeDecisions;
+import io.skep.domain.engine.RandomModel.Surroundings;
+import io.skep.domain.engine.RandomModel;
 import io.skep.domain.engine.Each;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.FakeResources;
@@ -54,17 +58,32 @@ final class Models implements ProcessReader {
 
   static final String JOB_TYPE = "work";
 
+  /// Those that each seed draws anew, of all elements. The first may call the other.
+  static final List<String> DRAWN = List.of("one", RandomModel.CALLED);
+
+  private static final String DECISION = "decision";
+  private static final Surroundings SURROUNDINGS = new Surroundings(List.of(JOB_TYPE), 4, DECISION);
+
   static List<String> ids() {
     var ids = new ArrayList<>(CREATABLE);
+    ids.addAll(DRAWN);
     ids.add(STARTED);
     ids.add(TIMED);
     return ids;
   }
 
   private final FakeResources resources = new FakeResources();
-  private final Map<ProcessModel, ProcessModel> reversed = new IdentityHashMap<>();
+  private final Map<ProcessModel, String> ids = new IdentityHashMap<>();
+  private final long seed;
 
-  private static ModelBuilder model(String id) {
+  /// @param seed of those that are drawn
+  Models(long seed) {
+    this.seed = seed;
+  }
+
+  private ModelBuilder model(String id) {
+    if (DRAWN.contains(id))
+      return RandomModel.draw(id, new SplittableRandom(seed + DRAWN.indexOf(id)), SURROUNDINGS);
     ModelBuilder process = ModelBuilder.process(id).start("start");
     return switch (id) {
       case "task" -> process.task("one").type(JOB_TYPE).task("two").type(JOB_TYPE).end("end");
@@ -183,24 +202,27 @@ final class Models implements ProcessReader {
   /// A new version of a process.
   Resource file(String id) {
     ProcessModel model = model(id).build();
-    reversed.put(
-        model,
-        model(id)
-            .build(
-                new ListView() {
-                  @Override
-                  public <T> List<T> of(List<T> list) {
-                    var other = new ArrayList<>(list);
-                    Collections.reverse(other);
-                    return other;
-                  }
-                }));
+    ids.put(model, id);
     return resources.file(id + ".bpmn", model);
+  }
+
+  /// What drawn processes have decided.
+  Resource decisionFile() {
+    return resources.file("decisions.dmn", FakeDecisions.decisions("decisions", DECISION));
   }
 
   /// The same model, that lists flows in another order.
   ProcessModel reversed(ProcessModel model) {
-    return reversed.get(model);
+    return model(ids.get(model))
+        .build(
+            new ListView() {
+              @Override
+              public <T> List<T> of(List<T> list) {
+                var other = new ArrayList<>(list);
+                Collections.reverse(other);
+                return other;
+              }
+            });
   }
 
   @Override

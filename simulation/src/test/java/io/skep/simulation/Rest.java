@@ -42,6 +42,8 @@ final class Rest {
     String gossip = gossip();
     if (!gossip.isEmpty()) return gossip;
     for (int p = 1; p <= cluster.partitionCount(); p++) {
+      int awaited = cluster.target().awaited(p);
+      if (awaited > 0) return "record %d of partition %d is not exported".formatted(awaited, p);
       String replication = replication(p);
       if (!replication.isEmpty()) return replication;
     }
@@ -118,6 +120,7 @@ final class Rest {
       assertEquals(0, state.variables().size(), "variables");
       assertEquals(0, state.jobs().size(), "jobs");
       assertEquals(0, state.timers().size(), "timers");
+      assertEquals(0, state.userTasks().size(), "user tasks");
       assertEquals(0, state.incidents().size(), "incidents");
       assertEquals(0, state.messageSubscriptions().size(), "subscriptions to messages");
       assertEquals(0, state.processSubscriptions().size(), "who waits for messages");

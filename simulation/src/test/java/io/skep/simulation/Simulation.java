@@ -12,11 +12,17 @@ final class Simulation {
   private static final long TROUBLE_MS = 20_000;
   private static final long REST_MS = 90_000;
   private static final long LOOK_MS = 500;
+
+  /// Instances of drawn processes may take many rounds, and modified ones may never end: those that
+  /// are left so long after the trouble are cancelled.
+  private static final long PATIENCE_MS = 2_000;
+
   private static final int WORKERS = 3;
 
   private final SplittableRandom random;
   private final Cluster cluster;
   private final Clients clients;
+  private final Operators operators;
   private final Fate fate;
   private final List<Worker> workers = new ArrayList<>();
   private final List<Streamer> streamers = new ArrayList<>();
@@ -38,7 +44,8 @@ final class Simulation {
     this.actions = actions;
     cluster = new Cluster(brokers(random), 1 + random.nextInt(3), random.split(), bugs);
     clients = new Clients(cluster);
-    fate = new Fate(cluster, clients);
+    operators = new Operators(cluster, clients);
+    fate = new Fate(cluster, clients, operators);
     for (int i = 0; i < WORKERS; i++)
       workers.add(new Worker("worker-" + i, cluster, random.split()));
     int streaming = random.nextInt(3);
@@ -96,10 +103,12 @@ final class Simulation {
     streamers.forEach(Streamer::beDiligent);
     var rest = new Rest(cluster, clients);
     long end = cluster.timeline().nowMs() + REST_MS;
+    long cancelAtMs = cluster.timeline().nowMs() + PATIENCE_MS;
     while (!rest.hasCome()) {
       if (cluster.timeline().nowMs() >= end)
         throw new AssertionError("it does not come to rest: " + rest.hindrance());
-      if (!cluster.history().isAllAtRest()) clients.release(random);
+      operators.release(random);
+      if (cluster.timeline().nowMs() >= cancelAtMs) operators.cancelDrawn(random);
       runUntil(cluster.timeline().nowMs() + LOOK_MS);
     }
     rest.check();

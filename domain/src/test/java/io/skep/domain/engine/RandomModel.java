@@ -1,5 +1,6 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.deployment.Binding;
 import io.skep.domain.engine.element.event.ConditionDefinition;
 import io.skep.domain.engine.element.event.EventDefinition;
 import io.skep.domain.engine.element.event.MessageDefinition;
@@ -15,17 +16,17 @@ import java.util.SplittableRandom;
 
 /// Process models of nested blocks, drawn from a seed. Every instance ends if all its work is done:
 /// what forks joins, loops end by chance, and an incident needs no more than the variable `ok`.
-final class RandomModel {
+public final class RandomModel {
   static final List<String> JOB_TYPES = List.of("a", "b", "c");
   static final String REPAIR = "{\"ok\":true}";
 
   /// Names of messages and signals that something stops and waits for.
-  static final List<String> AWAITED = List.of("m", "n");
+  public static final List<String> AWAITED = List.of("m", "n");
 
   /// Names of those that happen beside some work.
-  static final List<String> BESIDES = List.of("x", "y");
+  public static final List<String> BESIDES = List.of("x", "y");
 
-  static final String STARTING = "begin";
+  public static final String STARTING = "begin";
 
   /// Of errors that workers throw.
   static final String ERROR = "code";
@@ -33,10 +34,10 @@ final class RandomModel {
   private static final String ESCALATION = "late";
 
   /// The variable with the correlation key.
-  static final String KEY = "k";
+  public static final String KEY = "k";
 
   /// What activities of ad-hoc sub-processes are called that may begin at any time.
-  static final String ACTIVITY = "activity";
+  public static final String ACTIVITY = "activity";
 
   private static final int MAX_DEPTH = 3;
 
@@ -47,24 +48,36 @@ final class RandomModel {
       List.of(JobKind.START_LISTENER, JobKind.END_LISTENER, JobKind.CANCEL_LISTENER);
 
   /// The process that others may call.
-  static final String CALLED = "two";
+  public static final String CALLED = "two";
+
+  /// What the models have to fit.
+  ///
+  /// @param longestSeconds no timer takes longer; 4 or more
+  /// @param decisionId of a decision that is deployed, `null` if none is
+  public record Surroundings(List<String> jobTypes, int longestSeconds, String decisionId) {}
 
   private final SplittableRandom random;
   private final ModelBuilder model;
+  private final Surroundings surroundings;
   private final boolean callsOther;
   private int number;
 
-  private RandomModel(String id, SplittableRandom random) {
+  private RandomModel(String id, SplittableRandom random, Surroundings surroundings) {
+    this.surroundings = surroundings;
     this.random = random;
     this.model = ModelBuilder.process(id);
     this.callsOther = !id.equals(CALLED);
   }
 
   static ModelBuilder draw(String id, SplittableRandom random) {
-    var drawn = new RandomModel(id, random);
+    return draw(id, random, new Surroundings(JOB_TYPES, 120, null));
+  }
+
+  public static ModelBuilder draw(String id, SplittableRandom random, Surroundings surroundings) {
+    var drawn = new RandomModel(id, random, surroundings);
     if (random.nextInt(6) == 0)
       drawn.model.processHeardBy(
-          drawn.oneOf(PROCESS_EVENTS), drawn.orFailing(drawn.oneOf(JOB_TYPES)));
+          drawn.oneOf(PROCESS_EVENTS), drawn.orFailing(drawn.jobType()));
     drawn.handlers(0);
     drawn.model.start(drawn.name("start"));
     drawn.blocks(0);
@@ -103,7 +116,8 @@ final class RandomModel {
     int kinds = depth == MAX_DEPTH ? 10 : 17;
     switch (random.nextInt(kinds)) {
       case 0 -> {
-        model.pass(name("pass"));
+        if (surroundings.decisionId() == null || random.nextBoolean()) model.pass(name("pass"));
+        else model.decision(name("decide"), surroundings.decisionId(), Binding.LATEST, "decided");
         mappings();
       }
       case 1 -> model.waitFor(name("timer"), timer());
@@ -190,7 +204,7 @@ final class RandomModel {
     model.userTask(person, new Assignment(assignee, null, null, null, null, null, null));
     for (JobKind kind : JobKind.ALL)
       if (kind.isTaskListener() && random.nextInt(4) == 0)
-        model.heardBy(kind, orFailing(oneOf(JOB_TYPES)));
+        model.heardBy(kind, orFailing(jobType()));
     mappings();
     boundaryEvents(person, depth);
   }
@@ -202,14 +216,14 @@ final class RandomModel {
     }
     String task = name("task");
     perhapsEach();
-    model.task(task).type(JOB_TYPES.get(random.nextInt(JOB_TYPES.size())));
-    if (random.nextInt(8) == 0) model.type(orFailing("a"));
+    model.task(task).type(jobType());
+    if (random.nextInt(8) == 0) model.type(orFailing(surroundings.jobTypes().getFirst()));
     if (random.nextInt(8) == 0) model.retries(orFailing(2));
     if (random.nextInt(8) == 0) model.priority(orFailing(random.nextInt(-1, 2)));
     mappings();
     if (random.nextInt(6) == 0) {
       String handler = name("handler");
-      model.undoneBy(name("undo"), handler).at(handler).type(oneOf(JOB_TYPES)).at(task);
+      model.undoneBy(name("undo"), handler).at(handler).type(jobType()).at(task);
     }
     boundaryEvents(task, depth);
   }
@@ -234,7 +248,7 @@ final class RandomModel {
   private void chosen(int depth) {
     String adHoc = name("chosen");
     perhapsEach();
-    model.adHoc(adHoc, AdHocDraft.chosenBy(orFailing(oneOf(JOB_TYPES))));
+    model.adHoc(adHoc, AdHocDraft.chosenBy(orFailing(jobType())));
     handlers(depth + 1);
     model.alone().pass(name(ACTIVITY));
     block(depth + 1);
@@ -276,7 +290,7 @@ final class RandomModel {
       for (int i = random.nextInt(1, 3); i >= 0; i--) {
         String branch = name("branch");
         first.add(branch);
-        model.alone().task(branch).type(oneOf(JOB_TYPES));
+        model.alone().task(branch).type(jobType());
         if (join == null) model.parallel(join = name("join"));
         else model.to(join);
       }
@@ -423,6 +437,10 @@ final class RandomModel {
     return Events.condition("u", visible -> visible.number("u") == 1);
   }
 
+  private String jobType() {
+    return oneOf(surroundings.jobTypes());
+  }
+
   private <T> T oneOf(List<T> choices) {
     return choices.get(random.nextInt(choices.size()));
   }
@@ -432,7 +450,7 @@ final class RandomModel {
     if (random.nextInt(8) > 0) return;
     boolean isEach = model.pen().current.inner != null;
     JobKind kind = oneOf(isEach ? EVENTS_OF_SEVERAL : EVENTS);
-    model.heardBy(kind, orFailing(oneOf(JOB_TYPES)));
+    model.heardBy(kind, orFailing(jobType()));
   }
 
   private void mappings() {
@@ -464,12 +482,12 @@ final class RandomModel {
     return switch (random.nextInt(4)) {
       case 0 -> Events.on("2020-01-01T00:00:00Z");
       case 1 -> Events.after("PT0S");
-      case 2 -> Events.after(orFailing("PT30S"));
-      default -> Events.after("PT" + random.nextInt(120) + "S");
+      case 2 -> Events.after(orFailing("PT" + surroundings.longestSeconds() / 4 + "S"));
+      default -> Events.after("PT" + random.nextInt(surroundings.longestSeconds()) + "S");
     };
   }
 
   private TimerDefinition cycle() {
-    return Events.every("R" + random.nextInt(4) + "/PT" + random.nextInt(1, 60) + "S");
+    return Events.every("R" + random.nextInt(4) + "/PT" + random.nextInt(1, surroundings.longestSeconds() / 2) + "S");
   }
 }
