@@ -3,11 +3,11 @@ package io.skep.simulation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.deployment.Resource;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.deployment.DeployedProcess;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.deployment.Resource;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.instance.InstanceCommand.ResultRequest;
@@ -193,7 +193,10 @@ final class Clients {
 
   private void sendInTurn(GatewayProcess gateway, List<Command> commands) {
     if (commands.isEmpty()) return;
-    send(gateway, commands.getFirst(), _ -> sendInTurn(gateway, commands.subList(1, commands.size())));
+    send(
+        gateway,
+        commands.getFirst(),
+        _ -> sendInTurn(gateway, commands.subList(1, commands.size())));
   }
 
   private GatewayProcess any(SplittableRandom random) {

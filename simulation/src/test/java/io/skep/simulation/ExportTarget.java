@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.engine.export.ExportCommand;
 import io.skep.simulation.Tally.What;
 
-/// Where the exporter brings records, whichever broker it runs on. Each has to arrive at least once,
-/// and first arrivals in the order of their partition.
+/// Where the exporter brings records, whichever broker it runs on. Each has to arrive at least
+/// once, and first arrivals in the order of their partition.
 final class ExportTarget {
   private final History history;
   private final Tally tally;
@@ -51,7 +51,9 @@ final class ExportTarget {
     int awaited = awaited(partitionId);
     assertTrue(
         position == awaited,
-        () -> "partition %d: record %d was exported, but not %d before it".formatted(partitionId, position, awaited));
+        () ->
+            "partition %d: record %d was exported, but not %d before it"
+                .formatted(partitionId, position, awaited));
     arrived[partitionId] = position;
   }
 

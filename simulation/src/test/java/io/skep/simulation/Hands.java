@@ -1,17 +1,17 @@
 package io.skep.simulation;
 
-import java.util.List;
-import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
-import io.skep.domain.engine.job.JobResult;
-import io.skep.domain.engine.job.JobKind;
-import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Command;
 import io.skep.domain.engine.job.ActivatedJob;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.job.JobCommand.FailJob;
 import io.skep.domain.engine.job.JobCommand.ThrowError;
+import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
+import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.job.JobResult;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.out.Reply;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /// What workers do with jobs: most get done, some fail, take too long, or are forgotten.
@@ -48,7 +48,8 @@ final class Hands {
     if (mood == 2)
       return new FailJob(job.key(), random.nextInt(3), random.nextInt(1_500), "no", nothing);
     if (job.kind() == JobKind.AD_HOC_SUB_PROCESS)
-      return new CompleteJobWithResult(job.key(), nothing, new JobResult(List.of(), true, mood == 3));
+      return new CompleteJobWithResult(
+          job.key(), nothing, new JobResult(List.of(), true, mood == 3));
     // What handles an error has nobody to handle its own.
     boolean mayThrow =
         Models.DRAWN.contains(job.bpmnProcessId())

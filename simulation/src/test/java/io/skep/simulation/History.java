@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.Rejection;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.HistoryInvariants;
 import io.skep.domain.engine.Record;
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.StateInvariants;
 import io.skep.domain.engine.deployment.DeploymentEvent;
@@ -88,7 +88,9 @@ final class History {
         assertEquals(
             Shape.of(partition.records.get(at)),
             Shape.of(record),
-            () -> "partition %d: broker %d ran something else at %d".formatted(partitionId, nodeId, record.position()));
+            () ->
+                "partition %d: broker %d ran something else at %d"
+                    .formatted(partitionId, nodeId, record.position()));
       } else {
         assertEquals(partition.records.size(), at, "a gap in partition " + partitionId);
         partition.records.add(record);
@@ -98,9 +100,15 @@ final class History {
   }
 
   /// All of a record that can be compared quickly. Snapshots are compared in full.
-  private record Shape(Class<?> type, long key, long timestampMs, long sourcePosition, Rejection rejection) {
+  private record Shape(
+      Class<?> type, long key, long timestampMs, long sourcePosition, Rejection rejection) {
     static Shape of(Record record) {
-      return new Shape(record.content().getClass(), record.key(), record.timestampMs(), record.sourcePosition(), record.rejection());
+      return new Shape(
+          record.content().getClass(),
+          record.key(),
+          record.timestampMs(),
+          record.sourcePosition(),
+          record.rejection());
     }
   }
 

@@ -47,7 +47,8 @@ final class Living {
       case ElementEvent.ElementActivating(Place place, _) -> begin(place);
       case ElementEvent.ElementCompleted(Place place) -> end(place);
       case ElementEvent.ElementTerminated(Place place) -> end(place);
-      case ElementEvent.ElementMigrated migrated -> elements.replace(migrated.key(), migrated.place());
+      case ElementEvent.ElementMigrated migrated ->
+          elements.replace(migrated.key(), migrated.place());
       case ElementEvent.InstanceSuspended(Place place) -> {
         tally.count(What.INSTANCES_SUSPENDED);
         suspended.add(place.key());
@@ -77,7 +78,8 @@ final class Living {
       case CANCELED -> userTasks.remove(task.key());
       case COMPLETED -> {
         tally.count(What.USER_TASKS_COMPLETED);
-        assertTrue(userTasks.remove(task.key()), () -> "user task %d ended twice".formatted(task.key()));
+        assertTrue(
+            userTasks.remove(task.key()), () -> "user task %d ended twice".formatted(task.key()));
       }
       default -> {}
     }
@@ -132,7 +134,8 @@ final class Living {
   /// The other versions of the same process.
   List<ProcessDefinition> versionsBeside(ProcessDefinition own) {
     return definitions.values().stream()
-        .filter(other -> other.key() != own.key() && other.bpmnProcessId().equals(own.bpmnProcessId()))
+        .filter(
+            other -> other.key() != own.key() && other.bpmnProcessId().equals(own.bpmnProcessId()))
         .toList();
   }
 }

@@ -1,14 +1,13 @@
 package io.skep.simulation;
 
-import java.util.SplittableRandom;
-import io.skep.domain.engine.FakeDecisions;
-import io.skep.domain.engine.RandomModel.Surroundings;
-import io.skep.domain.engine.RandomModel;
 import io.skep.domain.engine.Each;
 import io.skep.domain.engine.Events;
+import io.skep.domain.engine.FakeDecisions;
 import io.skep.domain.engine.FakeResources;
 import io.skep.domain.engine.ListView;
 import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.RandomModel;
+import io.skep.domain.engine.RandomModel.Surroundings;
 import io.skep.domain.engine.deployment.Resource;
 import io.skep.domain.engine.element.ProcessModel;
 import io.skep.domain.engine.job.JobKind;
@@ -18,6 +17,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 
 /// The processes that clients deploy. Each file differs from all others, so that each deployment
 /// makes a new version.

@@ -75,7 +75,8 @@ final class Operators {
   }
 
   private void attendAll(SplittableRandom random) {
-    for (long task : living.userTasks()) send(new CompleteUserTask(task, JsonObject.empty(), ""), random);
+    for (long task : living.userTasks())
+      send(new CompleteUserTask(task, JsonObject.empty(), ""), random);
     if (drawn().isEmpty()) return;
     String name = one(RandomModel.AWAITED, random);
     send(message(name, 0), random);
@@ -84,10 +85,14 @@ final class Operators {
 
   /// Changes what conditions look at, and begins an activity in each ad-hoc sub-process.
   private void stir(Place instance, SplittableRandom random) {
-    send(new SetVariables(instance.key(), json("{\"u\":" + random.nextInt(2) + "}"), false), random);
+    send(
+        new SetVariables(instance.key(), json("{\"u\":" + random.nextInt(2) + "}"), false), random);
     for (Place place : living.within(instance)) {
       if (place.element().type() != ElementType.AD_HOC_SUB_PROCESS) continue;
-      List<String> ids = ids(place.definition()).stream().filter(id -> id.startsWith(RandomModel.ACTIVITY)).toList();
+      List<String> ids =
+          ids(place.definition()).stream()
+              .filter(id -> id.startsWith(RandomModel.ACTIVITY))
+              .toList();
       var activity = new Activity(one(ids, random), JsonObject.empty());
       send(new ActivateActivities(place.key(), List.of(activity), false), random);
     }
@@ -120,7 +125,8 @@ final class Operators {
     for (int i = random.nextInt(3); i > 0; i--)
       activations.add(new Activation(one(ids(instance.definition()), random), -1, List.of()));
     List<Place> within = living.within(instance);
-    List<Long> terminations = within.isEmpty() || random.nextBoolean() ? List.of() : List.of(one(within, random).key());
+    List<Long> terminations =
+        within.isEmpty() || random.nextBoolean() ? List.of() : List.of(one(within, random).key());
     var command = new ModifyProcessInstance(instance.key(), activations, terminations);
     send(command, random);
     return command.toString();
@@ -129,7 +135,9 @@ final class Operators {
   /// To another version of its process, element by element.
   String migrate(SplittableRandom random) {
     List<Place> instances =
-        living.processInstances().stream().filter(each -> !living.versionsBeside(each.definition()).isEmpty()).toList();
+        living.processInstances().stream()
+            .filter(each -> !living.versionsBeside(each.definition()).isEmpty())
+            .toList();
     if (instances.isEmpty()) return "nothing to migrate";
     Place instance = one(instances, random);
     ProcessDefinition target = one(living.versionsBeside(instance.definition()), random);

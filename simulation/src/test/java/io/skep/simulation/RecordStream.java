@@ -83,7 +83,9 @@ final class RecordStream {
     if (!isLeading()) exported = -1;
     else if (exported < 0 && kept.missing.isEmpty()) exported = distributed;
     if (exported < 0 || cluster.target().isAway()) return;
-    for (int i = 0, next; i < RECORDS_AT_ONCE && (next = kept.held.nextSetBit(exported + 1)) > 0; i++) {
+    for (int i = 0, next;
+        i < RECORDS_AT_ONCE && (next = kept.held.nextSetBit(exported + 1)) > 0;
+        i++) {
       cluster.target().take(partitionId, next);
       exported = next;
     }
@@ -108,7 +110,8 @@ final class RecordStream {
   void fetch() {
     if (kept.missing.isEmpty()) return;
     int first = kept.missing.nextSetBit(0);
-    Command wanted = new ReadRecords(partitionId, first - 1, kept.missing.nextClearBit(first) - 1, 0);
+    Command wanted =
+        new ReadRecords(partitionId, first - 1, kept.missing.nextClearBit(first) - 1, 0);
     for (Broker other : broker.member.topology().brokers())
       if (other.nodeId() != broker.nodeId)
         broker.client.send(other, partitionId, wanted, ANSWER_MS, reply -> fill(first, reply));
@@ -134,6 +137,10 @@ final class RecordStream {
     int gap = kept.missing.nextSetBit((int) wanted.after() + 1);
     int upTo = (int) Math.min(wanted.upTo(), gap < 0 ? kept.last : gap - 1);
     byte[] held = kept.held.toByteArray();
-    return ByteBuffer.allocate(2 * Integer.BYTES + held.length).putInt(distributed).putInt(upTo).put(held).array();
+    return ByteBuffer.allocate(2 * Integer.BYTES + held.length)
+        .putInt(distributed)
+        .putInt(upTo)
+        .put(held)
+        .array();
   }
 }

@@ -49,7 +49,8 @@ final class RecordStreams implements RecordSink {
 
   @Override
   public void persist(int partitionId, long position) {
-    if (!cluster.bugs().contains(Bug.CHECKPOINT_WITHOUT_RECORDS)) streams.get(partitionId - 1).persist();
+    if (!cluster.bugs().contains(Bug.CHECKPOINT_WITHOUT_RECORDS))
+      streams.get(partitionId - 1).persist();
   }
 
   @Override

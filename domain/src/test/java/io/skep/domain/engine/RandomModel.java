@@ -76,8 +76,7 @@ public final class RandomModel {
   public static ModelBuilder draw(String id, SplittableRandom random, Surroundings surroundings) {
     var drawn = new RandomModel(id, random, surroundings);
     if (random.nextInt(6) == 0)
-      drawn.model.processHeardBy(
-          drawn.oneOf(PROCESS_EVENTS), drawn.orFailing(drawn.jobType()));
+      drawn.model.processHeardBy(drawn.oneOf(PROCESS_EVENTS), drawn.orFailing(drawn.jobType()));
     drawn.handlers(0);
     drawn.model.start(drawn.name("start"));
     drawn.blocks(0);
@@ -488,6 +487,11 @@ public final class RandomModel {
   }
 
   private TimerDefinition cycle() {
-    return Events.every("R" + random.nextInt(4) + "/PT" + random.nextInt(1, surroundings.longestSeconds() / 2) + "S");
+    return Events.every(
+        "R"
+            + random.nextInt(4)
+            + "/PT"
+            + random.nextInt(1, surroundings.longestSeconds() / 2)
+            + "S");
   }
 }

@@ -81,6 +81,8 @@ public final class Signals {
 
   private static void occur(long key, JsonObject variables, Turn turn) {
     SignalSubscription subscription = turn.state().signalSubscriptions().get(key);
+    // A listener that was reached before has ended it. Logic version 2 undid the broadcast then.
+    if (subscription == null && turn.hasLogic(3)) return;
     ElementInstance holder = turn.state().elements().get(subscription.elementInstanceKey());
     if (!Subscriptions.mayOccur(holder, subscription.start().event(), turn)) return;
     if (subscription.start().interrupting()) close(key, holder, turn);

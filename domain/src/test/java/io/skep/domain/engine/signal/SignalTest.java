@@ -41,6 +41,29 @@ class SignalTest {
   }
 
   @Test
+  void shouldPassOverAListenerThatTheSameSignalHasJustEnded() {
+    // given
+    partition.deploy(
+        ModelBuilder.process("guard")
+            .handler("first", Events.signal("alarm"), true)
+            .task("run")
+            .endHandler()
+            .handler("second", Events.signal("alarm"), true)
+            .task("run-too")
+            .endHandler()
+            .start("start")
+            .task("watch"));
+    partition.create("guard", "{}");
+
+    // when
+    Answer answer = partition.broadcast("alarm", "{}");
+
+    // then
+    assertInstanceOf(Answer.Done.class, answer);
+    assertEquals(1, partition.elements("run").size() + partition.elements("run-too").size());
+  }
+
+  @Test
   void shouldNotReachThoseWhoListenForAnother() {
     // given
     partition.deploy(listening());
