@@ -57,6 +57,8 @@ interface Batch {
   operationsTotalCount: number; operationsFailedCount: number; operationsCompletedCount: number; errors?: { type: string; message: string }[];
 }
 
+interface BatchItem { batchOperationKey: string; itemKey: string; processInstanceKey: string; operationType: string; state: string; processedDate: string; errorMessage: string | null }
+
 interface DecisionDefinition { decisionDefinitionKey: string; decisionDefinitionId: string; decisionRequirementsKey: string; decisionRequirementsName: string; name: string; version: number }
 
 interface DecisionInstance {

@@ -82,8 +82,21 @@ test('should cancel all that were selected, and show how far that is', async () 
   await open.page.getByRole('button', { name: 'Cancel 2 instances' }).click();
   await open.page.getByText('2 of 2 done').waitFor();
 
-  assert.equal(calls('process-instances/cancellation')[0]?.body.filter.processInstanceKey.$in.length, 2);
+  assert.equal(calls('process-instances/cancellation')[0]?.body.filter.$or[0].processInstanceKey.$in.length, 2);
   assert.deepEqual(open.problems, []);
+});
+
+test('should say so if there are more than the server counts', async () => {
+  const { entities, routes } = demo();
+  server.close();
+  server = await serve(entities, { 'POST process-instances/search': () => ({ items: entities['process-instances'].slice(0, 2), page: { totalItems: 10_000, hasMoreTotalItems: true } }), ...routes });
+  await go('instances');
+
+  await open.page.getByLabel('Select this page').check();
+  await open.page.getByRole('button', { name: 'Select all 10,000+ in this list' }).click();
+  await open.page.getByRole('button', { name: 'Cancel', exact: true }).click();
+
+  await open.page.getByRole('button', { name: 'Cancel more than 10,000 instances' }).waitFor();
 });
 
 test('should keep filters in the address and find by variable', async () => {

@@ -52,9 +52,9 @@ export function demo(number = 120) {
       evaluatedInputs: [{ inputId: 'i1', inputName: 'Damage', inputValue: '1280.5' }, { inputId: 'i2', inputName: 'Cause', inputValue: '"luggage"' }],
       matchedRules: [{ ruleId: 'r2', ruleIndex: 2, evaluatedOutputs: [{ outputId: 'o1', outputName: 'share', outputValue: '0.8' }, { outputId: 'o2', outputName: 'by', outputValue: '"transfer"' }] }],
     }],
-    'decision-definitions': [{ decisionDefinitionKey: '910', decisionDefinitionId: 'payout', decisionRequirementsKey: '911', decisionRequirementsName: 'Payout', name: 'Payout', version: 3, ...tenant }], 'batch-operations': [],
+    'decision-definitions': [{ decisionDefinitionKey: '910', decisionDefinitionId: 'payout', decisionRequirementsKey: '911', decisionRequirementsName: 'Payout', name: 'Payout', version: 3, ...tenant }], 'batch-operations': [], 'batch-operation-items': [],
   };
-  const statistics = /** @type {[string, number, number, number][]} */ ([['received', 0, 0, 1], ['check-policy', 0, 0, 1], ['covered', 0, 0, 1], ['assess', 0, 0, 1], ['documents', 1, 0, 0], ['pay', 1, 1, 0]]).map(([elementId, active, incidents, completed]) => ({ elementId, active, incidents, completed, canceled: 0 }));
+  const statistics = /** @type {[string, number, number, number][]} */ ([['received', 0, 0, 1], ['check-policy', 0, 0, 1], ['covered', 0, 0, 1], ['assess', 0, 0, 1], ['documents', 1, 0, 0], ['pay', 0, 1, 0]]).map(([elementId, active, incidents, completed]) => ({ elementId, active, incidents, completed, canceled: 0 }));
   const page = { totalItems: 1, startCursor: null, endCursor: null };
   /** @type {Record<string, (call: import('./mock.js').Call, match: string[]) => any>} */
   const routes = {

@@ -22,12 +22,18 @@ function matches(value, wanted) {
   });
 }
 
-/** @param {Row[]} rows @param {any} query */
-export function find(rows, { filter = {}, sort = [], page = {} }) {
-  const hits = rows.filter((row) => Object.entries(filter).every(([field, wanted]) => {
+/** @param {Row} row @param {object} filter @returns {boolean} */
+function holds(row, filter) {
+  return Object.entries(filter).every(([field, wanted]) => {
+    if (field === '$or') return wanted.some((/** @type {object} */ one) => holds(row, one));
     if (field === 'variables') return wanted.every((/** @type {any} */ one) => row.variables?.[one.name] === one.value);
     return Array.isArray(row[`${field}s`]) ? row[`${field}s`].includes(wanted) : matches(row[field], wanted);
-  }));
+  });
+}
+
+/** @param {Row[]} rows @param {any} query */
+export function find(rows, { filter = {}, sort = [], page = {} }) {
+  const hits = rows.filter((row) => holds(row, filter));
   const [{ field, order } = { field: '', order: 'ASC' }] = sort;
   if (field) hits.sort((a, b) => (a[field] < b[field] ? -1 : a[field] > b[field] ? 1 : 0) * (order === 'DESC' ? -1 : 1));
   const from = page.after ? Number(atob(page.after)) : (page.from ?? 0);

@@ -40,7 +40,7 @@ test('should draw every shape and flow of the example at its coordinates', async
 });
 
 test('should mark what runs, what has stopped and the flows that were taken', () => {
-  const counts = new Map([['pay', { active: 3, incidents: 1 }], ['assess', { active: 0, completed: 4 }]]);
+  const counts = new Map([['pay', { active: 2, incidents: 1 }], ['assess', { active: 0, completed: 4 }]]);
 
   const drawn = draw(read(CLAIM), { counts, taken: new Set(['documents-pay']), selected: 'assess' });
 

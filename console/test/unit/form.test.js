@@ -59,6 +59,14 @@ test('should move as many tokens as there are', () => {
   });
 });
 
+test('should move a multi-instance element as one token', () => {
+  const active = /** @type {any[]} */ ([{ elementId: 'a', elementInstanceKey: '1', type: 'MULTI_INSTANCE_BODY' }, { elementId: 'a', elementInstanceKey: '2', type: 'SERVICE_TASK' }, { elementId: 'a', elementInstanceKey: '3', type: 'SERVICE_TASK' }]);
+  const moved = { activateInstructions: [{ elementId: 'c' }], terminateInstructions: [{ elementInstanceKey: '1' }] };
+
+  assert.deepEqual(instructions([{ from: 'a', to: 'c' }], active), moved);
+  assert.deepEqual(instructions([{ from: 'a', to: 'c' }], active.slice(0, 1)), moved);
+});
+
 test('should read a decision table', () => {
   const xml = `<definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/"><decision id="d" name="Discount"><decisionTable hitPolicy="FIRST"><input id="i" label="Amount"><inputExpression><text>amount</text></inputExpression></input>
     <output id="o" name="discount"/><rule id="r"><description>large</description><inputEntry><text>&gt; 100</text></inputEntry><outputEntry><text>10</text></outputEntry></rule></decisionTable></decision></definitions>`;

@@ -39,7 +39,7 @@ export function instanceFilter(query) {
   const tags = query.getAll('tag').filter(Boolean);
   if (tags.length) filter.tags = tags;
   // An element that was passed is not what is looked for, but where an instance stands.
-  if (filter.elementId && filter.state === 'ACTIVE') filter.elementInstanceState = 'ACTIVE';
+  if (filter.elementId && (filter.state === 'ACTIVE' || filter.state === 'SUSPENDED')) filter.elementInstanceState = 'ACTIVE';
   return filter;
 }
 

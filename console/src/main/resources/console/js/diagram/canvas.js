@@ -1,7 +1,7 @@
 // The window through which a diagram is seen: drag to move, buttons or Ctrl and the wheel to zoom, two fingers on a phone.
 import { app } from '../app.js';
 import { h, s } from '../dom.js';
-import { draw, extent } from './draw.js';
+import { draw, extent, tokens } from './draw.js';
 
 const MARGIN = 28;
 
@@ -69,7 +69,7 @@ export class Canvas {
   #start() {
     this.fit();
     const scale = this.#view.width / (this.#svg?.clientWidth || 1);
-    const busy = this.#picture.shapes.filter(({ id }) => this.#counts?.get(id)?.active).sort((a, b) => (this.#counts?.get(b.id)?.incidents ?? 0) - (this.#counts?.get(a.id)?.incidents ?? 0))[0];
+    const busy = this.#picture.shapes.filter(({ id }) => tokens(this.#counts?.get(id))).sort((a, b) => (this.#counts?.get(b.id)?.incidents ?? 0) - (this.#counts?.get(a.id)?.incidents ?? 0))[0];
     if (scale < 2.2 || !busy) return;
     const [width, height] = [(this.#view.width / scale) * 1.2, (this.#view.height / scale) * 1.2];
     this.#show({ x: busy.bounds.x + busy.bounds.width / 2 - width / 2, y: busy.bounds.y + busy.bounds.height / 2 - height / 2, width, height });

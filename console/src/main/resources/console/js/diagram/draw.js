@@ -57,7 +57,7 @@ const area = (/** @type {Shape} */ { bounds }) => bounds.width * bounds.height;
 function element(shape, state) {
   const counts = state.counts?.get(shape.id) ?? {};
   const mark = state.marked?.get(shape.id) ?? '';
-  const classes = ['element', shape.type, counts.incidents ? 'incident' : '', counts.active ? 'active' : counts.completed ? 'done' : '', state.selected === shape.id ? 'selected' : '', mark];
+  const classes = ['element', shape.type, counts.incidents ? 'incident' : '', tokens(counts) ? 'active' : counts.completed ? 'done' : '', state.selected === shape.id ? 'selected' : '', mark];
   const selects = state.onSelect && !isPool(shape) && !/^(group|textAnnotation|data)/.test(shape.type);
   return unlessSame(shape, `${classes.join()} ${selects} ${counts.active} ${counts.incidents} ${counts.completed}`, () => {
     let drawn = still.get(shape);
@@ -172,12 +172,15 @@ function flowLines({ type, name, points, label, isDefault, isConditional }) {
 /** @param {import('./model.js').Point} from @param {import('./model.js').Point} to in degrees */
 const angle = (from, to) => Math.round((Math.atan2(to.y - from.y, to.x - from.x) * 1800) / Math.PI) / 10;
 
+/** The server counts a token that has an incident under `incidents` alone. @param {Counts} [counts] */
+export const tokens = ({ active = 0, incidents = 0 } = {}) => active + incidents;
+
 /** Counts at the upper edge: what runs, what has stopped. @param {Shape} shape @param {Counts} counts @returns {VNode[]} */
 function badges({ bounds }, counts) {
   const incidents = counts.incidents ?? 0;
-  const running = Math.max(0, (counts.active ?? 0) - incidents);
+  const running = counts.active ?? 0;
   /** @type {[number, string][]} */
-  const shown = [[running, 'running'], [incidents, 'stopped'], [counts.active ? 0 : (counts.completed ?? 0), 'ended']];
+  const shown = [[running, 'running'], [incidents, 'stopped'], [tokens(counts) ? 0 : (counts.completed ?? 0), 'ended']];
   let right = bounds.x + bounds.width + 8;
   return shown.filter(([value, kind]) => value > (kind === 'ended' ? 1 : 0)).reverse().map(([value, kind]) => {
     const text = value > 99_999 ? `${Math.floor(value / 1000)}k` : String(value);

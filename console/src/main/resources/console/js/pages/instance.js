@@ -3,6 +3,7 @@ import { changed, go, to } from '../address.js';
 import { get, post, Problem, search, unlessMissing } from '../api.js';
 import { act, app, close, show } from '../app.js';
 import { Canvas } from '../diagram/canvas.js';
+import { tokens } from '../diagram/draw.js';
 import { h } from '../dom.js';
 import { lasted } from '../format.js';
 import { definitions, modelOf } from '../parts/definitions.js';
@@ -30,8 +31,6 @@ export function open(key) {
   /** @type {Modification | null} */
   let modification = null;
   let missing = false;
-  /** Known from the command's answer, for servers whose searches call suspended instances active. */
-  let suspended = false;
   const [tree, timeline, variables] = [new Tree(key), new Timeline(key), new Variables()];
   const tab = () => app.address.query.get('show') ?? 'elements';
 
@@ -46,7 +45,6 @@ export function open(key) {
       if (missing) return;
       throw problem;
     }
-    if (suspended && instance.state === 'ACTIVE') instance.state = 'SUSPENDED';
     const filter = { processInstanceKey: key };
     const runs = instance.state !== 'COMPLETED' && instance.state !== 'TERMINATED';
     const scope = app.address.query.get('element') ?? key;
@@ -75,7 +73,7 @@ export function open(key) {
   /** A click on the diagram chooses the newest instance of the element. @param {string} id */
   async function select(id) {
     if (modification) {
-      modification.click(id, Boolean(shown?.counts.get(id)?.active));
+      modification.click(id, Boolean(shown?.active.some((one) => one.elementId === id) || tokens(shown?.counts.get(id))));
       return;
     }
     const { items } = await search('element-instances', { filter: { processInstanceKey: key, elementId: id }, sort: [{ field: 'startDate', order: 'DESC' }], limit: 1 });
@@ -95,7 +93,6 @@ export function open(key) {
       // It is already as it should be: somebody else was faster.
       if (!(problem instanceof Problem && problem.status === 409)) throw problem;
     }
-    suspended = to;
   });
 
   async function migrate() {

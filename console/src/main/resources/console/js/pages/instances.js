@@ -7,9 +7,10 @@ import { Canvas } from '../diagram/canvas.js';
 import { h } from '../dom.js';
 import { instanceFilter } from '../filters.js';
 import { count, counted, lasted } from '../format.js';
-import { askForMany, progress } from '../parts/batch.js';
+import { progress } from '../parts/batch.js';
 import { definitions, modelOf } from '../parts/definitions.js';
 import { filterBar } from '../parts/filter-bar.js';
+import { commandsForMany } from '../parts/many.js';
 import { saveButton } from '../parts/save.js';
 import { button, empty, link, offset, PAGE, pager, sorted, sortOf, stateOf, time } from '../parts/ui.js';
 
@@ -64,7 +65,7 @@ export function open() {
       const model = await modelOf(one.processDefinitionKey, one.processDefinitionId);
       const statistics = await unlessMissing(post(`process-definitions/${one.processDefinitionKey}/statistics/element-instances`, { filter: withoutProcess(filter) }, signal), { items: [] });
       // Where running instances have passed is no news in a list of them.
-      const passed = filter.state !== 'ACTIVE';
+      const passed = filter.state !== 'ACTIVE' && filter.state !== 'SUSPENDED';
       const counts = new Map(/** @type {ElementStatistics[]} */ (statistics.items).map((item) => [item.elementId, { ...item, completed: passed ? item.completed : 0 }]));
       if (!model?.shapes.length) diagram = null;
       else diagram = { key: one.processDefinitionKey, canvas: diagram?.key === one.processDefinitionKey ? diagram.canvas : new Canvas(model), counts };
@@ -74,16 +75,13 @@ export function open() {
   const selection = () => (all ? instanceFilter(app.address.query) : { processInstanceKey: { $in: [...chosen] } });
   const forget = () => { chosen = new Set(); all = false; };
 
-  /** What can be done with those that are chosen. @param {number} total */
-  function forMany(total) {
-    const number = all ? total : chosen.size;
-    if (!number) return null;
-    return h('div', { class: 'selection card', key: 'selection' }, h('strong', null, `${counted(number, 'instance')} selected`),
-      !all && total > chosen.size ? button(`Select all ${count(total)} in this list`, () => { all = true; app.redraw(); }, { kind: 'plain' }) : null,
-      button('Retry incidents', () => askForMany({ path: 'incident-resolution', title: 'Retry incidents', text: 'with an incident will try again what has failed.', filter: selection(), done: forget })),
-      button('Cancel', () => askForMany({ path: 'cancellation', title: 'Cancel instances', text: 'will be canceled, with everything that they have called. This cannot be undone.', filter: selection(), danger: true, done: forget }), { kind: 'danger' }),
-      button('Migrate', () => import('../parts/migrate.js').then(({ askToMigrate }) => askToMigrate(deployed, definition(), selection(), forget)), { disabled: !definition(), title: definition() ? '' : 'Choose a process and its version first' }),
-      button('Delete', () => askForMany({ path: 'deletion', title: 'Delete instances', text: 'that have ended will be deleted from the history. This cannot be undone.', filter: selection(), danger: true, done: forget }), { kind: 'plain' }),
+  /** What can be done with those that are chosen. @param {PageInfo} page */
+  function forMany({ totalItems, hasMoreTotalItems }) {
+    if (!(all ? totalItems : chosen.size)) return null;
+    const total = `${count(totalItems)}${hasMoreTotalItems ? '+' : ''}`;
+    return h('div', { class: 'selection card', key: 'selection' }, h('strong', null, all ? `All ${total} selected` : `${counted(chosen.size, 'instance')} selected`),
+      !all && totalItems > chosen.size ? button(`Select all ${total} in this list`, () => { all = true; app.redraw(); }, { kind: 'plain', key: 'all' }) : null,
+      commandsForMany(selection, forget),
       button('Clear selection', () => { forget(); app.redraw(); }, { kind: 'plain' }));
   }
 
@@ -129,7 +127,7 @@ export function open() {
       diagram ? h('section', { class: 'card diagram small', key: diagram.key }, diagram.canvas.view({
         counts: diagram.counts, selected: app.address.query.get('element') ?? '', onSelect: (id) => go(changed(app.address, { element: app.address.query.get('element') === id ? null : id, page: null })),
       })) : null,
-      progress(), found ? forMany(found.page.totalItems) : null, h('section', { key: 'list' }, list()),
+      progress(), found ? forMany(found.page) : null, h('section', { key: 'list' }, list()),
     ],
   };
 }

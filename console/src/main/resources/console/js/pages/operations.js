@@ -1,11 +1,17 @@
 // Commands for many instances: what ran, how far it is, what went wrong.
 import { to } from '../address.js';
 import { post, search } from '../api.js';
-import { act } from '../app.js';
+import { act, app } from '../app.js';
 import { about } from '../changes.js';
 import { h } from '../dom.js';
 import { batchLine } from '../parts/batch.js';
 import { button, empty, keyText, link, offset, PAGE, pager, time } from '../parts/ui.js';
+
+/** All, or the one that the address names. @returns {import('../api.js').Search} */
+function query() {
+  const key = app.address.query.get('key');
+  return { filter: key ? { batchOperationKey: key } : {}, sort: [{ field: 'startDate', order: 'DESC' }] };
+}
 
 /** @returns {import('../app.js').Page} */
 export function open() {
@@ -14,7 +20,7 @@ export function open() {
 
   /** @param {AbortSignal} signal */
   async function refresh(signal) {
-    found = /** @type {typeof found} */ (await search('batch-operations', { sort: [{ field: 'startDate', order: 'DESC' }], limit: PAGE, from: offset(), signal }));
+    found = /** @type {typeof found} */ (await search('batch-operations', { ...query(), limit: PAGE, from: offset(), signal }));
   }
 
   /** @param {Batch} one */
@@ -29,7 +35,8 @@ export function open() {
   return {
     title: () => 'Operations', refresh, everyMs: 1500, concerns: about('batch-operations'),
     view: () => (!found ? h('p', { class: 'quiet' }, 'Loading…') : [
-      h('div', { class: 'head', key: 'head' }, h('h1', null, 'Operations')),
+      h('div', { class: 'head', key: 'head' }, h('h1', null, 'Operations'),
+        h('div', { class: 'actions' }, app.address.query.has('key') ? link('#/operations', 'Show all', 'button plain') : null)),
       found.items.length ? [h('ul', { class: 'plain-list', key: 'list' }, found.items.map(row)), pager(found.page)] : empty('No operations yet', 'Select instances in a list to retry, cancel or migrate many at once.', link('#/instances', 'Show instances')),
     ]),
   };

@@ -8,42 +8,55 @@ import { button, dialog } from './ui.js';
 /** @type {{batch: Batch | null}} */
 const current = { batch: null };
 
+export const RUNNING = { $in: ['ACTIVE', 'SUSPENDED'] };
+export const NOTHING_TO_DO = 'No instance in this selection can be changed that way.';
+
+/** Of those that a filter finds, the ones that the server takes for a command. @type {Record<string, object>} */
+const TAKEN = {
+  cancellation: { state: RUNNING, parentProcessInstanceKey: { $exists: false } }, deletion: { state: { $in: ['COMPLETED', 'TERMINATED'] } }, 'incident-resolution': { state: RUNNING, hasIncident: true },
+  migration: { state: RUNNING }, modification: { state: RUNNING }, suspension: { state: 'ACTIVE' }, resumption: { state: 'SUSPENDED' },
+};
+
+/**
+ * Those of a selection for which more holds. Commands for many ignore a `state` at the top of their filter, but not one
+ * in `$or`; and what stands there is overwritten by nothing beside it.
+ * @param {object} selection @param {object} [more]
+ */
+export const within = (selection, more = {}) => ({ ...more, $or: [selection] });
+
 /**
  * Asks before anything is changed.
  * @param {object} command @param {string} command.path such as `cancellation` @param {string} command.title @param {string} command.text what happens to each
- * @param {object} command.filter @param {object} [command.more] further parts of the request @param {boolean} [command.danger] @param {() => void} [command.done]
+ * @param {object} command.filter what is selected @param {object} [command.only] narrows it @param {object} [command.more] further parts of the request
+ * @param {boolean} [command.danger] @param {() => void} [command.done]
  */
-export async function askForMany({ path, title, text, filter, more, danger, done }) {
-  let total;
+export async function askForMany({ path, title, text, filter, only, more, danger, done }) {
+  let page;
   try {
-    total = (await search('process-instances', { filter: onlyRunning(path, filter), limit: 1 })).page.totalItems;
+    ({ page } = await search('process-instances', { filter: within(filter, { ...only, ...TAKEN[path] }), limit: 1 }));
   } catch (error) {
     notify(explain(error), true);
     return;
   }
-  if (!total) {
-    notify('No instance in this selection can be changed that way.', true);
+  if (!page.totalItems) {
+    show(null);
+    notify(NOTHING_TO_DO, true);
     return;
   }
-  show(dialog(title, h('p', null, h('strong', null, counted(total, 'instance')), ` ${text}`), {
-    confirm: `${title.split(' ')[0]} ${counted(total, 'instance')}`, danger: Boolean(danger),
+  const number = counted(page.totalItems, 'instance');
+  show(dialog(title, h('p', null, h('strong', null, page.hasMoreTotalItems ? `More than ${number}` : number), ` ${text}`), {
+    confirm: `${title.split(' ')[0]} ${page.hasMoreTotalItems ? 'more than ' : ''}${number}`, danger: Boolean(danger),
     onconfirm: async () => {
       show(null);
       done?.();
       try {
-        await follow((await post(`process-instances/${path}`, { filter, ...more })).batchOperationKey);
+        await follow((await post(`process-instances/${path}`, { filter: within(filter, only), ...more })).batchOperationKey);
         await app.refresh();
       } catch (error) {
         notify(explain(error), true);
       }
     },
   }));
-}
-
-/** The count has to be of those that the command will take. @param {string} path @param {object} filter */
-function onlyRunning(path, filter) {
-  if (path === 'deletion') return { ...filter, state: { $in: ['COMPLETED', 'TERMINATED'] } };
-  return { ...filter, state: 'ACTIVE', ...(path === 'incident-resolution' ? { hasIncident: true } : {}) };
 }
 
 const ENDED = new Set(['COMPLETED', 'PARTIALLY_COMPLETED', 'CANCELED', 'FAILED']);

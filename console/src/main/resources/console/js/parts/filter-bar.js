@@ -8,8 +8,8 @@ import { button, field, link } from './ui.js';
 
 /** States as one choice, since "with an incident" is how people think of it. @type {[string, Record<string, string | null>][]} */
 const STATES = [
-  ['Running', { state: 'active', incident: null }], ['Incidents', { state: 'active', incident: 'yes' }], ['Completed', { state: 'completed', incident: null }],
-  ['Canceled', { state: 'canceled', incident: null }], ['All', { state: null, incident: null }],
+  ['Running', { state: 'active', incident: null }], ['Incidents', { state: 'active', incident: 'yes' }], ['Suspended', { state: 'suspended', incident: null }],
+  ['Completed', { state: 'completed', incident: null }], ['Canceled', { state: 'canceled', incident: null }], ['All', { state: null, incident: null }],
 ];
 
 /** @param {import('../address.js').Query} changes */

@@ -39,7 +39,7 @@ export async function askToMigrate(deployed, source, instances, done) {
   async function migrate(targetProcessDefinitionKey, mappingInstructions) {
     const plan = { targetProcessDefinitionKey, mappingInstructions };
     if (typeof instances !== 'string') {
-      await askForMany({ path: 'migration', title: 'Migrate instances', text: 'will go on in the other version.', filter: instances, more: { migrationPlan: plan }, ...(done ? { done } : {}) });
+      await askForMany({ path: 'migration', title: 'Migrate instances', text: 'will go on in the other version.', filter: instances, only: { processDefinitionKey: source?.processDefinitionKey }, more: { migrationPlan: plan }, ...(done ? { done } : {}) });
     } else if (await act('Instance migrated', () => post(`process-instances/${instances}/migration`, plan))) {
       close();
       done?.();

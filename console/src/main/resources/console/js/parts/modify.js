@@ -72,7 +72,10 @@ export function instructions(steps, active) {
   /** @type {{elementInstanceKey: string}[]} */
   const terminateInstructions = [];
   for (const { from, to } of steps) {
-    const leaving = from ? active.filter((one) => one.elementId === from && one.type !== 'MULTI_INSTANCE_BODY') : [];
+    const there = active.filter((one) => one.elementId === from);
+    // A multi-instance element is one token, however many of it run: also none, if it has stopped before the first.
+    const bodies = there.filter((one) => one.type === 'MULTI_INSTANCE_BODY');
+    const leaving = bodies.length ? bodies : there;
     terminateInstructions.push(...leaving.map(({ elementInstanceKey }) => ({ elementInstanceKey })));
     if (to) for (let token = 0; token < (from ? leaving.length : 1); token++) activateInstructions.push({ elementId: to });
   }
