@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
 import { openBrowser } from '../support/browser.js';
 import { deploy, hasJar, startBroker, work } from '../support/broker.js';
-import { ASSESSMENT, CLAIM } from '../support/models.js';
+import { ASSESSMENT, CLAIM, ORDER_FORM, withForm } from '../support/models.js';
 
 const options = { skip: hasJar ? false : 'there is no bootstrap/target/skep.jar' };
 /** @type {import('../support/broker.js').Broker} */
@@ -75,6 +75,33 @@ test('should let somebody claim a task and complete its form', options, async ()
   await page.goto(`${broker.url}#/instance/${processInstanceKey}`);
   await page.getByText('Waits for the message “receipts” with the key “CL-2”').waitFor();
   await page.locator('.variable-list li', { hasText: 'damage' }).getByText('120.5').waitFor();
+  assert.deepEqual(open.problems, []);
+});
+
+test('should follow the expressions of a form, and give back lists, groups and long numbers', options, async () => {
+  const { page } = open;
+  await deploy(broker, { 'review.bpmn': withForm('review', 'order'), 'order.form': ORDER_FORM });
+  const variables = '{"order": {"id": 1234567890123456789, "lines": [{"sku": "a", "count": 1}, {"sku": "b", "count": 2}]}, "depots": [{"city": "Bern", "open": true}, {"city": "Rome", "open": false}]}';
+  const created = await fetch(`${broker.url}v2/process-instances`, { method: 'POST', headers: { 'content-type': 'application/json' }, body: `{"processDefinitionId": "review", "variables": ${variables}}` });
+  const { processInstanceKey } = await created.json();
+  await page.goto(`${broker.url}#/tasks?process=review`);
+  await page.locator('.task-item', { hasText: 'Review' }).click();
+
+  await page.getByText('Order 1234567890123456789').waitFor();
+  await page.getByLabel('Depot').selectOption('Bern');
+  assert.deepEqual(await page.getByLabel('Depot').locator('option').allInnerTexts(), ['Choose', 'Bern']);
+  await page.getByRole('button', { name: 'Remove' }).first().click();
+  await page.getByRole('button', { name: 'Add an item' }).click();
+  await page.getByLabel('Count').last().fill('50');
+  await page.getByLabel('Why so many').fill('A fair');
+  await page.getByLabel('Count').last().fill('3');
+  await page.getByRole('button', { name: 'Complete task' }).click();
+  await page.getByText('Review completed').waitFor();
+
+  const { items } = await broker.api('POST', 'variables/search', { filter: { processInstanceKey, name: { $neq: 'depots' } }, sort: [{ field: 'name' }] });
+  assert.deepEqual(items.map((/** @type {Variable} */ one) => `${one.name}=${one.value}`), [
+    'depot="Bern"', 'order={"id":1234567890123456789,"lines":[{"sku":"b","count":2},{"sku":"","count":3}],"urgent":false}',
+  ]);
   assert.deepEqual(open.problems, []);
 });
 

@@ -80,6 +80,22 @@ export const ASSESSMENT = JSON.stringify({
   ],
 });
 
+/** A process of one task with a form. @param {string} id @param {string} formId */
+export const withForm = (id, formId) => bpmn(id, id, [part('start', 'Start', 'startEvent', 60, 100), part('review', 'Review', 'userTask', 200, 100, '', `<zeebe:userTask/><zeebe:formDefinition formId="${formId}"/>`)], [{ from: 'start', to: 'review' }]);
+
+export const ORDER_FORM = JSON.stringify({
+  id: 'order', type: 'default', schemaVersion: 18, components: [
+    { type: 'text', text: '# Order {{order.id}}' }, { type: 'select', key: 'depot', label: 'Depot', valuesExpression: '=depots[open].city' },
+    { type: 'group', path: 'order', label: 'Order', components: [
+      { type: 'dynamiclist', path: 'lines', label: 'Lines', components: [
+        { type: 'textfield', key: 'sku', label: 'Article' }, { type: 'number', key: 'count', label: 'Count' },
+        { type: 'textfield', key: 'why', label: 'Why so many', conditional: { hide: '=this.count = null or this.count < 10' }, validate: { required: true } },
+      ] },
+      { type: 'checkbox', key: 'urgent', label: 'Urgent' },
+    ] },
+  ],
+});
+
 /** A model with this many tasks in rows, to see that large ones stay fluent. @param {number} count */
 export function large(count) {
   const parts = [part('start', 'Start', 'startEvent', 60, 100)];

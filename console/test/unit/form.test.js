@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { localTime, zonedTime } from '../../src/main/resources/console/js/form/controls.js';
 import { FormView } from '../../src/main/resources/console/js/form/form.js';
-import { isHidden, options, plain, problemOf, read, write } from '../../src/main/resources/console/js/form/schema.js';
+import { options, plain, problemOf, read, written } from '../../src/main/resources/console/js/form/schema.js';
 import { instructions } from '../../src/main/resources/console/js/parts/modify.js';
 import { readTable } from '../../src/main/resources/console/js/diagram/decision-table.js';
 import { DOMParser } from '@xmldom/xmldom';
@@ -9,38 +10,65 @@ import { DOMParser } from '@xmldom/xmldom';
 /** @param {object[]} components */
 const schema = (...components) => JSON.stringify({ components });
 
-test('should give back what the form shows, with defaults, and leave alone what it cannot change', () => {
+test('should give back what the form shows, with defaults, and leave alone what it cannot change', async () => {
   const form = new FormView(schema({ type: 'textfield', key: 'customer.name' }, { type: 'number', key: 'amount', defaultValue: 5 }, { type: 'textfield', key: 'id', disabled: true }), { customer: { name: 'Ada', since: 1843 }, id: 7, other: true });
 
-  assert.deepEqual(form.values(), { customer: { name: 'Ada', since: 1843 }, amount: 5 });
+  assert.deepEqual(await form.values(), { customer: { name: 'Ada', since: 1843 }, amount: 5 });
 });
 
-test('should refuse what the form does not allow, and say where', () => {
+test('should refuse what the form does not allow, and say where', async () => {
   const form = new FormView(schema({ type: 'textfield', key: 'name', label: 'Name', validate: { required: true } }), {});
   form.onchange = () => {};
 
-  assert.throws(() => form.values(), /Name: This is needed/);
+  await assert.rejects(form.values(), /Name: This is needed/);
   assert.equal(problemOf({ type: 'number', validate: { min: 1, max: 9 } }, 10), 'Expected 9 or less.');
   assert.equal(problemOf({ type: 'textfield', validate: { pattern: '^[A-Z]+$' } }, 'ab'), 'Expected text of the form ^[A-Z]+$');
+  assert.equal(problemOf({ type: 'textfield', validate: { validationType: 'email' } }, 'ada'), 'Expected an e-mail address.');
   assert.equal(problemOf({ type: 'textfield' }, ''), '');
 });
 
-test('should hide fields by simple conditions, and leave hidden ones out', () => {
-  const hidden = { type: 'textfield', key: 'reason', conditional: { hide: '=approved = true' }, validate: { required: true } };
+test('should give the empty value of fields that nobody has touched', async () => {
+  const form = new FormView(schema(...['checkbox', 'textfield', 'number', 'checklist', 'select'].map((type) => ({ type, key: type }))), {});
 
-  assert.equal(isHidden(hidden, { approved: true }), true);
-  assert.equal(isHidden(hidden, {}), false);
-  assert.deepEqual(new FormView(schema(hidden), { approved: true }).values(), {});
+  assert.deepEqual(await form.values(), { checkbox: false, textfield: '', number: null, checklist: [], select: null });
 });
 
-test('should take options from variables, of any form', () => {
-  assert.deepEqual(options({ type: 'select', valuesKey: 'cities' }, { cities: ['Bern', { label: 'Basel', value: 4 }] }), [{ label: 'Bern', value: 'Bern' }, { label: 'Basel', value: 4 }]);
-  assert.deepEqual(options({ type: 'select', valuesKey: 'cities' }, { cities: 'Bern' }), []);
+test('should put values below the paths of their groups and lists', async () => {
+  const lines = { type: 'dynamiclist', path: 'lines', defaultRepetitions: 2, components: [{ type: 'number', key: 'count', defaultValue: 1 }] };
+  const order = schema({ type: 'group', path: 'order', components: [{ type: 'group', components: [{ type: 'checkbox', key: 'paid' }] }, lines] });
+
+  assert.deepEqual(await new FormView(order, {}).values(), { order: { paid: false, lines: [{ count: 1 }, { count: 1 }] } });
+  assert.deepEqual(await new FormView(order, { order: { id: 7, lines: [{ sku: 'a' }] } }).values(), { order: { id: 7, paid: false, lines: [{ sku: 'a', count: 1 }] } });
+});
+
+test('should leave hidden fields out, also those in hidden groups within groups', async () => {
+  const reason = { type: 'textfield', key: 'reason', validate: { required: true } };
+  const conditional = { hide: '=approved = true' };
+  const form = schema({ ...reason, conditional }, { type: 'group', components: [{ type: 'group', conditional, components: [reason] }] });
+
+  assert.deepEqual(await new FormView(form, { approved: true }).values(), {});
+  await assert.rejects(new FormView(form, {}).values(), /This is needed/);
+});
+
+test('should take options of any form, and give no choice that is not offered', async () => {
+  const city = schema({ type: 'select', key: 'city', valuesKey: 'cities' });
+
+  assert.deepEqual(options(['Bern', { label: 'Basel', value: 4 }]), [{ label: 'Bern', value: 'Bern' }, { label: 'Basel', value: 4 }]);
+  assert.deepEqual(options('Bern'), []);
+  assert.deepEqual(await new FormView(city, { cities: ['Bern'], city: 'Bern' }).values(), { city: 'Bern' });
+  assert.deepEqual(await new FormView(city, { cities: ['Bern'], city: 'Rome' }).values(), { city: null });
+});
+
+test('should give times in the zone that the form asks for', () => {
+  process.env.TZ = 'Asia/Kolkata';
+  const field = (/** @type {string} */ timeSerializingFormat) => ({ type: 'datetime', subtype: 'datetime', timeSerializingFormat });
+
+  assert.deepEqual(['utc_offset', 'utc_normalized', 'no_timezone'].map((format) => zonedTime(field(format), '2026-03-01T12:00')), ['2026-03-01T12:00+05:30', '2026-03-01T06:30Z', '2026-03-01T12:00']);
+  assert.equal(localTime(field('utc_offset'), '2026-03-01T06:30Z'), '2026-03-01T12:00');
 });
 
 test('should treat names such as __proto__ as names', () => {
-  const data = {};
-  write(data, '__proto__.polluted', 1);
+  const data = written({}, '__proto__.polluted', 1);
 
   assert.equal(/** @type {any} */ ({}).polluted, undefined);
   assert.equal(read(data, '__proto__.polluted'), 1);

@@ -21,13 +21,13 @@ export const session = { authorization: null, refused: () => {} };
 /** Calls that the server has said it does not have: pages that stay open need not ask again and again. @type {Map<string, Problem>} */
 const notThere = new Map();
 
-/** @typedef {{body?: unknown, signal?: AbortSignal, text?: boolean}} CallOptions */
+/** @typedef {{body?: unknown, signal?: AbortSignal, text?: boolean, unparsed?: boolean}} CallOptions */
 
 /**
  * @param {string} method @param {string} path behind `/v2/` @param {CallOptions} [options]
- * @returns {Promise<any>} the answer's JSON, its text if `text` is set, or null without a body
+ * @returns {Promise<any>} the answer's JSON, its text if `text` (for XML) or `unparsed` is set, or null without a body
  */
-export async function call(method, path, { body, signal, text } = {}) {
+export async function call(method, path, { body, signal, text, unparsed } = {}) {
   const name = `${method} ${path.replace(/\d{2,}/g, '0')}`;
   const known = notThere.get(name);
   if (known) throw known;
@@ -49,7 +49,7 @@ export async function call(method, path, { body, signal, text } = {}) {
     throw problem;
   }
   if (response.status === 204) return null;
-  return text ? response.text() : response.json();
+  return text || unparsed ? response.text() : response.json();
 }
 
 /**

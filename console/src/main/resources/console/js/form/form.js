@@ -1,119 +1,90 @@
 // Draws a form from its schema. What is not drawn can be given as JSON.
 import { app } from '../app.js';
 import { h } from '../dom.js';
-import { field } from '../parts/ui.js';
-import { components, flat, isHidden, isInput, isStatic, options, plain, problemOf, read, write } from './schema.js';
+import { button, field } from '../parts/ui.js';
+import { objectOf } from '../parts/variables.js';
+import { choices, control } from './controls.js';
+import { Expressions } from './expressions.js';
+import { flat, isUndrawn, Scope, shown, variablesOf } from './filling.js';
+import { components, isInput, plain } from './schema.js';
 
-/** @typedef {import('./schema.js').Component} Component */
+/** @typedef {import('./filling.js').Field} Field */
 
 export class FormView {
   /** Called when the form has to be drawn again. */
   onchange = () => app.redraw();
-  /** @type {Record<string, unknown>} */
-  #data;
   #parts;
+  #scope;
+  #expressions;
   #rest = '';
   /** Problems are told once somebody has tried to submit. */
   #checked = false;
 
-  /** @param {string} schema @param {Record<string, unknown>} variables */
-  constructor(schema, variables) {
+  /** @param {string} schema @param {Record<string, unknown>} variables @param {string} [tenantId] */
+  constructor(schema, variables, tenantId) {
     this.#parts = components(schema);
-    this.#data = structuredClone(variables);
-    for (const one of flat(this.#parts)) {
-      if (one.key && one.defaultValue !== undefined && read(this.#data, one.key) === undefined) write(this.#data, one.key, one.defaultValue);
-    }
+    this.#scope = new Scope(variables);
+    this.#expressions = new Expressions(tenantId, () => this.onchange());
   }
 
-  /** What was filled in. @returns {Record<string, unknown>} @throws {Error} naming the first field that is wrong */
-  values() {
-    /** @type {Record<string, unknown>} */
-    const values = {};
+  /** What was filled in. @returns {Promise<Record<string, unknown>>} @throws {Error} naming the first field that is wrong */
+  async values() {
+    let fields = this.#fields();
+    while (await this.#expressions.wait()) fields = this.#fields();
     this.#checked = true;
-    for (const one of this.#shown()) {
-      if (!one.key || one.disabled || one.readonly) continue;
-      const value = read(this.#data, one.key);
-      const problem = problemOf(one, value);
-      if (problem) {
-        this.onchange();
-        throw new Error(`${one.label || one.key}: ${problem}`);
-      }
-      // A path writes into the whole variable, so that what the form does not show of it stays.
-      const [root = ''] = one.key.split('.');
-      if (value !== undefined) write(values, root, read(this.#data, root));
+    const wrong = flat(fields).find((one) => one.problem);
+    if (wrong) {
+      this.onchange();
+      throw new Error(`${wrong.one.label || wrong.one.key}: ${wrong.problem}`);
     }
-    const rest = this.#rest.trim() ? JSON.parse(this.#rest) : {};
-    return { ...values, ...rest };
+    return { ...variablesOf(fields, this.#scope), ...objectOf(this.#rest) };
   }
 
-  #shown() {
-    return flat(this.#parts.filter((one) => !isHidden(one, this.#data))).filter((one) => isInput(one) && !isHidden(one, this.#data));
+  #fields() {
+    return shown(this.#parts, this.#scope, this.#expressions);
   }
 
   view() {
-    const others = flat(this.#parts).filter((one) => !isInput(one) && !isStatic(one) && one.key);
-    return h('div', { class: 'form' }, this.#parts.map((one) => this.#part(one)),
-      others.length ? field('Further variables', h('textarea', { class: 'mono', rows: 4, value: this.#rest, oninput: (/** @type {Event} */ event) => { this.#rest = valueOf(event); } }), `As a JSON object, for fields that this page does not draw: ${others.map((one) => one.key).join(', ')}`) : null);
+    const fields = this.#fields();
+    const others = [...new Set(flat(fields).filter(isUndrawn).map((one) => one.path))];
+    const type = (/** @type {Event} */ event) => { this.#rest = /** @type {HTMLTextAreaElement} */ (event.target).value; };
+    return h('div', { class: 'form' }, this.#all(fields),
+      [...this.#expressions.failures].map(([expression, why]) => h('p', { class: 'problem user-text' }, `The form's expression ${expression} has no value: ${why}`)),
+      others.length ? field('Further variables', h('textarea', { class: 'mono', rows: 4, value: this.#rest, oninput: type }), `As a JSON object, for fields that this page does not draw: ${others.join(', ')}`) : null);
   }
 
-  /** @param {Component} one @returns {import('../dom.js').VNode | null} */
-  #part(one) {
-    if (isHidden(one, this.#data)) return null;
-    const key = one.id ?? one.key;
-    if (one.type === 'text' || one.type === 'html') return h('p', { class: 'form-text', key }, plain(one.text ?? one.content ?? ''));
+  /** @param {Field[]} fields @returns {import('../dom.js').Child} */
+  #all(fields) {
+    return fields.map((one) => this.#part(one));
+  }
+
+  /** @param {Field} part */
+  #part(part) {
+    const { one, id: key } = part;
+    if (one.type === 'text' || one.type === 'html') return h('p', { class: 'form-text', key }, plain(one.text ?? ''));
     if (one.type === 'separator') return h('hr', { key });
-    if (one.type === 'group') return h('fieldset', { key }, one.label ? h('legend', null, one.label) : null, (one.components ?? []).map((each) => this.#part(each)));
+    if (one.type === 'group') return h('fieldset', { key }, one.label ? h('legend', null, one.label) : null, h('div', { class: 'form form-group' }, this.#all(part.inner)));
+    if (one.type === 'dynamiclist' && one.path) return this.#list(part);
     if (!isInput(one) || !one.key) return null;
-    const value = read(this.#data, one.key);
-    const problem = this.#checked ? problemOf(one, value) : '';
+    const set = (/** @type {unknown} */ value) => {
+      part.scope.entered.set(part.path, value);
+      this.onchange();
+    };
     const label = `${one.label || one.key}${one.validate?.required ? ' *' : ''}`;
-    const hint = problem ? h('span', { class: 'wrong' }, problem) : one.description;
-    if (one.type === 'radio' || one.type === 'checklist') return h('fieldset', { key, class: 'options' }, h('legend', null, label), this.#choices(one, value), hint ? h('span', { class: 'hint' }, hint) : null);
-    return h('div', { key }, field(label, this.#control(one, value), hint, one.type === 'checkbox' ? 'inline' : ''));
+    const hint = this.#checked && part.problem ? h('span', { class: 'wrong' }, part.problem) : one.description;
+    if (one.type === 'radio' || one.type === 'checklist') return h('fieldset', { key, class: 'options' }, h('legend', null, label), choices(part, set), hint ? h('span', { class: 'hint' }, hint) : null);
+    return h('div', { key }, field(label, control(part, set), hint, one.type === 'checkbox' ? 'inline' : ''));
   }
 
-  /** @param {Component} one @param {unknown} value */
-  #set(one, value) {
-    write(this.#data, one.key ?? '', value);
-    this.onchange();
-  }
-
-  /** @param {Component} one @param {unknown} value @returns {import('../dom.js').Child} */
-  #control(one, value) {
-    const disabled = Boolean(one.disabled || one.readonly);
-    const text = value === undefined || value === null ? '' : String(value);
-    const input = (/** @type {Event} */ event) => this.#set(one, valueOf(event));
-    if (one.type === 'textarea') return h('textarea', { rows: 4, disabled, value: text, oninput: input });
-    if (one.type === 'checkbox') return h('input', { type: 'checkbox', disabled, checked: value === true, onchange: (/** @type {Event} */ event) => this.#set(one, /** @type {HTMLInputElement} */ (event.target).checked) });
-    if (one.type === 'number') {
-      const set = (/** @type {Event} */ event) => this.#set(one, valueOf(event) === '' ? null : one.serializeToString ? valueOf(event) : Number(valueOf(event)));
-      return h('input', { type: 'number', step: 'any', disabled, value: text, oninput: set });
-    }
-    if (one.type === 'datetime') return h('input', { type: one.subtype === 'time' ? 'time' : one.subtype === 'datetime' ? 'datetime-local' : 'date', disabled, value: text, oninput: input });
-    if (one.type === 'select' || one.type === 'taglist') {
-      const all = options(one, this.#data);
-      const many = one.type === 'taglist';
-      const chosen = (/** @type {unknown} */ each) => (many ? Array.isArray(value) && value.includes(each) : value === each);
-      const set = (/** @type {Event} */ event) => {
-        const picked = [.../** @type {HTMLSelectElement} */ (event.target).selectedOptions].map((option) => all[Number(option.value)]?.value ?? null);
-        this.#set(one, many ? picked : (picked[0] ?? null));
-      };
-      return h('select', { disabled, multiple: many, onchange: set }, many ? null : h('option', { value: '', selected: value === undefined || value === null }, 'Choose'), all.map((each, at) => h('option', { value: at, selected: chosen(each.value) }, each.label ?? String(each.value))));
-    }
-    return h('input', { type: one.validate && 'validationType' in one.validate && one.validate.validationType === 'email' ? 'email' : 'text', disabled, value: text, oninput: input });
-  }
-
-  /** @param {Component} one @param {unknown} value */
-  #choices(one, value) {
-    const many = one.type === 'checklist';
-    const chosen = Array.isArray(value) ? value : [];
-    return options(one, this.#data).map((each) => {
-      const checked = many ? chosen.includes(each.value) : value === each.value;
-      const set = () => this.#set(one, many ? (checked ? chosen.filter((other) => other !== each.value) : [...chosen, each.value]) : each.value);
-      return h('label', { class: 'choice', key: each.value }, h('input', { type: many ? 'checkbox' : 'radio', name: `choice-${one.id ?? one.key}`, checked, disabled: Boolean(one.disabled || one.readonly), onchange: set }), each.label ?? String(each.value));
-    });
+  /** @param {Field} list */
+  #list({ one, id, path, scope, rows }) {
+    const changeable = one.allowAddRemove !== false && !one.disabled && !one.readonly;
+    const change = (/** @type {(scopes: Scope[]) => unknown} */ how) => () => {
+      how(scope.rows(one, path));
+      this.onchange();
+    };
+    return h('fieldset', { key: id }, h('legend', null, one.label || one.path),
+      rows.map((row, at) => h('div', { class: 'form form-group', key: row.scope.id }, this.#all(row.fields), changeable ? button('Remove', change((all) => all.splice(at, 1)), { kind: 'plain' }) : null)),
+      changeable ? button('Add an item', change((all) => all.push(new Scope()))) : null);
   }
 }
-
-/** @param {Event} event */
-const valueOf = (event) => /** @type {HTMLInputElement} */ (event.target).value;

@@ -1,12 +1,13 @@
-// Reads `.form` schemas: which fields there are, which are shown, and what is wrong with a value.
+// Reads `.form` schemas: which fields there are, where their values are, and what is wrong with a value.
 
 /**
- * @typedef {{label?: string, value: unknown}} Option
+ * @typedef {{label: string, value: unknown}} Option
  * @typedef {object} Component one part of a form, as its schema has it
  * @prop {string} type @prop {string} [id] @prop {string} [key] @prop {string} [label] @prop {string} [description] @prop {string} [text] @prop {string} [content] @prop {string} [subtype]
- * @prop {unknown} [defaultValue] @prop {Option[]} [values] @prop {string} [valuesKey] @prop {boolean} [disabled] @prop {boolean} [readonly]
- * @prop {{required?: boolean, min?: number, max?: number, minLength?: number, maxLength?: number, pattern?: string}} [validate]
+ * @prop {unknown} [defaultValue] @prop {Option[]} [values] @prop {string} [valuesKey] @prop {string} [valuesExpression] @prop {boolean} [disabled] @prop {boolean} [readonly]
+ * @prop {{required?: boolean, min?: number, max?: number, minLength?: number, maxLength?: number, pattern?: string, validationType?: string}} [validate]
  * @prop {{hide?: string}} [conditional] @prop {Component[]} [components] @prop {string} [path] @prop {number} [decimalDigits] @prop {boolean} [serializeToString]
+ * @prop {number} [defaultRepetitions] @prop {boolean} [allowAddRemove] @prop {string} [dateLabel] @prop {string} [timeLabel] @prop {string} [timeSerializingFormat]
  */
 
 const STATIC = new Set(['text', 'html', 'separator', 'spacer', 'image', 'button', 'group', 'iframe']);
@@ -18,9 +19,6 @@ export function components(schema) {
   return Array.isArray(parsed.components) ? parsed.components : [];
 }
 
-/** All parts with groups resolved. @param {Component[]} parts @returns {Component[]} */
-export const flat = (parts) => parts.flatMap((one) => (one.type === 'group' ? [one, ...flat(one.components ?? [])] : [one]));
-
 /** @param {Component} one */
 export const isStatic = ({ type }) => STATIC.has(type);
 /** Whether the console draws it; the rest is entered as JSON. @param {Component} one */
@@ -29,26 +27,29 @@ export const isInput = ({ type }) => INPUTS.has(type);
 /** Keys may be paths such as `customer.name`. @param {Record<string, unknown>} data @param {string} key @returns {unknown} */
 export const read = (data, key) => key.split('.').reduce((/** @type {any} */ value, part) => (value !== null && typeof value === 'object' && Object.hasOwn(value, part) ? value[part] : undefined), data);
 
-/** @param {Record<string, any>} data @param {string} key @param {unknown} value */
-export function write(data, key, value) {
-  const parts = key.split('.');
-  const last = parts.pop() ?? key;
-  let place = data;
-  for (const part of parts) {
-    if (!Object.hasOwn(place, part) || typeof place[part] !== 'object' || place[part] === null) define(place, part, {});
-    place = place[part];
-  }
-  define(place, last, value);
+/**
+ * A copy with another value at a path. Names such as `__proto__` are names like any other.
+ * @param {unknown} data @param {string} key @param {unknown} value @returns {Record<string, unknown>}
+ */
+export function written(data, key, value) {
+  const [name = '', ...rest] = key.split('.');
+  const old = isObject(data) ? data : {};
+  return { ...old, [name]: rest.length ? written(read(old, name), rest.join('.'), value) : value };
 }
 
-/** Names such as `__proto__` are names like any other. @param {object} place @param {string} name @param {unknown} value */
-const define = (place, name, value) => Object.defineProperty(place, name, { value, writable: true, enumerable: true, configurable: true });
+/** Not a list, nor a number that keeps its digits. @param {unknown} value @returns {value is Record<string, unknown>} */
+const isObject = (value) => value !== null && typeof value === 'object' && Object.getPrototypeOf(value) === Object.prototype;
 
-/** @param {Component} one @param {Record<string, unknown>} data @returns {Option[]} */
-export function options({ values, valuesKey }, data) {
-  const found = valuesKey ? read(data, valuesKey) : values;
-  if (!Array.isArray(found)) return [];
-  return found.map((/** @type {any} */ one) => (one !== null && typeof one === 'object' ? { label: String(one.label ?? one.value), value: one.value } : { label: String(one), value: one }));
+/** @param {unknown} a @param {unknown} b */
+export const same = (a, b) => a === b || JSON.stringify(a) === JSON.stringify(b);
+
+/** @param {unknown} offered values, or labels with values @returns {Option[]} */
+export function options(offered) {
+  const text = (/** @type {unknown} */ value) => (typeof value === 'string' ? value : JSON.stringify(value));
+  return (Array.isArray(offered) ? offered : []).map((one) => {
+    const value = isObject(one) && 'value' in one ? one.value : one;
+    return { label: text((isObject(one) ? one.label : null) ?? value), value };
+  });
 }
 
 /** What is wrong with a value, or ''. @param {Component} one @param {unknown} value */
@@ -56,15 +57,18 @@ export function problemOf({ type, validate = {}, decimalDigits }, value) {
   const missing = value === undefined || value === null || value === '' || (Array.isArray(value) && !value.length) || (type === 'checkbox' && value === false);
   if (missing) return validate.required ? 'This is needed.' : '';
   if (typeof value === 'number' || type === 'number') {
-    if (!Number.isFinite(Number(value))) return 'Expected a number.';
-    if (validate.min !== undefined && Number(value) < Number(validate.min)) return `Expected ${validate.min} or more.`;
-    if (validate.max !== undefined && Number(value) > Number(validate.max)) return `Expected ${validate.max} or less.`;
-    const digits = String(value).split('.')[1]?.length ?? 0;
+    const text = typeof value === 'string' ? value : JSON.stringify(value);
+    if (!Number.isFinite(Number(text))) return 'Expected a number.';
+    if (validate.min !== undefined && Number(text) < Number(validate.min)) return `Expected ${validate.min} or more.`;
+    if (validate.max !== undefined && Number(text) > Number(validate.max)) return `Expected ${validate.max} or less.`;
+    const digits = text.split('.')[1]?.length ?? 0;
     if (decimalDigits !== undefined && digits > decimalDigits) return decimalDigits ? `Expected at most ${decimalDigits} digits behind the point.` : 'Expected a whole number.';
   }
   if (typeof value === 'string') {
     if (validate.minLength !== undefined && value.length < validate.minLength) return `Expected ${validate.minLength} characters or more.`;
     if (validate.maxLength !== undefined && value.length > validate.maxLength) return `Expected ${validate.maxLength} characters or fewer.`;
+    if (validate.validationType === 'email' && !/^[^\s@]+@[^\s@]+$/.test(value)) return 'Expected an e-mail address.';
+    if (validate.validationType === 'phone' && !/^(\+|00)\d[\d ]{5,}$/.test(value)) return 'Expected a phone number with its country, such as +41 31 123 45 67.';
     if (validate.pattern && !matches(validate.pattern, value)) return `Expected text of the form ${validate.pattern}`;
   }
   return '';
@@ -78,17 +82,6 @@ function matches(pattern, value) {
     // Whether it fits is for the process to say.
     return true;
   }
-}
-
-/**
- * Whether a field is hidden. Comparisons of one variable are understood; a field whose condition is more than that is shown.
- * @param {Component} one @param {Record<string, unknown>} data
- */
-export function isHidden({ conditional }, data) {
-  const match = /^=\s*([\w.]+)\s*(!=|=)\s*(null|true|false|-?\d+(?:\.\d+)?|"[^"\\]*")\s*$/.exec(conditional?.hide ?? '');
-  if (!match) return conditional?.hide?.trim() === '=true';
-  const value = read(data, match[1] ?? '') ?? null;
-  return (match[2] === '=') === (value === JSON.parse(match[3] ?? 'null'));
 }
 
 /** Markdown and HTML as plain text: users' text is never markup. @param {string} text */

@@ -83,10 +83,13 @@ async function look(one) {
 /** @param {ProcessDefinition} one */
 async function start(one) {
   const form = one.hasStartForm ? await formOf(`process-definitions/${one.processDefinitionKey}/form`, new AbortController().signal) : null;
-  const fields = form ? new FormView(form.schema, {}) : null;
+  const fields = form ? new FormView(form.schema, {}, one.tenantId) : null;
   const content = () => [fields ? fields.view() : field('Variables', h('textarea', { name: 'variables', class: 'mono', rows: 6, value: '{}', spellcheck: 'false' }), 'A JSON object'), field('Business id', h('input', { name: 'businessId' }), 'Optional: what this instance is about, to find it again')];
-  const draw = () => show(dialog(`Start ${nameOf(one)}`, content(), { confirm: 'Start', onconfirm: submit }));
-  if (fields) fields.onchange = draw;
+  /** @type {import('../dom.js').Child} */
+  let drawn = null;
+  const draw = () => show((drawn = dialog(`Start ${nameOf(one)}`, content(), { confirm: 'Start', onconfirm: submit })));
+  // The value of an expression may come when the dialogue has been closed.
+  if (fields) fields.onchange = () => { if (app.dialog === drawn) draw(); };
   draw();
 
   /** @param {HTMLFormElement} element */
@@ -95,7 +98,7 @@ async function start(one) {
     const businessId = String(data.get('businessId') ?? '').trim();
     let key = '';
     const started = await act('Started', async () => {
-      const variables = fields ? fields.values() : objectOf(String(data.get('variables')));
+      const variables = fields ? await fields.values() : objectOf(String(data.get('variables')));
       key = (await post('process-instances', { processDefinitionKey: one.processDefinitionKey, tenantId: one.tenantId, variables, ...(businessId ? { businessId } : {}) })).processInstanceKey;
     });
     if (!started) return;

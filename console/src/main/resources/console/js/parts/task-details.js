@@ -5,6 +5,7 @@ import { act, app } from '../app.js';
 import { h } from '../dom.js';
 import { FormView } from '../form/form.js';
 import { fromNow } from '../format.js';
+import { parse } from '../json.js';
 import { formOf } from './definitions.js';
 import { button, field, link, time } from './ui.js';
 import { objectOf, whole } from './variables.js';
@@ -25,18 +26,19 @@ export class TaskDetails {
     this.key = task.userTaskKey;
     this.#read(task).catch((error) => {
       this.#problem = error.message;
+      this.#variables ??= [];
       app.redraw();
     });
   }
 
   /** @param {UserTask} task */
-  async #read({ userTaskKey }) {
+  async #read({ userTaskKey, tenantId }) {
     const [form, variables] = await Promise.all([formOf(`user-tasks/${userTaskKey}/form`, new AbortController().signal), effectiveVariables(userTaskKey)]);
-    this.#variables = variables;
     if (form) {
-      const values = await Promise.all(variables.map(async (one) => /** @type {const} */ ([one.name, JSON.parse(await whole(one))])));
-      this.#form = new FormView(form.schema, Object.fromEntries(values));
+      const values = await Promise.all(variables.map(async (one) => /** @type {const} */ ([one.name, parse(await whole(one))])));
+      this.#form = new FormView(form.schema, Object.fromEntries(values), tenantId);
     }
+    this.#variables = variables;
     app.redraw();
   }
 
@@ -61,7 +63,7 @@ export class TaskDetails {
     const variables = this.#variables ?? [];
     const complete = (/** @type {SubmitEvent} */ event) => {
       event.preventDefault();
-      void act(`${task.name || task.elementId} completed`, () => post(`user-tasks/${task.userTaskKey}/completion`, { variables: this.#form ? this.#form.values() : objectOf(this.#result) }));
+      void act(`${task.name || task.elementId} completed`, async () => post(`user-tasks/${task.userTaskKey}/completion`, { variables: this.#form ? await this.#form.values() : objectOf(this.#result) }));
     };
     const list = h('details', { open: !this.#form, class: 'task-variables' }, h('summary', null, `Variables (${variables.length})`), h('dl', { class: 'facts lines' }, variables.map((one) => fact(one.name, h('span', { class: 'mono user-text' }, one.value.slice(0, 500), one.value.length > 500 ? '…' : '')))));
     if (!isOpen) return list;
