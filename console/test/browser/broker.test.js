@@ -41,7 +41,7 @@ test('should lead from a failed job to the end of its instance', options, async 
   // repair
   await page.locator('.variable-list li', { hasText: 'covered' }).getByRole('button', { name: 'Edit' }).click();
   await page.getByLabel('Value').fill('false');
-  await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
   await page.locator('.variable-value', { hasText: 'false' }).waitFor();
   await page.getByRole('button', { name: 'Retry', exact: true }).click();
   await page.getByText('Job failed, no retries left').first().waitFor({ state: 'detached' });

@@ -1,5 +1,6 @@
 // Commands for many instances over a real broker: they touch what the list shows, and as many as were counted.
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
 import { openBrowser } from '../support/browser.js';
 import { deploy, hasJar, startBroker, work } from '../support/broker.js';
@@ -108,6 +109,28 @@ test('should migrate and move those of one version, and tell of it in their time
   await page.goto(`${broker.url}#/instance/${first}?show=history`);
   await page.locator('.timeline .operation').nth(1).waitFor();
   assert.deepEqual(await page.locator('.timeline .step a').allInnerTexts(), ['Start', 'Pack', 'Migrated', 'Tokens moved', 'Ship']);
+  assert.deepEqual(open.problems, []);
+});
+
+test('should save every list as CSV', options, async () => {
+  const { page } = open;
+  await model('e');
+  const long = 'x'.repeat(10_000);
+  const { processInstanceKey } = await broker.api('POST', 'process-instances', { processDefinitionId: 'e', variables: { long } });
+  await broker.api('POST', 'process-instances/incident-resolution', { filter: { processInstanceKey } });
+  await work(broker, 'e-pack', 1, (job) => broker.api('POST', `jobs/${job.jobKey}/failure`, { retries: 0, errorMessage: 'No box' }));
+  const instance = `instance/${processInstanceKey}`;
+
+  for (const [address, place, expected] of /** @type {[string, string, string][]} */ ([
+    ['', '.card:has(.meters)', 'e,e,1,1,'], ['', '.card:has(.errors)', 'e-pack,JOB_NO_RETRIES,No box'], ['processes', '.head', ',e,e,1,,e.bpmn'], ['operations', '.head', 'RESOLVE_INCIDENT'],
+    [instance, '.variables', long], [instance, '.tab-row', 'e-pack,Pack,SERVICE_TASK,ACTIVE,yes'],
+  ])) {
+    await page.goto('about:blank');
+    await page.goto(`${broker.url}#/${address}`);
+    const [download] = await Promise.all([page.waitForEvent('download'), page.locator(place).getByRole('button', { name: 'Save as CSV' }).click()]);
+
+    assert.ok((await readFile(await download.path(), 'utf8')).includes(expected), `#/${address} ${place}`);
+  }
   assert.deepEqual(open.problems, []);
 });
 

@@ -47,7 +47,7 @@ test('should show markup in variables as text, and save what was typed', async (
   await open.page.getByText('"<img src=x onerror=alert(1)>"').waitFor();
   await open.page.locator('li', { hasText: 'damage' }).getByRole('button', { name: 'Edit' }).click();
   await open.page.getByLabel('Value').fill('{"sum": 900}');
-  await open.page.getByRole('button', { name: 'Save' }).click();
+  await open.page.getByRole('button', { name: 'Save', exact: true }).click();
   await open.page.getByText('{"sum":900}').waitFor();
 
   assert.equal(await open.page.locator('img').count(), 0);
@@ -61,7 +61,7 @@ test('should keep all digits of whole numbers', async () => {
 
   await open.page.locator('li', { hasText: 'damage' }).getByRole('button', { name: 'Edit' }).click();
   await open.page.getByLabel('Value').fill('{"id": 12345678901234567890, "sum": 1.5}');
-  await open.page.getByRole('button', { name: 'Save' }).click();
+  await open.page.getByRole('button', { name: 'Save', exact: true }).click();
   const shown = await open.page.evaluate(async () => (await import(/** @type {any} */ ('/console/js/format.js'))).pretty('[9007199254740993]'));
 
   assert.equal((await saving).postData(), '{"variables":{"damage":{"id":12345678901234567890,"sum":1.5}},"local":true}');

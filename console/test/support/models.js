@@ -81,7 +81,7 @@ export const ASSESSMENT = JSON.stringify({
 });
 
 /** A process of one task with a form. @param {string} id @param {string} formId */
-export const withForm = (id, formId) => bpmn(id, id, [part('start', 'Start', 'startEvent', 60, 100), part('review', 'Review', 'userTask', 200, 100, '', `<zeebe:userTask/><zeebe:formDefinition formId="${formId}"/>`)], [{ from: 'start', to: 'review' }]);
+export const withForm = (id, formId) => bpmn(id, id, [part('start', 'Start', 'startEvent', 60, 100), part('task', 'Review', 'userTask', 200, 100, '', `<zeebe:userTask/><zeebe:formDefinition formId="${formId}"/>`)], [{ from: 'start', to: 'task' }]);
 
 export const ORDER_FORM = JSON.stringify({
   id: 'order', type: 'default', schemaVersion: 18, components: [

@@ -4,7 +4,17 @@ import { get, post, search, unlessMissing } from '../api.js';
 import { about } from '../changes.js';
 import { h } from '../dom.js';
 import { count, counted, lasted } from '../format.js';
-import { empty, link, stateOf, time } from '../parts/ui.js';
+import { empty, link, saveButton, stateOf, time } from '../parts/ui.js';
+
+/** @type {[string, (one: ProcessStatistics) => unknown][]} */
+const PROCESS_COLUMNS = [
+  ['Process', (one) => one.processDefinitionId], ['Name', (one) => one.latestProcessDefinitionName], ['Running', (one) => total(one)], ['With an incident', (one) => one.activeInstancesWithIncidentCount], ['Tenant', (one) => one.tenantId],
+];
+/** @type {[string, (one: Incident) => unknown][]} */
+const INCIDENT_COLUMNS = [
+  ['Key', (one) => one.incidentKey], ['Process', (one) => one.processDefinitionId], ['Instance', (one) => one.processInstanceKey], ['Element', (one) => one.elementId], ['Type', (one) => one.errorType],
+  ['Message', (one) => one.errorMessage], ['Since', (one) => one.creationTime], ['Job', (one) => one.jobKey],
+];
 
 /** @returns {import('../app.js').Page} */
 export function open() {
@@ -34,9 +44,9 @@ export function open() {
       h('div', { class: 'head', key: 'head' }, h('h1', null, 'Overview'), h('p', { class: 'quiet' }, brokers)),
       h('div', { class: 'figures', key: 'figures' }, figure(running, 'running', to('instances', { state: 'active' })), figure(stopped, 'with an incident', to('instances', { state: 'active', incident: 'yes' }), stopped ? 'stopped' : ''), figure(tasks, 'open tasks for people', to('tasks'))),
       h('div', { class: 'split even', key: 'lists' },
-        h('section', { class: 'card', key: 'processes' }, h('div', { class: 'card-head' }, h('h2', null, 'Processes'), link('#/processes', 'Deploy or start', 'button plain')),
+        h('section', { class: 'card', key: 'processes' }, h('div', { class: 'card-head' }, h('h2', null, 'Processes'), saveButton('running', () => processes, PROCESS_COLUMNS, !processes.length), link('#/processes', 'Deploy or start', 'button plain')),
           processes.length ? h('ul', { class: 'meters' }, processes.map((one) => process(one, Math.max(...processes.map(total))))) : empty('Nothing is deployed yet', 'Deploy a BPMN model to see its instances here.', link('#/processes', 'Deploy a model', 'button primary'))),
-        h('section', { class: 'card', key: 'errors' }, h('div', { class: 'card-head' }, h('h2', null, 'Incidents by message')),
+        h('section', { class: 'card', key: 'errors' }, h('div', { class: 'card-head' }, h('h2', null, 'Incidents by message'), saveButton('incidents', () => ({ filter: { state: 'ACTIVE' } }), INCIDENT_COLUMNS, !errors.length)),
           errors.length ? h('ul', { class: 'errors' }, errors.map(error)) : empty('No incidents', 'When something stops, it is grouped here by its message.'))),
       latest.length ? h('section', { class: 'card', key: 'latest' }, h('div', { class: 'card-head' }, h('h2', null, 'Started last'), link('#/instances', 'All instances', 'button plain')), h('ul', { class: 'latest' }, latest.map(started))) : null,
     ];

@@ -5,8 +5,7 @@ import { app } from '../app.js';
 import { about } from '../changes.js';
 import { h } from '../dom.js';
 import { count } from '../format.js';
-import { saveButton } from '../parts/save.js';
-import { empty, link, offset, PAGE, pager, sortOf, time } from '../parts/ui.js';
+import { empty, link, offset, PAGE, pager, saveButton, sortOf, time } from '../parts/ui.js';
 
 /** @type {[string, (one: DecisionInstance) => unknown][]} */
 const COLUMNS = [

@@ -12,7 +12,7 @@ import { Modification } from '../parts/modify.js';
 import { nowPanel } from '../parts/now.js';
 import { Timeline } from '../parts/timeline.js';
 import { Tree } from '../parts/tree.js';
-import { button, dialog, empty, keyText, link, stateOf, time } from '../parts/ui.js';
+import { button, dialog, empty, keyText, link, saveButton, stateOf, time } from '../parts/ui.js';
 import { Variables } from '../parts/variables.js';
 
 /** @typedef {import('../diagram/draw.js').Counts} Counts */
@@ -21,6 +21,11 @@ import { Variables } from '../parts/variables.js';
 const OPEN_JOBS = ['CREATED', 'FAILED', 'TIMED_OUT', 'RETRIES_UPDATED', 'ERROR_THROWN', 'MIGRATED'];
 const OPEN_TASKS = ['CREATING', 'CREATED', 'ASSIGNING', 'UPDATING', 'COMPLETING'];
 const NONE = { items: [], page: { totalItems: 0, startCursor: null, endCursor: null } };
+/** @type {[string, (one: ElementInstance) => unknown][]} */
+const COLUMNS = [
+  ['Key', (one) => one.elementInstanceKey], ['Element', (one) => one.elementId], ['Name', (one) => one.elementName], ['Type', (one) => one.type], ['State', (one) => one.state],
+  ['Incident', (one) => (one.hasIncident ? 'yes' : 'no')], ['Started', (one) => one.startDate], ['Ended', (one) => one.endDate],
+];
 
 /** @param {string} key @returns {import('../app.js').Page} */
 export function open(key) {
@@ -133,7 +138,8 @@ export function open(key) {
         canvas ? h('section', { class: `card diagram ${modification ? 'modifying' : ''}`, key: 'diagram' }, canvas.view({ counts, taken, selected: element?.elementId ?? '', marked: modification?.marks() ?? new Map(), onSelect: select })) : null,
         modification ? modification.view(active) : runs ? nowPanel(active, waiting, { total: shown.activeTotal, state: instance.state }) : null),
       h('div', { class: 'split even', key: 'bottom' },
-        h('section', { class: 'card', key: 'steps' }, h('div', { class: 'tabs', role: 'tablist' }, tabLink('elements', 'Elements'), tabLink('history', 'Time line')), tab() === 'history' ? timeline.view(instance) : tree.view(element?.elementInstanceKey ?? '', waiting.nodes)),
+        h('section', { class: 'card', key: 'steps' }, h('div', { class: 'tab-row' }, h('div', { class: 'tabs', role: 'tablist' }, tabLink('elements', 'Elements'), tabLink('history', 'Time line')),
+          saveButton('element-instances', () => ({ filter: { processInstanceKey: key }, sort: [{ field: 'startDate' }] }), COLUMNS, false)), tab() === 'history' ? timeline.view(instance) : tree.view(element?.elementInstanceKey ?? '', waiting.nodes)),
         h('div', { class: 'stack', key: 'side' }, element ? elementDetails(element, waiting) : null,
           variables.view(shown.variables, element?.elementInstanceKey ?? key, element ? element.elementName || element.elementId : 'the whole instance', runs && (!element || element.state === 'ACTIVE')))),
     ];

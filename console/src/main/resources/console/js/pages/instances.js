@@ -11,8 +11,7 @@ import { progress } from '../parts/batch.js';
 import { definitions, modelOf } from '../parts/definitions.js';
 import { filterBar } from '../parts/filter-bar.js';
 import { commandsForMany } from '../parts/many.js';
-import { saveButton } from '../parts/save.js';
-import { button, empty, link, offset, PAGE, pager, sorted, sortOf, stateOf, time } from '../parts/ui.js';
+import { button, empty, link, offset, PAGE, pager, saveButton, sorted, sortOf, stateOf, time } from '../parts/ui.js';
 
 /** @typedef {import('../diagram/draw.js').Counts} Counts */
 

@@ -9,8 +9,14 @@ import { count, counted } from '../format.js';
 import { FormView } from '../form/form.js';
 import { definitions, formOf, modelOf, nameOf, newest, sameProcess } from '../parts/definitions.js';
 import { chosenTenant, readTenants, tenantChoice } from '../parts/tenants.js';
-import { button, dialog, empty, field, link } from '../parts/ui.js';
+import { button, dialog, empty, field, link, saveButton } from '../parts/ui.js';
 import { objectOf } from '../parts/variables.js';
+
+/** @type {[string, (one: ProcessDefinition) => unknown][]} */
+const COLUMNS = [
+  ['Key', (one) => one.processDefinitionKey], ['Process', (one) => one.processDefinitionId], ['Name', (one) => one.name], ['Version', (one) => one.version], ['Version tag', (one) => one.versionTag],
+  ['File', (one) => one.resourceName], ['Tenant', (one) => one.tenantId],
+];
 
 /** @returns {import('../app.js').Page} */
 export function open() {
@@ -46,7 +52,8 @@ export function open() {
     const all = deployed;
     const shown = newest(all).filter((one) => `${nameOf(one)} ${one.processDefinitionId}`.toLowerCase().includes(sought.toLowerCase()));
     return [
-      h('div', { class: 'head', key: 'head' }, h('h1', null, 'Processes', h('span', { class: 'total' }, count(newest(all).length))), all.length > 8 ? h('input', { type: 'search', placeholder: 'Filter by name', 'aria-label': 'Filter by name', oninput: (/** @type {Event} */ event) => { sought = /** @type {HTMLInputElement} */ (event.target).value; app.redraw(); } }) : null),
+      h('div', { class: 'head', key: 'head' }, h('h1', null, 'Processes', h('span', { class: 'total' }, count(newest(all).length))), h('div', { class: 'actions' }, all.length > 8 ? h('input', { type: 'search', placeholder: 'Filter by name', 'aria-label': 'Filter by name', oninput: (/** @type {Event} */ event) => { sought = /** @type {HTMLInputElement} */ (event.target).value; app.redraw(); } }) : null,
+        saveButton('process-definitions', () => all.filter((one) => shown.some((each) => sameProcess(each, one))), COLUMNS, !shown.length))),
       tenantChoice(),
       h('label', {
         class: `drop ${over ? 'over' : ''}`, key: 'drop', ondragover: drag(true), ondragleave: drag(false), ondrop: (/** @type {DragEvent} */ event) => { event.preventDefault(); void deploy(event.dataTransfer?.files); },

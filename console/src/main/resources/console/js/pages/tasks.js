@@ -6,9 +6,8 @@ import { about } from '../changes.js';
 import { h } from '../dom.js';
 import { count, fromNow, when } from '../format.js';
 import { definitions, latest, nameOf } from '../parts/definitions.js';
-import { saveButton } from '../parts/save.js';
 import { TaskDetails } from '../parts/task-details.js';
-import { empty, link, offset, PAGE, pager, sortOf } from '../parts/ui.js';
+import { empty, link, offset, PAGE, pager, saveButton, sortOf } from '../parts/ui.js';
 
 const WHO = /** @type {const} */ ([['', 'Nobody’s yet'], ['mine', 'Mine'], ['all', 'All open'], ['done', 'Completed']]);
 const OPEN = { $in: ['CREATING', 'CREATED', 'ASSIGNING', 'UPDATING', 'COMPLETING'] };

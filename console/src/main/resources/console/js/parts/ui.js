@@ -1,6 +1,6 @@
 // Small parts that many pages are made of.
 import { changed, go } from '../address.js';
-import { app, close, notify } from '../app.js';
+import { app, close, explain, notify } from '../app.js';
 import { h } from '../dom.js';
 import { count, when } from '../format.js';
 
@@ -12,6 +12,14 @@ export const button = (label, onclick, { kind = '', title, disabled, pressed, ke
 
 /** @param {string} href @param {Child} label @param {string} [kind] */
 export const link = (href, label, kind) => h('a', { href, class: kind }, label);
+
+/**
+ * Saves a list. What does so is loaded when it is wanted.
+ * @template T
+ * @param {string} entity such as `process-instances` @param {() => import('./save.js').Source<T>} source @param {[string, (row: T) => unknown][]} columns @param {boolean} isEmpty @param {string} [label]
+ */
+export const saveButton = (entity, source, columns, isEmpty, label = 'Save as CSV') =>
+  button(label, () => import('./save.js').then(({ save }) => save(entity, source, columns), (error) => notify(explain(error), true)), { kind: 'plain', disabled: isEmpty });
 
 /** How an instance or element stands, as a coloured word. @param {string} state @param {boolean} [hasIncident] */
 export function stateOf(state, hasIncident = false) {

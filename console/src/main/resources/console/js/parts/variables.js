@@ -5,9 +5,11 @@ import { act, app, close, explain, notify, show } from '../app.js';
 import { h } from '../dom.js';
 import { pretty } from '../format.js';
 import { parse } from '../json.js';
-import { button, copy, dialog, empty, field, link } from './ui.js';
+import { button, copy, dialog, empty, field, link, saveButton } from './ui.js';
 
 const SHORT = 160;
+/** @type {[string, (one: Variable) => unknown][]} */
+const COLUMNS = [['Name', (one) => one.name], ['Value', (one) => one.value], ['Scope', (one) => one.scopeKey], ['Instance', (one) => one.processInstanceKey]];
 
 export class Variables {
   #filter = '';
@@ -15,7 +17,8 @@ export class Variables {
   /** @param {Variable[]} variables of the scope @param {string} scopeKey @param {string} scopeName @param {boolean} editable */
   view(variables, scopeKey, scopeName, editable) {
     const sought = this.#filter.toLowerCase();
-    const shown = variables.filter((one) => !sought || one.name.toLowerCase().includes(sought) || one.value.toLowerCase().includes(sought));
+    const keep = (/** @type {Variable} */ one) => !sought || one.name.toLowerCase().includes(sought) || one.value.toLowerCase().includes(sought);
+    const shown = variables.filter(keep);
     const type = (/** @type {Event} */ event) => {
       this.#filter = /** @type {HTMLInputElement} */ (event.target).value;
       app.redraw();
@@ -24,6 +27,7 @@ export class Variables {
       h('div', { class: 'card-head' }, h('h2', null, 'Variables', h('span', { class: 'quiet' }, ` of ${scopeName}`)),
         variables.length > 5 || sought ? h('input', { type: 'search', placeholder: 'Filter', 'aria-label': 'Filter variables', value: this.#filter, oninput: type }) : null,
         variables.length ? button('Copy all', () => copyAll(variables), { kind: 'plain' }) : null,
+        variables.length ? saveButton('variables', () => ({ filter: { processInstanceKey: variables[0]?.processInstanceKey, scopeKey }, sort: [{ field: 'name' }], whole: true, keep }), COLUMNS, !shown.length) : null,
         editable ? button('Add', () => edit(scopeKey, null), { kind: 'plain' }) : null),
       shown.length ? h('ul', { class: 'variable-list' }, shown.map((one) => row(one, editable))) : empty(variables.length ? 'No variable matches' : 'No variables here'));
   }
