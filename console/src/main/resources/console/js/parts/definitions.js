@@ -11,7 +11,10 @@ const models = new Map();
 export async function definitions(signal, now = false) {
   if (now || Date.now() - known.readAtMs > 10_000) {
     const all = /** @type {ProcessDefinition[]} */ (await searchAll('process-definitions', signal ? { signal } : {}, 10_000));
-    all.sort((a, b) => nameOf(a).localeCompare(nameOf(b)) || a.processDefinitionId.localeCompare(b.processDefinitionId) || a.tenantId.localeCompare(b.tenantId) || b.version - a.version);
+    // Versions stay together also if their name has changed: the newest says where.
+    const names = new Map(all.sort((a, b) => a.version - b.version).map((one) => [one.processDefinitionId, nameOf(one)]));
+    const name = (/** @type {ProcessDefinition} */ one) => names.get(one.processDefinitionId) ?? '';
+    all.sort((a, b) => name(a).localeCompare(name(b)) || a.processDefinitionId.localeCompare(b.processDefinitionId) || a.tenantId.localeCompare(b.tenantId) || b.version - a.version);
     known.all = all;
     known.readAtMs = Date.now();
   }
