@@ -61,7 +61,7 @@ export function open() {
         const input = /** @type {HTMLInputElement} */ (event.target);
         deploy(input.files).finally(() => (input.value = ''));
       } }), h('strong', null, 'Deploy files'), h('span', null, 'Drop BPMN, DMN and form files here, or click to choose them. Those that belong together go together.')),
-      shown.length ? h('div', { class: 'scroll', key: 'list' }, h('table', { class: 'list' }, h('thead', null, h('tr', null, ['Process', 'Version', 'File'].map((name) => h('th', { key: name }, name)), h('th', null, h('span', { class: 'hidden' }, 'Actions')))), h('tbody', null, shown.map((one) => row(one, all))))) : empty('Nothing is deployed yet'),
+      shown.length ? h('div', { class: 'scroll', key: 'list' }, h('table', { class: 'list' }, h('thead', null, h('tr', null, ['Process', 'Version', 'File'].map((name) => h('th', { key: name, class: name === 'File' ? 'wide-only' : '' }, name)), h('th', null, h('span', { class: 'hidden' }, 'Actions')))), h('tbody', null, shown.map((one) => row(one, all))))) : empty('Nothing is deployed yet'),
     ];
   }
 
@@ -73,7 +73,7 @@ function row(one, all) {
   const versions = all.filter((each) => sameProcess(each, one)).length;
   return h('tr', { key: one.processDefinitionKey },
     h('td', { class: 'main' }, link(to('instances', { process: one.processDefinitionId }), nameOf(one)), h('div', { class: 'quiet mono' }, one.processDefinitionId, one.tenantId === '<default>' ? '' : ` of ${one.tenantId}`)),
-    h('td', null, one.version, one.versionTag ? ` (${one.versionTag})` : '', versions > 1 ? h('span', { class: 'quiet' }, ` of ${counted(versions, 'version')}`) : null), h('td', { class: 'quiet' }, one.resourceName),
+    h('td', null, one.version, one.versionTag ? ` (${one.versionTag})` : '', versions > 1 ? h('span', { class: 'quiet' }, ` of ${counted(versions, 'version')}`) : null), h('td', { class: 'quiet wide-only' }, one.resourceName),
     h('td', { class: 'row-actions' }, button('Diagram', () => look(one), { kind: 'plain' }), button('Start', () => start(one))));
 }
 
