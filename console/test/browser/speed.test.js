@@ -57,19 +57,35 @@ async function longestTask(action) {
 }
 
 test('should show the first page as soon as the server is ready', options, async (context) => {
+  // given
+  // By the page's own clock, from the start of the navigation: to wait for an element from outside adds up to 500 ms.
+  await open.page.addInitScript(() => {
+    /** @type {any} */ (window).shown = new Promise((resolve) => {
+      new window.MutationObserver((_, observer) => {
+        if (!document.querySelector('.figures')) return;
+        observer.disconnect();
+        window.requestAnimationFrame(() => resolve(performance.now()));
+      }).observe(document, { childList: true, subtree: true });
+    });
+  });
+  const show = async () => {
+    await open.page.goto(broker.url, { waitUntil: 'commit' });
+    return open.page.evaluate(async () => {
+      const ms = Math.round(await /** @type {any} */ (window).shown);
+      const calls = performance.getEntriesByType('resource').filter((one) => one.name.includes('/v2/'));
+      return { ms, filesMs: Math.round(Math.min(...calls.map((one) => one.startTime))) };
+    });
+  };
+
   // when
   broker = await startBroker();
-  const show = () => timed(async () => {
-    await open.page.goto(broker.url);
-    await open.page.locator('.figures').waitFor();
-  });
-  const firstMs = await show();
+  const first = await show();
   await open.page.goto('about:blank');
-  const againMs = await show();
+  const again = await show();
 
   // then
-  context.diagnostic(`ready after ${Math.round(broker.readyMs)} ms; the first page ${firstMs} ms later, the next time after ${againMs} ms`);
-  assert.ok(firstMs < MOST_MS);
+  context.diagnostic(`ready after ${Math.round(broker.readyMs)} ms; the first page ${first.ms} ms later (its files after ${first.filesMs} ms), the next time after ${again.ms} ms (${again.filesMs} ms)`);
+  assert.ok(first.ms < MOST_MS);
 });
 
 test('should stay fluent with many instances of a model with 500 elements', options, async (context) => {
