@@ -90,7 +90,8 @@ final class Comparison {
     return false;
   }
 
-  private void compareWith(Destination to, List<Member> about) {
+  /// @param about records that must go along
+  void compareWith(Destination to, List<Member> about) {
     Member self = standpoint.self();
     var digests = new ArrayList<>(standpoint.members().digests());
     digests.add(new Digest(self.id(), self.incarnation(), self.status()));

@@ -109,6 +109,8 @@ public final class Gossip {
       case Want(List<String> ids) -> comparison.give(to, ids);
       case News() -> {}
     }
+    // It knew this member in a former life. As its probes are answered, it would not notice.
+    if (sender == null && envelope.message() instanceof Ping) comparison.compareWith(to, List.of());
   }
 
   /// Takes that a connection to somebody who listens there broke, or could not be made. What is not

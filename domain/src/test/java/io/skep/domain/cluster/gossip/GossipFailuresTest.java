@@ -165,6 +165,33 @@ class GossipFailuresTest {
     assertEquals(List.of(), brokers.get(1).buried, "its own pause is not the others' fault");
   }
 
+  /// The gateway does not take the two for dead: the first answers for them.
+  @Test
+  void shouldFindAGatewayAgainWhenAllBrokersRestartAndTwoMove() {
+    for (int seed = 0; seed < 50; seed++) {
+      // given
+      var cluster = new Simulation(seed);
+      var brokers = cluster.brokers(3);
+      Node gateway = cluster.gateway("gateway");
+      cluster.converge(5_000);
+      cluster.run(5_000);
+      Address first = brokers.getFirst().address;
+
+      // when
+      cluster.connected = (from, to) -> !from.equals(gateway.id) && !to.equals(gateway.id);
+      gateway.paused = true;
+      brokers.get(0).startAt(first, List.of(), cluster.nowMs);
+      brokers.get(1).start(List.of(first), cluster.nowMs);
+      brokers.get(2).start(List.of(first), cluster.nowMs);
+      cluster.run(5_000);
+      gateway.paused = false;
+      cluster.connected = (_, _) -> true;
+
+      // then
+      cluster.converge(5_000);
+    }
+  }
+
   @Test
   void shouldForgetTheDead() {
     // given

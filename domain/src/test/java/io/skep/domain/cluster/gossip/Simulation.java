@@ -83,7 +83,11 @@ final class Simulation {
     }
 
     void start(List<Address> contactPoints, long incarnation) {
-      moveTo(listens ? new Address("host", nextPort++) : null);
+      startAt(listens ? new Address("host", nextPort++) : null, contactPoints, incarnation);
+    }
+
+    void startAt(Address place, List<Address> contactPoints, long incarnation) {
+      moveTo(place);
       up = true;
       killed = false;
       paused = false;
