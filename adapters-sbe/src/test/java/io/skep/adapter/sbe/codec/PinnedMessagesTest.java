@@ -13,6 +13,7 @@ import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.engine.batch.BatchCommand.CreateBatch;
 import io.skep.domain.engine.job.JobCommand.Activation;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
@@ -125,6 +126,20 @@ class PinnedMessagesTest {
 
     // then
     assertPinned("ModifyProcessInstance@5", codec.encode(read));
+  }
+
+  @Test
+  void shouldReadBatchesWithoutAReference() {
+    // given
+    byte[] pinned = HexFormat.of().parseHex(PINNED.get("CreateBatch@5"));
+
+    // when
+    var read = assertInstanceOf(CreateBatch.class, codec.decode(pinned));
+
+    // then
+    assertEquals(0, read.work().operationReference());
+    assertEquals(2, read.work().moves().size());
+    assertEquals(2, read.items().size());
   }
 
   @Test
