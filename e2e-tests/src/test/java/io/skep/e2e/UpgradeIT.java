@@ -17,9 +17,10 @@ class UpgradeIT {
 
   /// Each directory was left by the test below, run with `-Dkeep=DIRECTORY` and a build of that
   /// commit in `-Dskep.home`. That of 113b288 then got a second partition, a snapshot, and lost the
-  /// partition again.
+  /// partition again. That of 66d2e63 got a snapshot while a process kept starting itself by a
+  /// signal.
   @ParameterizedTest
-  @ValueSource(strings = {"b8e8248", "7c45524", "113b288"})
+  @ValueSource(strings = {"b8e8248", "7c45524", "113b288", "66d2e63"})
   void shouldGoOnWithWhatAFormerVersionHasStored(String commit) throws IOException {
     // given
     Unpacked.resource("/data-of-" + commit + ".zip", directory.resolve("data"));
