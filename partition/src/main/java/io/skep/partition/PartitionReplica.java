@@ -2,16 +2,12 @@ package io.skep.partition;
 
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.PartitionState;
-import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Outcome;
 import io.skep.domain.engine.Record;
 import io.skep.domain.engine.State;
-import io.skep.domain.engine.batch.BatchCommand.ContinueBatches;
-import io.skep.domain.engine.element.ElementCommand.ContinueFollowUps;
-import io.skep.domain.engine.listener.GlobalListenerCommand.ConfigureGlobalListeners;
 import io.skep.domain.engine.store.Archive;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.out.BrokerClient.JobsAvailable;
@@ -29,13 +25,12 @@ import java.util.function.Consumer;
 /// This broker's replica of one partition: runs what the log holds, and if it leads, answers and
 /// does what the turns ask of the outside.
 final class PartitionReplica implements Replica {
-  private static final long RETRY_MS = 100;
-
   private final int partitionId;
   private final PartitionEnvironment environment;
   private final InFlightLimit limit;
   private final PartitionClock clock;
   private final Sequencer sequencer;
+  private final OwnCommands ownCommands;
   private final JobWaiters jobWaiters;
   private final JobStreams jobStreams;
   private final DueTrigger dueTrigger;
@@ -55,8 +50,6 @@ final class PartitionReplica implements Replica {
   private final OutcomeGuard outcomeGuard;
   private volatile OutcomeChecks outcomes = new OutcomeChecks();
   private final Answers answers;
-  private volatile boolean continuing;
-  private volatile boolean batching;
   private long termBeforeOpen;
   private volatile PartitionLog log;
   private volatile PartitionRole role = PartitionRole.INACTIVE;
@@ -79,6 +72,7 @@ final class PartitionReplica implements Replica {
             environment.disk()::isEnoughToProcess,
             () -> outcomes.take(),
             logic);
+    this.ownCommands = new OwnCommands(partitionId, environment, sequencer, logic);
     this.outcomeGuard = new OutcomeGuard(partitionId, environment.settings(), environment.log());
     this.jobWaiters = new JobWaiters(partitionId, environment.log());
     this.jobStreams =
@@ -88,8 +82,8 @@ final class PartitionReplica implements Replica {
             environment.scheduler(),
             sequencer::submit,
             jobWaiters::jobsAvailable);
-    this.dueTrigger = new DueTrigger(clock, environment.scheduler(), this::propose);
-    this.mailSender = new MailSender(partitionId, environment, this::propose);
+    this.dueTrigger = new DueTrigger(clock, environment.scheduler(), ownCommands::propose);
+    this.mailSender = new MailSender(partitionId, environment, ownCommands::propose);
     this.backups = new BackupTaker(origin, environment);
     this.observer = new EngineObserver(partitionId, environment.metrics());
     this.deferred = new DeferredRequests(partitionId, environment.clock());
@@ -156,24 +150,6 @@ final class PartitionReplica implements Replica {
 
   void submit(Command command, byte[] encoded, JobsAvailable session, Reply.Listener listener) {
     intake.submit(command, encoded, session, listener);
-  }
-
-  /// Proposes a command of this broker itself, again and again while it leads; also one that has to
-  /// wait until all brokers are upgraded.
-  private void propose(Command command, Reply.Listener listener) {
-    byte[] encoded = environment.codec().encode(command);
-    Reply.Listener retrying =
-        reply -> {
-          boolean isLeft =
-              reply instanceof Reply.Refused || logic.refusal(command, encoded) != null;
-          if (isLeft && sequencer.isLeading()) {
-            environment.scheduler().schedule(RETRY_MS, () -> propose(command, listener));
-          } else {
-            listener.onReply(reply);
-          }
-        };
-    sequencer.submit(
-        new Pending(command, encoded, null, retrying, false, environment.clock().nanoTime()));
   }
 
   @Override
@@ -318,14 +294,7 @@ final class PartitionReplica implements Replica {
   ///
   /// @param whenCommitted does something once what has been applied so far is committed
   private void lookAfter(Consumer<Withheld.News> whenCommitted) {
-    if (turns.engine().hasBacklog() && !continuing) {
-      continuing = true;
-      propose(new ContinueFollowUps(), _ -> continuing = false);
-    }
-    if (turns.engine().hasBatches() && !batching) {
-      batching = true;
-      propose(new ContinueBatches(), _ -> batching = false);
-    }
+    ownCommands.goOn(turns.engine());
     scale.look(turns.engine(), whenCommitted);
     State state = turns.engine().state();
     mailSender.send(state.mailboxes(), state.backupMark().backupId(), whenCommitted);
@@ -345,8 +314,7 @@ final class PartitionReplica implements Replica {
     jobWaiters.reset();
     jobStreams.refuseAll(sequencer::refuseNotLeader);
     turns.engine().state().jobs().activatableQueues().forEach(jobWaiters::jobsAvailable);
-    continuing = false;
-    batching = false;
+    ownCommands.reset();
     // What was marked before is the matter of whoever led then.
     backups.notice(turns.engine().state().backupMark().backupId());
     clock.goOnFrom(turns.engine().nowMs());
@@ -358,20 +326,10 @@ final class PartitionReplica implements Replica {
     dueTrigger.arm(turns.engine().nextDueAtMs());
     scale.reset();
     lookAfter(Withheld.News::tell);
-    configureListeners();
+    ownCommands.configureListeners(turns.engine().state());
     environment
         .log()
         .info("Partition %d is led by this broker, term %d".formatted(partitionId, term));
-  }
-
-  /// Has everybody go by what is configured here. Later changes by clients stay until somebody
-  /// leads anew.
-  private void configureListeners() {
-    if (partitionId != Routing.DEPLOYMENT_PARTITION) return;
-    var configured = environment.settings().globalListeners();
-    var known = turns.engine().state().globalListeners().configured();
-    if (known.size() != configured.size() || !known.containsAll(configured))
-      propose(new ConfigureGlobalListeners(configured), _ -> {});
   }
 
   @Override
