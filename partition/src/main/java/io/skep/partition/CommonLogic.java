@@ -55,6 +55,8 @@ final class CommonLogic {
   private int logicNeeded(Command command, byte[] encoded) {
     // Each version takes files that those before refuse.
     if (command.itself() instanceof DeployResources) return Engine.LOGIC_VERSION;
+    int since = command.itself().kind().sinceLogic();
+    if (since > FIRST) return since;
     if (command.itself() instanceof CreateBatch create && create.work().needsLogic3()) return 3;
     return codec.isReadByFirst(encoded) ? FIRST : FIRST + 1;
   }

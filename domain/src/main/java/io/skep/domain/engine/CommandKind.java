@@ -21,6 +21,9 @@ public final class CommandKind {
   /// Names in the record stream, by component. Few.
   private final Map<String, String> fieldNames;
 
+  /// `null` if every logic version that reads the command runs it.
+  private final Feature feature;
+
   private CommandKind(
       Function<Command, Destination> destination,
       boolean isStep,
@@ -29,7 +32,9 @@ public final class CommandKind {
       boolean isByPeople,
       String valueType,
       String intent,
-      Map<String, String> fieldNames) {
+      Map<String, String> fieldNames,
+      Feature feature) {
+    this.feature = feature;
     this.destination = destination;
     this.isStep = isStep;
     this.endsWork = endsWork;
@@ -64,12 +69,13 @@ public final class CommandKind {
         false,
         valueType,
         intent,
-        Map.of());
+        Map.of(),
+        null);
   }
 
   /// What brokers and gateways send, who know the partition; also what partitions send each other.
   public static CommandKind ofMembers(String valueType, String intent) {
-    return new CommandKind(null, false, false, false, false, valueType, intent, Map.of());
+    return new CommandKind(null, false, false, false, false, valueType, intent, Map.of(), null);
   }
 
   /// As above, without a name in the record stream.
@@ -79,7 +85,7 @@ public final class CommandKind {
 
   /// What only ever follows from other commands. It is refused if it comes from outside.
   public static CommandKind step(String valueType, String intent) {
-    return new CommandKind(null, true, false, false, false, valueType, intent, Map.of());
+    return new CommandKind(null, true, false, false, false, valueType, intent, Map.of(), null);
   }
 
   /// As above, without a name in the record stream.
@@ -91,20 +97,20 @@ public final class CommandKind {
   /// load up.
   public CommandKind endingWork() {
     return new CommandKind(
-        destination, isStep, true, isByKey, isByPeople, valueType, intent, fieldNames);
+        destination, isStep, true, isByKey, isByPeople, valueType, intent, fieldNames, feature);
   }
 
   /// It names something by its key, and not the tenant whose it is.
   public CommandKind byKey() {
     return new CommandKind(
-        destination, isStep, endsWork, true, isByPeople, valueType, intent, fieldNames);
+        destination, isStep, endsWork, true, isByPeople, valueType, intent, fieldNames, feature);
   }
 
   /// It changes what runs or is deployed, and is asked for by people now and then: one wants to
   /// know later who it was. Not for what workers and applications do all the time.
   public CommandKind byPeople() {
     return new CommandKind(
-        destination, isStep, endsWork, isByKey, true, valueType, intent, fieldNames);
+        destination, isStep, endsWork, isByKey, true, valueType, intent, fieldNames, feature);
   }
 
   /// In the record stream a component has another name than here.
@@ -112,7 +118,18 @@ public final class CommandKind {
     var names = new LinkedHashMap<>(fieldNames);
     names.put(component, name);
     return new CommandKind(
-        destination, isStep, endsWork, isByKey, isByPeople, valueType, intent, names);
+        destination, isStep, endsWork, isByKey, isByPeople, valueType, intent, names, feature);
+  }
+
+  /// Older brokers cannot run it: leaders refuse it until all brokers have the feature.
+  public CommandKind needing(Feature needed) {
+    return new CommandKind(
+        destination, isStep, endsWork, isByKey, isByPeople, valueType, intent, fieldNames, needed);
+  }
+
+  /// The first logic version that runs it; 1 unless it is [#needing] a feature.
+  public int sinceLogic() {
+    return feature == null ? 1 : feature.sinceLogic();
   }
 
   /// Which partition a command of this kind is for.

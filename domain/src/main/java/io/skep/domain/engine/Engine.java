@@ -80,8 +80,8 @@ import java.util.List;
 /// Not safe for use by several threads.
 public final class Engine {
   /// The newest behaviour that this program knows. Commands in a log of before run as they ran
-  /// then: where that differs, deciders ask [Turn#hasLogic].
-  public static final int LOGIC_VERSION = 3;
+  /// then: where that differs, deciders ask [Turn#has].
+  public static final int LOGIC_VERSION = 4;
 
   /// How many follow-ups one turn may do. What exceeds them goes on in a later log entry. In the
   /// worst case each third of them reads an instance from the disk, which takes 0.06 ms there, and
@@ -336,7 +336,7 @@ public final class Engine {
       turn.append(new FollowUpsTaken(-1));
       turn.continueOthers();
       commands.forEach(turn::then);
-      drain(turn.hasLogic(3) ? new Efforts(turn) : null);
+      drain(turn.has(Feature.RUNAWAY_LIMITS) ? new Efforts(turn) : null);
       SignalChains.forgetIfOver(turn);
       position = turn.position();
     } catch (ArchiveException e) {

@@ -39,8 +39,8 @@ final class ScopeContext implements EvaluationContext {
   }
 
   @Override
-  public boolean hasLogic(int version) {
-    return logicVersion >= version;
+  public boolean has(Feature feature) {
+    return feature.isIn(logicVersion);
   }
 
   /// What all expressions of the turn have taken.
@@ -96,7 +96,7 @@ final class ScopeContext implements EvaluationContext {
   /// @param instance `null` if it is not there yet
   private byte[] describe(long key, ElementInstance instance) {
     var about = new JsonObject.Builder().append("key", Long.toString(key).getBytes(ISO_8859_1));
-    if (instance != null && hasLogic(3)) {
+    if (instance != null && has(Feature.BUSINESS_ID_IN_EXPRESSIONS)) {
       String businessId = instance.details().businessId();
       about.append("businessId", businessId.isEmpty() ? Json.nullValue() : Json.quote(businessId));
     }

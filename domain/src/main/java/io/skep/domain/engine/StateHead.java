@@ -22,8 +22,8 @@ import java.util.List;
 /// were left, of which there may be many, never change and are written later, perhaps by another
 /// thread.
 final class StateHead {
-  /// Grows with each change of the format of heads and aggregates. The next is 16, and has all that
-  /// 9 to 15 have.
+  /// Grows with each change of the format of heads and aggregates. The next is 17, and has all that
+  /// 9 to 16 have.
   private static final int FORMAT = 8;
 
   /// With the setting of a clock that was moved. Others are written in the format before, which
@@ -47,6 +47,9 @@ final class StateHead {
 
   /// With a count of the instances that signals among the follow-ups have started. Likewise.
   private static final int WITH_SIGNAL_STARTS = 15;
+
+  /// Of every state in which logic version 4 has had a part. Older versions refuse those anyway.
+  private static final int WITH_LOGIC_4 = 16;
 
   /// The oldest format that is still read.
   private static final int OLDEST_FORMAT = 5;
@@ -80,8 +83,8 @@ final class StateHead {
     backupId = state.backupMark().backupId();
     scale = state.scale().get();
     signalStarts = state.backlog().signalStarts();
-    format = format();
     int logicVersion = state.logicVersion() == 0 ? Engine.LOGIC_VERSION : state.logicVersion();
+    format = logicVersion >= 4 ? WITH_LOGIC_4 : format();
     out.writeInt(format).writeInt(logicVersion).writeInt(state.partitionId());
     out.writeLong(position).writeLong(nowMs).writeLong(state.lastKey());
     state.due().write(out);
@@ -129,7 +132,7 @@ final class StateHead {
     State state = engine.state();
     var in = new StateReader(bytes);
     int format = in.readInt();
-    check("state format", format, OLDEST_FORMAT, WITH_SIGNAL_STARTS);
+    check("state format", format, OLDEST_FORMAT, WITH_LOGIC_4);
     int logicVersion = in.readInt();
     check("logic version", logicVersion, OLDEST_LOGIC, Engine.LOGIC_VERSION);
     state.acted(logicVersion);

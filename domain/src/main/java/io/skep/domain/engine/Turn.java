@@ -107,10 +107,15 @@ public final class Turn {
     context.follow(logicVersion);
   }
 
-  /// Whether the log entry was written under a logic version or a later one. What is left of an
+  /// Whether the log entry was written under a logic version that has a feature. What is left of an
   /// entry for a later one goes on by the version of that.
-  public boolean hasLogic(int version) {
-    return logicVersion >= version;
+  public boolean has(Feature feature) {
+    return feature.isIn(logicVersion);
+  }
+
+  /// The logic version of the log entry, for what a file says that it needs. Deciders ask [#has].
+  public int logicVersion() {
+    return logicVersion;
   }
 
   /// Takes down for the records whose command is run next.
@@ -123,7 +128,11 @@ public final class Turn {
   /// Takes down for the records that the next commands are an item of a batch operation.
   void referToBatch(long batchKey, long operationReference) {
     // Brokers of logic version 2 could not read such records when they fetch them from this one.
-    origin = new RecordOrigin(operationReference, sender.username(), hasLogic(3) ? batchKey : 0);
+    origin =
+        new RecordOrigin(
+            operationReference,
+            sender.username(),
+            has(Feature.BATCH_KEY_IN_RECORDS) ? batchKey : 0);
   }
 
   /// Who has sent the command that is run.
@@ -310,7 +319,8 @@ public final class Turn {
   /// their turn.
   boolean isLong() {
     return context.steps() > LONG_STEPS
-        || ((bytesMade > LONG_BYTES || lastKey() - keyAtBegin > LONG_KEYS) && hasLogic(3));
+        || ((bytesMade > LONG_BYTES || lastKey() - keyAtBegin > LONG_KEYS)
+            && has(Feature.RUNAWAY_LIMITS));
   }
 
   /// Takes down that a step has made variables.

@@ -1,5 +1,7 @@
 package io.skep.domain.expression;
 
+import io.skep.domain.engine.Feature;
+
 /// What an expression can see. Valid only during one evaluation.
 public interface EvaluationContext {
 
@@ -17,9 +19,9 @@ public interface EvaluationContext {
   /// turn that has taken long leaves the rest to later ones.
   default void worked(long steps) {}
 
-  /// Whether what is evaluated was written under a logic version of the engine or a later one:
-  /// results in a log of before stay as they were.
-  default boolean hasLogic(int version) {
+  /// Whether what is evaluated was written under a logic version that has a feature: results in a
+  /// log of before stay as they were.
+  default boolean has(Feature feature) {
     return true;
   }
 }

@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.feel;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.expression.EvaluationContext;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -47,7 +48,10 @@ final class TurnFunctions implements FunctionProvider {
           EngineFunctions.only(EngineFunctions.function(_ -> new ValNumber(randomNumber())));
       case "uuid" ->
           EngineFunctions.only(EngineFunctions.function(_ -> new ValString(uuid().toString())));
-      default -> context.hasLogic(2) ? BuiltIns.named(name) : BuiltIns.formerlyNamed(name);
+      default ->
+          context.has(Feature.BOUNDED_BUILT_INS)
+              ? BuiltIns.named(name)
+              : BuiltIns.formerlyNamed(name);
     };
   }
 

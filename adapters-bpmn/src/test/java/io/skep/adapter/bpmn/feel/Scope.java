@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.feel;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -48,8 +49,8 @@ public final class Scope implements EvaluationContext {
   }
 
   @Override
-  public boolean hasLogic(int version) {
-    return version < 2 || !isFormer;
+  public boolean has(Feature feature) {
+    return !isFormer;
   }
 
   @Override

@@ -45,8 +45,8 @@ final class DeploymentFiles {
       case Unreadable(String text) -> refuse(file, text);
       case Readable(var models, var objections, int sinceLogic) -> {
         for (Objection objection : objections)
-          if (turn.hasLogic(objection.sinceLogic())) refuse(file, objection.text());
-        isLater |= !turn.hasLogic(sinceLogic);
+          if (turn.logicVersion() >= objection.sinceLogic()) refuse(file, objection.text());
+        isLater |= turn.logicVersion() < sinceLogic;
         for (ProcessModel model : models) {
           take("process", model.bpmnProcessId(), file);
           processes.add(new NewProcess(model, file));
@@ -57,7 +57,7 @@ final class DeploymentFiles {
         add(new NewResource(ResourceKind.DECISION_REQUIREMENTS, model.id(), "", model, file));
       }
       case Document(ResourceKind kind, String id, String versionTag, int sinceLogic) -> {
-        isLater |= !turn.hasLogic(sinceLogic);
+        isLater |= turn.logicVersion() < sinceLogic;
         add(new NewResource(kind, id, versionTag, null, file));
       }
     }

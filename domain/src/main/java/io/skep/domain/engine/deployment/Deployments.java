@@ -1,6 +1,7 @@
 package io.skep.domain.engine.deployment;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.DeploymentCommand.*;
@@ -48,13 +49,13 @@ public final class Deployments {
           "Expected to deploy new resources, but there are elements that are not supported");
       return;
     }
-    if (!turn.hasLogic(2) && files.hasLinkedFiles()) {
+    if (!turn.has(Feature.LINKED_RESOURCES) && files.hasLinkedFiles()) {
       turn.reject(
           Reason.INVALID_ARGUMENT,
           "Expected to deploy new resources, but extension element 'zeebe:linkedResources' is not supported");
       return;
     }
-    if (!turn.hasLogic(2) && files.hasLaterListeners()) {
+    if (!turn.has(Feature.CANCEL_LISTENERS) && files.hasLaterListeners()) {
       turn.reject(
           Reason.INVALID_ARGUMENT,
           "Expected to deploy new resources, but execution listeners can listen to 'start' and 'end' only");

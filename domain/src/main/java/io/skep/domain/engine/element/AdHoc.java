@@ -1,6 +1,7 @@
 package io.skep.domain.engine.element;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.AdHocCommand.ActivateActivities;
@@ -105,7 +106,7 @@ public final class AdHoc {
   /// no other.
   static Element findFirst(ElementInstance self, String id, Turn turn) {
     Element activity = find(self, id);
-    if (activity == null || !turn.hasLogic(3)) return activity;
+    if (activity == null || !turn.has(Feature.AD_HOC_FIRST_ACTIVITIES)) return activity;
     if (!activity.node().incoming().isEmpty()) return null;
     for (Element element : self.definition().model().elements())
       if (element instanceof BoundaryEvent boundary

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.element;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.compensation.Compensations;
 import io.skep.domain.engine.deployment.ProcessDefinition;
@@ -50,7 +51,8 @@ public final class Elements {
       }
       case EnterElement enter -> {
         Insertions.enter(enter, turn);
-        if (turn.hasLogic(2)) InclusiveJoin.lookAgain(enter.scopeKey(), turn);
+        if (turn.has(Feature.JOINS_AFTER_INSERTION))
+          InclusiveJoin.lookAgain(enter.scopeKey(), turn);
       }
       case CompleteElement(long key, JsonObject variables) -> complete(key, variables, turn);
       case TerminateElement(long key) -> terminate(key, turn);
@@ -106,7 +108,9 @@ public final class Elements {
       long key, ProcessDefinition definition, int startEvent, JsonObject variables, Turn turn) {
     Container root = definition.model().root();
     var place = new Place(key, key, 0, definition, root);
-    if (!root.handlers().isEmpty() || (turn.hasLogic(3) && ExecutionListeners.hearStart(root))) {
+    if (!root.handlers().isEmpty()
+        || (turn.has(Feature.START_LISTENERS_OF_EVENT_STARTS)
+            && ExecutionListeners.hearStart(root))) {
       Scopes.enter(place, Cause.START, startEvent, variables, turn);
       return;
     }
@@ -385,7 +389,7 @@ public final class Elements {
       else TaskListeners.resume(self, turn);
     }
     if (isDoomed(self, turn)) return;
-    if (self.isActive() && turn.hasLogic(3)) {
+    if (self.isActive() && turn.has(Feature.SUBSCRIPTIONS_BEFORE_RESUMING)) {
       boolean hasOwnSteps =
           self.element() instanceof MultiInstance
               || self.element() instanceof AdHocSubProcess
@@ -400,7 +404,7 @@ public final class Elements {
     else if (self.element() instanceof AdHocSubProcess adHoc) AdHocJobs.resume(self, adHoc, turn);
     else if (self.element() instanceof NativeUserTask && self.isActive())
       TaskListeners.resume(self, turn);
-    else if (self.isActive() && turn.hasLogic(2))
+    else if (self.isActive() && turn.has(Feature.REOPENED_SUBSCRIPTIONS))
       Subscriptions.open(self, Subscriptions.missing(self, turn.state().elements()), turn);
   }
 

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.element;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementEvent.ListenerReached;
 import io.skep.domain.engine.element.container.MultiInstance;
@@ -53,7 +54,7 @@ final class ExecutionListeners {
       Listener listener = listeners.get(i);
       if (listener.kind() != kind) continue;
       turn.append(new ListenerReached(self.key(), i));
-      JsonObject headers = turn.hasLogic(2) ? listener.headers() : Turn.nothing();
+      JsonObject headers = turn.has(Feature.LISTENER_HEADERS) ? listener.headers() : Turn.nothing();
       Jobs.Offer offer = Jobs.offer(self, listener, headers, turn);
       if (offer != null) Jobs.create(self, offer, turn);
       return true;

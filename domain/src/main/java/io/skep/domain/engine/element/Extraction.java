@@ -1,5 +1,6 @@
 package io.skep.domain.engine.element;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.incident.IncidentType;
 import io.skep.domain.engine.incident.Incidents;
@@ -86,7 +87,7 @@ public final class Extraction {
     }
     ValueType type = Incidents.type(evaluation);
     String problem =
-        turn.hasLogic(2) && type != ValueType.NUMBER
+        turn.has(Feature.COMPATIBLE_INCIDENT_TEXTS) && type != ValueType.NUMBER
             ? Incidents.describe(
                 evaluation,
                 "Failed to extract the correlation key for '%s': The value must be either a string or a number, but was '%s'."

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.element;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementCommand.EnterElement;
 import io.skep.domain.engine.element.ElementEvent.Cause;
@@ -37,7 +38,7 @@ public final class Insertions {
       return;
     }
     Element element = scope.definition().model().element(index);
-    if (element.isJoin() && turn.hasLogic(3)) {
+    if (element.isJoin() && turn.has(Feature.INSERTION_AT_JOINS)) {
       // A token that waits has no room for variables.
       if (variables.size() == 0 && waitAt(element, scope, turn)) return;
       takeAlong(element, scope, turn);

@@ -2,6 +2,7 @@ package io.skep.domain.engine.element;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.element.ElementCommand.ContinueLoop;
@@ -71,7 +72,7 @@ public final class Loops {
 
   /// An activity was terminated by itself, and the others go on.
   static void lose(ElementInstance ended, Turn turn) {
-    if (!turn.hasLogic(3) || ExecutionListeners.haveHeardEnd(ended)) return;
+    if (!turn.has(Feature.TERMINATED_ITERATIONS) || ExecutionListeners.haveHeardEnd(ended)) return;
     // A whole that a modification has made counts nothing.
     if (turn.state().elements().get(ended.scopeKey()).attachments().loop != null)
       turn.append(new IterationTerminated(ended.scopeKey()));
@@ -118,7 +119,7 @@ public final class Loops {
   /// Whether each activity has a variable of its own for its result.
   private static boolean keepsResult(MultiInstance loop, Turn turn) {
     return !loop.resultVariable().isEmpty()
-        && (turn.hasLogic(3) || loop.result().text().indexOf('.') < 0);
+        && (turn.has(Feature.LOCAL_OUTPUT_ELEMENT_PATH) || loop.result().text().indexOf('.') < 0);
   }
 
   /// Leaves the whole.

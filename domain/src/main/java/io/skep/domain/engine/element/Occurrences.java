@@ -1,5 +1,6 @@
 package io.skep.domain.engine.element;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.element.ElementEvent.*;
@@ -41,7 +42,7 @@ final class Occurrences {
         event.type() == ElementType.START_EVENT ? Scopes.causeOfFirst(scope) : Cause.TOKEN;
     Place place = Elements.placeIn(scope, event, turn);
     turn.append(new ElementActivating(place, cause));
-    if (turn.hasLogic(2) && ExecutionListeners.hearStart(event)) {
+    if (turn.has(Feature.START_LISTENERS_OF_EVENTS) && ExecutionListeners.hearStart(event)) {
       turn.append(new OccurrenceKept(place.key(), variables));
       Variables.setLocal(place.key(), place.processInstanceKey(), variables, turn);
       Elements.begin(turn.state().elements().get(place.key()), turn);

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.incident;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementCommand.ResumeElement;
@@ -57,7 +58,7 @@ public final class Incidents {
   /// Stops a gateway none of whose flows can be taken.
   public static void raiseNoFlow(ElementInstance self, Turn turn) {
     String message =
-        turn.hasLogic(2)
+        turn.has(Feature.COMPATIBLE_INCIDENT_TEXTS)
             ? "Expected at least one condition to evaluate to true, or to have a default flow"
             : "Expected at least one condition to be true, or a default flow, but there is none";
     raise(self, IncidentType.CONDITION_ERROR, message, turn);

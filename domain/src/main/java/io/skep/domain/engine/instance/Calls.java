@@ -1,5 +1,6 @@
 package io.skep.domain.engine.instance;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.ElementInstance;
@@ -49,7 +50,7 @@ public final class Calls {
   private static InstanceDetails details(ElementInstance self, CallActivity activity, Turn turn) {
     InstanceDetails inherited =
         turn.state().elements().detailed().of(self.processInstanceKey()).inherited();
-    if (activity.businessId() == null || !turn.hasLogic(2)) return inherited;
+    if (activity.businessId() == null || !turn.has(Feature.CALLED_BUSINESS_ID)) return inherited;
     String businessId = Extraction.text(self, activity.businessId(), turn);
     if (businessId == null || businessId.length() <= InstanceDetails.MAX_BUSINESS_ID)
       return businessId == null ? null : inherited.with(businessId);

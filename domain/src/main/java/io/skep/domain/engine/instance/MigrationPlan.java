@@ -1,5 +1,6 @@
 package io.skep.domain.engine.instance;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.Element;
@@ -69,10 +70,11 @@ final class MigrationPlan {
   private String add(ElementInstance instance, Element to) {
     if (instance.endedBy() >= 0 || instance.isInterrupted())
       return "element with id '%s' is about to end. Try again.".formatted(instance.element().id());
-    Set<Integer> spent = turn.hasLogic(3) ? events.spent(instance, to, turn) : Set.of();
+    Set<Integer> spent =
+        turn.has(Feature.MIGRATED_EVENTS) ? events.spent(instance, to, turn) : Set.of();
     var move =
         new Move(instance, to, new ArrayList<>(), new ArrayList<>(), spent, new ArrayList<>());
-    String problem = turn.hasLogic(3) ? events.problemOf(instance, to) : null;
+    String problem = turn.has(Feature.MIGRATED_EVENTS) ? events.problemOf(instance, to) : null;
     if (problem == null) problem = mapEvents(move);
     if (problem == null) problem = mapTokens(move);
     if (problem != null) return problem;
@@ -147,7 +149,7 @@ final class MigrationPlan {
   /// An activity was completed that can be undone. Nobody has to say what becomes of its event if
   /// that has the same id.
   private String mapCompensation(Move move, long key) {
-    if (!turn.hasLogic(2))
+    if (!turn.has(Feature.MIGRATED_COMPENSATION))
       return "element with id '%s' holds completed activities that can be undone, which cannot be migrated yet."
           .formatted(move.instance().element().id());
     Element event =
@@ -199,7 +201,7 @@ final class MigrationPlan {
       if (to == null)
         return "a token waits at a join behind sequence flow '%s', and there is no such flow to a join in the target process. Map it to one."
             .formatted(flow.id());
-      String problem = turn.hasLogic(3) ? problemOf(move, flow, to, taken) : null;
+      String problem = turn.has(Feature.MIGRATED_JOINS) ? problemOf(move, flow, to, taken) : null;
       if (problem != null) return problem;
       move.countedTokens().add((long) to.index());
       move.countedTokens().add(waiting.get(i + 1));
@@ -231,7 +233,7 @@ final class MigrationPlan {
 
   void run() {
     for (Move move : moves) run(move);
-    if (turn.hasLogic(3)) moves.forEach(this::lookAtJoins);
+    if (turn.has(Feature.MIGRATED_JOINS)) moves.forEach(this::lookAtJoins);
   }
 
   /// What a join has waited for may be gone from the model. One that still waits does nothing.
@@ -257,14 +259,15 @@ final class MigrationPlan {
     turn.append(
         new ElementMigrated(place, before, move.kept(), move.countedTokens(), jobKeys, taskKey));
     ElementInstance migrated = turn.state().elements().get(key);
-    if (turn.hasLogic(2)) MigratedListeners.move(migrated, before.element(), turn);
+    if (turn.has(Feature.MIGRATED_EXECUTION_LISTENERS))
+      MigratedListeners.move(migrated, before.element(), turn);
     for (long incident : migrated.parts(PartKind.INCIDENT)) {
       IncidentCreated of = turn.state().incidents().get(incident).created();
       turn.append(new IncidentMigrated(incident, of.type(), of.message(), key, of.jobKey(), place));
     }
     // What has not begun to wait does so when its incident is resolved.
     if (!migrated.isActive()) return;
-    if (turn.hasLogic(3)) MappedEvents.prolong(key, move.kept(), turn);
+    if (turn.has(Feature.MIGRATED_EVENTS)) MappedEvents.prolong(key, move.kept(), turn);
     Subscriptions.open(turn.state().elements().get(key), added(move), turn);
   }
 }

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.instance;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
@@ -59,7 +60,8 @@ final class Migrations {
       return;
     }
     plan.run();
-    if (turn.hasLogic(3)) turn.append(new InstanceEvent.InstanceMigrated(root.key(), command));
+    if (turn.has(Feature.REPAIR_RECORDS))
+      turn.append(new InstanceEvent.InstanceMigrated(root.key(), command));
     turn.answer(new Answer.Done(root.key()));
   }
 
@@ -81,8 +83,10 @@ final class Migrations {
     var sources = new TreeSet<String>();
     var twice = new TreeSet<String>();
     for (Mapping mapping : command.mappings()) {
-      boolean isFromFlow = turn.hasLogic(3) && sourceFlows.contains(mapping.sourceId());
-      boolean isToFlow = turn.hasLogic(3) && targetFlows.contains(mapping.targetId());
+      boolean isFromFlow =
+          turn.has(Feature.MIGRATED_JOINS) && sourceFlows.contains(mapping.sourceId());
+      boolean isToFlow =
+          turn.has(Feature.MIGRATED_JOINS) && targetFlows.contains(mapping.targetId());
       if (!isFromFlow && Modifications.find(source, mapping.sourceId()) == null)
         return "mapping instructions contain a non-existing source element id '%s'. Elements provided in mapping instructions must exist in the source process definition."
             .formatted(mapping.sourceId());

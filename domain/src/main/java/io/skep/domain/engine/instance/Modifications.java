@@ -1,6 +1,7 @@
 package io.skep.domain.engine.instance;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.ProcessDefinition;
@@ -69,15 +70,20 @@ final class Modifications {
     for (int i = 0; i < before.size(); i++) {
       Activation activation = command.activations().get(i);
       FlowScopes now = scopesOf(activation, root, ending, turn);
-      FlowScopes scopes = now.problem() == null || !turn.hasLogic(2) ? now : before.get(i);
+      FlowScopes scopes =
+          now.problem() == null || !turn.has(Feature.MODIFICATION_SEES_ITS_SCOPES)
+              ? now
+              : before.get(i);
       EnterElement enter = prepare(root, activation, scopes, steps, turn);
-      if (turn.hasLogic(3) && isJoined(enter, entered, root.definition().model()))
+      if (turn.has(Feature.INSERTION_AT_JOINS)
+          && isJoined(enter, entered, root.definition().model()))
         turn.append(new TokenDropped(enter.scopeKey()));
       else entered.add(enter);
     }
     for (long key : ending) turn.then(new TerminateElement(key));
     entered.forEach(turn::then);
-    if (turn.hasLogic(3)) turn.append(new InstanceEvent.InstanceModified(root.key(), command));
+    if (turn.has(Feature.REPAIR_RECORDS))
+      turn.append(new InstanceEvent.InstanceModified(root.key(), command));
     turn.answer(new Answer.Done(root.key()));
   }
 
@@ -145,7 +151,10 @@ final class Modifications {
       Activation activation, ElementInstance root, Set<Long> ending, Turn turn) {
     Element element = find(root.definition().model(), activation.elementId());
     // Logic version 1 looked at the process instance as it was before the command.
-    ElementInstance now = turn.hasLogic(2) ? turn.state().elements().get(root.key()) : root;
+    ElementInstance now =
+        turn.has(Feature.MODIFICATION_SEES_ITS_SCOPES)
+            ? turn.state().elements().get(root.key())
+            : root;
     return FlowScopes.of(now, element.index(), activation.ancestorKey(), ending, turn);
   }
 
@@ -179,7 +188,7 @@ final class Modifications {
           case START_EVENT, BOUNDARY_EVENT, SEQUENCE_FLOW, AD_HOC_SUB_PROCESS_INNER_INSTANCE ->
               true;
           // Logic version 1 began a process within itself.
-          case PROCESS -> turn.hasLogic(2);
+          case PROCESS -> turn.has(Feature.MODIFICATION_SEES_ITS_SCOPES);
           default -> false;
         };
     if (hasUnsupportedType)
@@ -210,7 +219,10 @@ final class Modifications {
     for (ElementInstance at = scopes.around(); at != null; at = scopeOf(at, turn)) {
       for (ScopeVariables given : activation.variables())
         if (given.scopeId().equals(at.element().id())
-            || given.scopeId().isEmpty() && (turn.hasLogic(2) ? at.scopeKey() == 0 : at == root))
+            || given.scopeId().isEmpty()
+                && (turn.has(Feature.MODIFICATION_SEES_ITS_SCOPES)
+                    ? at.scopeKey() == 0
+                    : at == root))
           Variables.setLocal(at.key(), root.key(), given.variables(), turn);
     }
     long scopeKey = scopes.around().key();

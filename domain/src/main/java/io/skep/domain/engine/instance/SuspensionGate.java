@@ -1,6 +1,7 @@
 package io.skep.domain.engine.instance;
 
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.condition.ConditionCommand.CheckCondition;
@@ -54,7 +55,7 @@ public final class SuspensionGate {
       case UserTaskCommand asked ->
           refuses(holderOf(PartKind.USER_TASK, asked.userTaskKey(), turn), turn);
       case SetVariables(long key, _, _) ->
-          turn.hasLogic(3) && isUserTask(key, turn) && refuses(key, turn);
+          turn.has(Feature.SUSPENDED_TASK_VARIABLES) && isUserTask(key, turn) && refuses(key, turn);
       case ResolveIncident(long key) -> refuses(holderOf(PartKind.INCIDENT, key, turn), turn);
       case ActivateActivities asked -> refuses(asked.elementInstanceKey(), turn);
       case ModifyProcessInstance modify -> refuses(modify.processInstanceKey(), turn);

@@ -3,6 +3,7 @@ package io.skep.domain.engine.job;
 import static io.skep.domain.engine.Rejection.Reason.INVALID_ARGUMENT;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.incident.IncidentType;
@@ -116,7 +117,7 @@ final class JobActivations {
       JobOrigin origin = job.origin();
       ProcessDefinition definition = origin.place().definition();
       JsonObject variables =
-          turn.hasLogic(2) && origin.kind().isTaskListener()
+          turn.has(Feature.TASK_LISTENER_VARIABLES) && origin.kind().isTaskListener()
               ? TaskListeners.visible(origin.elementInstanceKey(), command.fetchVariables(), turn)
               : Variables.visible(origin.elementInstanceKey(), command.fetchVariables(), turn);
       return new ActivatedJob(

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.signal;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.FollowUpBacklog;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementEvent.SignalStartsCounted;
@@ -19,7 +20,7 @@ public final class SignalChains {
   ///
   /// @return whether it may be thrown; else there is an incident
   public static boolean allow(ElementInstance thrower, String name, Turn turn) {
-    if (!turn.isContinuing() || !turn.hasLogic(3)) return true;
+    if (!turn.isContinuing() || !turn.has(Feature.RUNAWAY_LIMITS)) return true;
     String tenantId = thrower.definition().tenantId();
     int starts = turn.state().startSubscriptions().of(Trigger.SIGNAL, name, tenantId).size();
     if (starts == 0) return true;

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.signal;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.StartSubscription;
 import io.skep.domain.engine.element.ElementInstance;
@@ -82,7 +83,7 @@ public final class Signals {
   private static void occur(long key, JsonObject variables, Turn turn) {
     SignalSubscription subscription = turn.state().signalSubscriptions().get(key);
     // A listener that was reached before has ended it. Logic version 2 undid the broadcast then.
-    if (subscription == null && turn.hasLogic(3)) return;
+    if (subscription == null && turn.has(Feature.SIGNAL_SKIPS_ENDED_LISTENER)) return;
     ElementInstance holder = turn.state().elements().get(subscription.elementInstanceKey());
     if (!Subscriptions.mayOccur(holder, subscription.start().event(), turn)) return;
     if (subscription.start().interrupting()) close(key, holder, turn);

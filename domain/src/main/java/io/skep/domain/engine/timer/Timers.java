@@ -1,6 +1,7 @@
 package io.skep.domain.engine.timer;
 
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.DeploymentCommand.EndDistribution;
 import io.skep.domain.engine.element.ElementInstance;
@@ -58,7 +59,8 @@ public final class Timers {
     if (!(evaluation instanceof Evaluation.Value value && isText(value.type()))) {
       ValueType former =
           timer.kind() == TimerDefinition.Kind.DATE ? ValueType.DATE_TIME : ValueType.DURATION;
-      List<ValueType> expected = turn.hasLogic(2) ? timer.kind().types() : List.of(former);
+      List<ValueType> expected =
+          turn.has(Feature.COMPATIBLE_INCIDENT_TEXTS) ? timer.kind().types() : List.of(former);
       String problem = Incidents.describe(timer.expression(), evaluation, expected);
       Extraction.raise(self, problem, turn);
       return null;
@@ -69,7 +71,7 @@ public final class Timers {
     } catch (DateTimeException e) {
       String expression = timer.expression().text();
       String problem =
-          turn.hasLogic(2)
+          turn.has(Feature.COMPATIBLE_INCIDENT_TEXTS)
               ? timer.kind().wrongFormat(text, expression, e.getMessage())
               : "Expected the timer's expression '%s' to give a %s, but: %s"
                   .formatted(

@@ -5,6 +5,7 @@ import static io.skep.domain.engine.Rejection.Reason.INVALID_STATE;
 import static io.skep.domain.engine.Rejection.Reason.NOT_FOUND;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.PartKind;
@@ -84,7 +85,7 @@ public final class UserTasks {
   }
 
   public static void create(ElementInstance self, UserTaskDetails details, Turn turn) {
-    long atMs = turn.hasLogic(3) ? turn.nowMs() : 0;
+    long atMs = turn.has(Feature.TASK_CREATION_TIME) ? turn.nowMs() : 0;
     var created = new UserTask(turn.nextKey(), self.place(), details.withAssignee(""), atMs);
     UserTaskTransition step = step(JobKind.CREATING_LISTENER, created.details());
     TaskListeners.begin(created, step.toBeGivenTo(details.assignee()), turn);

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.variable;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.incident.IncidentType;
@@ -30,7 +31,7 @@ public final class Sizes {
   }
 
   private static boolean fits(ElementInstance self, String name, int bytes, Turn turn) {
-    if (bytes <= MAX_VALUE_BYTES || !turn.hasLogic(3)) return true;
+    if (bytes <= MAX_VALUE_BYTES || !turn.has(Feature.RUNAWAY_LIMITS)) return true;
     Incidents.raise(
         self,
         IncidentType.MESSAGE_SIZE_EXCEEDED,

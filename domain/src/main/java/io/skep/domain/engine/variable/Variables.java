@@ -1,6 +1,7 @@
 package io.skep.domain.engine.variable;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementInstance;
@@ -26,7 +27,9 @@ public final class Variables {
                   .formatted(key));
           return;
         }
-        boolean isHeard = turn.hasLogic(2) && UserTasks.setVariables(scope, variables, local, turn);
+        boolean isHeard =
+            turn.has(Feature.TASK_LISTENER_VARIABLES)
+                && UserTasks.setVariables(scope, variables, local, turn);
         if (!isHeard) turn.answer(new Answer.Done(set(key, variables, local, turn)));
       }
     }

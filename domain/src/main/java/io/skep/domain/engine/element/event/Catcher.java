@@ -1,5 +1,6 @@
 package io.skep.domain.engine.element.event;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.Container;
 import io.skep.domain.engine.element.Element;
@@ -88,7 +89,8 @@ public record Catcher(ElementInstance thrower, ElementInstance holder, int event
   private static List<Integer> eventsOf(ElementInstance at, ElementInstance below, Turn turn) {
     List<Integer> onItsEdge = at.element().node().boundaryEvents();
     if (below == null
-        || (below.element() instanceof EventSubProcess && !turn.hasLogic(3))
+        || (below.element() instanceof EventSubProcess
+            && !turn.has(Feature.HANDLERS_CATCH_FROM_HANDLERS))
         || !(at.element() instanceof Container scope)
         || scope.handlers().isEmpty()) return onItsEdge;
     var events = new ArrayList<Integer>(scope.handlers());

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.element.task;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.decision.DecisionResult;
 import io.skep.domain.engine.decision.Decisions;
@@ -34,7 +35,7 @@ public record DecisionTask(
     String id = Extraction.text(self, decisionId, turn);
     if (id == null) return;
     Binding bound = binding;
-    if (versionTag != null && turn.hasLogic(2)) {
+    if (versionTag != null && turn.has(Feature.DECISION_VERSION_TAG_EXPRESSION)) {
       String tag = Extraction.text(self, versionTag, turn);
       if (tag == null) return;
       bound = Binding.taggedWith(tag);

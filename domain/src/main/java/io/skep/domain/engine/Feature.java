@@ -1,0 +1,124 @@
+package io.skep.domain.engine;
+
+/// A change of what commands do, with the logic version that brought it. A log entry is run by the
+/// rules of its own version, so the code for both ways stays, and deciders ask [Turn#has].
+public enum Feature {
+  /// The built-in functions that the engine adds to FEEL take the arguments that Zeebe's take.
+  BOUNDED_BUILT_INS(2),
+
+  /// Jobs of execution listeners have the listener's headers.
+  LISTENER_HEADERS(2),
+
+  /// Models may have execution listeners other than `start` and `end`.
+  CANCEL_LISTENERS(2),
+
+  /// Models may have `zeebe:linkedResources`.
+  LINKED_RESOURCES(2),
+
+  /// Incidents of gateways, timers and correlation keys are worded as Zeebe words them.
+  COMPATIBLE_INCIDENT_TEXTS(2),
+
+  /// The version tag of a called decision may be an expression.
+  DECISION_VERSION_TAG_EXPRESSION(2),
+
+  /// A call activity may give the called instance a business id.
+  CALLED_BUSINESS_ID(2),
+
+  /// An event that occurs runs its start listeners first.
+  START_LISTENERS_OF_EVENTS(2),
+
+  /// Task listeners see the variables of their step, and hear of variables set on a task.
+  TASK_LISTENER_VARIABLES(2),
+
+  /// Resolving the incident of an active element opens the subscriptions that it lacks.
+  REOPENED_SUBSCRIPTIONS(2),
+
+  /// Inclusive joins are checked again after a modification has activated an element.
+  JOINS_AFTER_INSERTION(2),
+
+  /// Activations of one modification share the scopes that it creates. It cannot activate the
+  /// process, and variables without a scope go to the process.
+  MODIFICATION_SEES_ITS_SCOPES(2),
+
+  /// A migration carries over completed activities that can be compensated.
+  MIGRATED_COMPENSATION(2),
+
+  /// A migration carries over an execution listener that is under way.
+  MIGRATED_EXECUTION_LISTENERS(2),
+
+  /// Loops, fan-outs, signal chains and variables that grow without end become incidents.
+  RUNAWAY_LIMITS(3),
+
+  /// A signal passes over a subscription that the same signal has just ended.
+  SIGNAL_SKIPS_ENDED_LISTENER(3),
+
+  /// An assignee or candidates that evaluate to `null` are no incident.
+  OPTIONAL_ASSIGNMENTS(3),
+
+  /// Event sub-processes catch what is thrown in another one of the same scope.
+  HANDLERS_CATCH_FROM_HANDLERS(3),
+
+  /// Only activities that nothing leads to can be activated in an ad-hoc sub-process.
+  AD_HOC_FIRST_ACTIVITIES(3),
+
+  /// The process runs its start listeners also when an event starts it.
+  START_LISTENERS_OF_EVENT_STARTS(3),
+
+  /// Resolving an incident tells a missing subscription from a step of the element itself.
+  SUBSCRIPTIONS_BEFORE_RESUMING(3),
+
+  /// A multi-instance counts activities that were terminated.
+  TERMINATED_ITERATIONS(3),
+
+  /// The variable of an `outputElement` such as `result.total` is local to each activity.
+  LOCAL_OUTPUT_ELEMENT_PATH(3),
+
+  /// A token that a modification puts at a join waits there with the others.
+  INSERTION_AT_JOINS(3),
+
+  /// A user task keeps the time of its creation.
+  TASK_CREATION_TIME(3),
+
+  /// Modifications and migrations have a record of their own.
+  REPAIR_RECORDS(3),
+
+  /// A migration maps sequence flows, and checks the joins at which tokens wait.
+  MIGRATED_JOINS(3),
+
+  /// A migration checks mapped events, prolongs them, and leaves spent ones spent.
+  MIGRATED_EVENTS(3),
+
+  /// Variables cannot be set on a user task of a suspended instance.
+  SUSPENDED_TASK_VARIABLES(3),
+
+  /// Records name the batch operation that caused them.
+  BATCH_KEY_IN_RECORDS(3),
+
+  /// `camunda.processInstance` has the business id.
+  BUSINESS_ID_IN_EXPRESSIONS(3),
+
+// Logic version 4: life cycle of elements, and modification.
+
+// Logic version 4: migration.
+
+// Logic version 4: history, backups and documents.
+
+// Logic version 4: loops, variables, deployment and faults.
+;
+
+  private final int sinceLogic;
+
+  Feature(int sinceLogic) {
+    this.sinceLogic = sinceLogic;
+  }
+
+  /// The first logic version that behaves so.
+  public int sinceLogic() {
+    return sinceLogic;
+  }
+
+  /// Whether entries of a logic version behave so.
+  public boolean isIn(int logicVersion) {
+    return logicVersion >= sinceLogic;
+  }
+}
