@@ -36,4 +36,5 @@ module io.skep.domain {
   exports io.skep.domain.expression;
   exports io.skep.domain.json;
   exports io.skep.domain.search;
+  exports io.skep.domain.view;
 }

@@ -1,0 +1,41 @@
+package io.skep.domain.view;
+
+import static io.skep.domain.search.Use.FILTER;
+import static io.skep.domain.search.Use.SHOW;
+import static io.skep.domain.search.Use.SORT;
+
+import io.skep.domain.search.Field;
+import java.util.List;
+
+/// The fields of [io.skep.domain.search.Entity#BATCH_OPERATION].
+public final class BatchOperationFields {
+  private static final FieldList FIELDS = new FieldList();
+
+  public static final TypedField<Long> BATCH_OPERATION_KEY =
+      FIELDS.key("batchOperationKey", FILTER, SORT, SHOW);
+  public static final ChoiceField<BatchOperationType> BATCH_OPERATION_TYPE =
+      FIELDS.choice(
+          "batchOperationType", "operationType", BatchOperationType.class, FILTER, SORT, SHOW);
+  public static final ChoiceField<BatchOperationState> STATE =
+      FIELDS.choice("state", BatchOperationState.class, FILTER, SORT, SHOW);
+  public static final TypedField<Long> START_DATE = FIELDS.date("startDate", SORT, SHOW);
+  public static final TypedField<Long> END_DATE = FIELDS.date("endDate", SORT, SHOW);
+  public static final ChoiceField<ActorType> ACTOR_TYPE =
+      FIELDS.choice("actorType", ActorType.class, FILTER, SORT, SHOW);
+  public static final TypedField<String> ACTOR_ID = FIELDS.text("actorId", FILTER, SORT, SHOW);
+  public static final TypedField<List<String>> TENANT_IDS = FIELDS.texts("tenantIds");
+  public static final TypedField<Long> OPERATIONS_TOTAL_COUNT =
+      FIELDS.integer("operationsTotalCount", SHOW);
+  public static final TypedField<Long> OPERATIONS_FAILED_COUNT =
+      FIELDS.integer("operationsFailedCount", SHOW);
+  public static final TypedField<Long> OPERATIONS_COMPLETED_COUNT =
+      FIELDS.integer("operationsCompletedCount", SHOW);
+  public static final TypedField<String> ERRORS = FIELDS.json("errors", SHOW);
+
+  private BatchOperationFields() {}
+
+  /// In the order of their declaration, which is that of a hit's values.
+  public static List<Field> all() {
+    return FIELDS.toList();
+  }
+}

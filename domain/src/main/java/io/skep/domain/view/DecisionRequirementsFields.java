@@ -1,0 +1,32 @@
+package io.skep.domain.view;
+
+import static io.skep.domain.search.Use.DETAIL;
+import static io.skep.domain.search.Use.FILTER;
+import static io.skep.domain.search.Use.SHOW;
+import static io.skep.domain.search.Use.SORT;
+
+import io.skep.domain.search.Field;
+import java.util.List;
+
+/// The fields of [io.skep.domain.search.Entity#DECISION_REQUIREMENTS].
+public final class DecisionRequirementsFields {
+  private static final FieldList FIELDS = new FieldList();
+
+  public static final TypedField<Long> DECISION_REQUIREMENTS_KEY =
+      FIELDS.key("decisionRequirementsKey", FILTER, SORT, SHOW);
+  public static final TypedField<String> DECISION_REQUIREMENTS_ID =
+      FIELDS.text("decisionRequirementsId", FILTER, SORT, SHOW);
+  public static final TypedField<String> DECISION_REQUIREMENTS_NAME =
+      FIELDS.text("decisionRequirementsName", FILTER, SORT, SHOW);
+  public static final TypedField<Long> VERSION = FIELDS.integer("version", FILTER, SORT, SHOW);
+  public static final TypedField<String> RESOURCE_NAME = FIELDS.text("resourceName", FILTER, SHOW);
+  public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
+  public static final TypedField<String> XML = FIELDS.text("xml", DETAIL);
+
+  private DecisionRequirementsFields() {}
+
+  /// In the order of their declaration, which is that of a hit's values.
+  public static List<Field> all() {
+    return FIELDS.toList();
+  }
+}

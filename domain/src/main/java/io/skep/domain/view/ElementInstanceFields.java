@@ -1,0 +1,45 @@
+package io.skep.domain.view;
+
+import static io.skep.domain.search.Use.FILTER;
+import static io.skep.domain.search.Use.SHOW;
+import static io.skep.domain.search.Use.SORT;
+
+import io.skep.domain.search.Field;
+import java.util.List;
+
+/// The fields of [io.skep.domain.search.Entity#ELEMENT_INSTANCE].
+public final class ElementInstanceFields {
+  private static final FieldList FIELDS = new FieldList();
+
+  public static final TypedField<Long> ELEMENT_INSTANCE_KEY =
+      FIELDS.key("elementInstanceKey", FILTER, SORT, SHOW);
+  public static final TypedField<Long> PROCESS_INSTANCE_KEY =
+      FIELDS.key("processInstanceKey", FILTER, SORT, SHOW);
+  public static final TypedField<Long> ROOT_PROCESS_INSTANCE_KEY =
+      FIELDS.key("rootProcessInstanceKey", FILTER, SHOW);
+  public static final TypedField<Long> PROCESS_DEFINITION_KEY =
+      FIELDS.key("processDefinitionKey", FILTER, SORT, SHOW);
+  public static final TypedField<String> PROCESS_DEFINITION_ID =
+      FIELDS.text("processDefinitionId", FILTER, SORT, SHOW);
+  public static final TypedField<Long> ELEMENT_INSTANCE_SCOPE_KEY =
+      FIELDS.key("elementInstanceScopeKey", FILTER);
+  public static final TypedField<Long> START_DATE = FIELDS.date("startDate", FILTER, SORT, SHOW);
+  public static final TypedField<Long> END_DATE = FIELDS.date("endDate", FILTER, SORT, SHOW);
+  public static final TypedField<String> ELEMENT_ID = FIELDS.text("elementId", FILTER, SORT, SHOW);
+  public static final TypedField<String> ELEMENT_NAME =
+      FIELDS.text("elementName", FILTER, SORT, SHOW);
+  public static final ChoiceField<BpmnElementType> TYPE =
+      FIELDS.choice("type", BpmnElementType.class, FILTER, SORT, SHOW);
+  public static final ChoiceField<ElementInstanceState> STATE =
+      FIELDS.choice("state", ElementInstanceState.class, FILTER, SORT, SHOW);
+  public static final TypedField<Boolean> HAS_INCIDENT = FIELDS.flag("hasIncident", FILTER, SHOW);
+  public static final TypedField<Long> INCIDENT_KEY = FIELDS.key("incidentKey", FILTER, SORT, SHOW);
+  public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
+
+  private ElementInstanceFields() {}
+
+  /// In the order of their declaration, which is that of a hit's values.
+  public static List<Field> all() {
+    return FIELDS.toList();
+  }
+}

@@ -1,0 +1,26 @@
+package io.skep.domain.view;
+
+import static io.skep.domain.search.Use.FILTER;
+
+import io.skep.domain.search.Field;
+import java.util.List;
+
+/// The fields of [io.skep.domain.search.Entity#EVENT_SUBSCRIPTION].
+public final class EventSubscriptionFields {
+  private static final FieldList FIELDS = new FieldList();
+
+  public static final TypedField<Long> EVENT_SUBSCRIPTION_KEY =
+      FIELDS.key("eventSubscriptionKey", FILTER);
+  public static final ChoiceField<WaitStateType> WAIT_STATE_TYPE =
+      FIELDS.choice("waitStateType", WaitStateType.class);
+  public static final TypedField<String> DETAILS = FIELDS.json("details");
+  public static final TypedField<Long> ELEMENT_INSTANCE_KEY = FIELDS.key("elementInstanceKey");
+  public static final TypedField<Long> PROCESS_INSTANCE_KEY = FIELDS.key("processInstanceKey");
+
+  private EventSubscriptionFields() {}
+
+  /// In the order of their declaration, which is that of a hit's values.
+  public static List<Field> all() {
+    return FIELDS.toList();
+  }
+}

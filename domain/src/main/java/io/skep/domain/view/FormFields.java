@@ -1,0 +1,30 @@
+package io.skep.domain.view;
+
+import static io.skep.domain.search.Use.DETAIL;
+import static io.skep.domain.search.Use.FILTER;
+import static io.skep.domain.search.Use.SHOW;
+import static io.skep.domain.search.Use.SORT;
+
+import io.skep.domain.search.Field;
+import java.util.List;
+
+/// The fields of [io.skep.domain.search.Entity#FORM].
+public final class FormFields {
+  private static final FieldList FIELDS = new FieldList();
+
+  public static final TypedField<Long> FORM_KEY = FIELDS.key("formKey", FILTER, SHOW);
+  public static final TypedField<String> FORM_ID = FIELDS.text("formId", FILTER, SHOW);
+  public static final TypedField<Long> VERSION = FIELDS.integer("version", FILTER, SORT, SHOW);
+  public static final TypedField<String> RESOURCE_NAME = FIELDS.text("resourceName", FILTER);
+  public static final TypedField<Boolean> IS_LATEST_VERSION =
+      FIELDS.flag("isLatestVersion", FILTER);
+  public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SHOW);
+  public static final TypedField<String> SCHEMA = FIELDS.text("schema", SHOW, DETAIL);
+
+  private FormFields() {}
+
+  /// In the order of their declaration, which is that of a hit's values.
+  public static List<Field> all() {
+    return FIELDS.toList();
+  }
+}

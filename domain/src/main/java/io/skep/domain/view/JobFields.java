@@ -1,0 +1,57 @@
+package io.skep.domain.view;
+
+import static io.skep.domain.search.Use.FILTER;
+import static io.skep.domain.search.Use.SHOW;
+import static io.skep.domain.search.Use.SORT;
+
+import io.skep.domain.search.Field;
+import java.util.List;
+
+/// The fields of [io.skep.domain.search.Entity#JOB].
+public final class JobFields {
+  private static final FieldList FIELDS = new FieldList();
+
+  public static final TypedField<Long> JOB_KEY = FIELDS.key("jobKey", FILTER, SORT, SHOW);
+  public static final TypedField<String> TYPE = FIELDS.text("type", FILTER, SORT, SHOW);
+  public static final TypedField<String> WORKER = FIELDS.text("worker", FILTER, SORT, SHOW);
+  public static final ChoiceField<JobState> STATE =
+      FIELDS.choice("state", JobState.class, FILTER, SORT, SHOW);
+  public static final ChoiceField<ApiJobKind> KIND =
+      FIELDS.choice("kind", ApiJobKind.class, FILTER, SORT, SHOW);
+  public static final ChoiceField<JobListenerEventType> LISTENER_EVENT_TYPE =
+      FIELDS.choice("listenerEventType", JobListenerEventType.class, FILTER, SORT, SHOW);
+  public static final TypedField<Long> RETRIES = FIELDS.integer("retries", FILTER, SORT, SHOW);
+  public static final TypedField<Long> DEADLINE = FIELDS.date("deadline", FILTER, SORT, SHOW);
+  public static final TypedField<Long> END_TIME = FIELDS.date("endTime", FILTER, SORT, SHOW);
+  public static final TypedField<Long> CREATION_TIME = FIELDS.date("creationTime", FILTER, SHOW);
+  public static final TypedField<Long> LAST_UPDATE_TIME =
+      FIELDS.date("lastUpdateTime", FILTER, SHOW);
+  public static final TypedField<String> ERROR_CODE = FIELDS.text("errorCode", FILTER, SORT, SHOW);
+  public static final TypedField<String> ERROR_MESSAGE =
+      FIELDS.text("errorMessage", FILTER, SORT, SHOW);
+  public static final TypedField<Boolean> HAS_FAILED_WITH_RETRIES_LEFT =
+      FIELDS.flag("hasFailedWithRetriesLeft", FILTER, SORT, SHOW);
+  public static final TypedField<Boolean> IS_DENIED = FIELDS.flag("isDenied", FILTER, SORT, SHOW);
+  public static final TypedField<String> DENIED_REASON =
+      FIELDS.text("deniedReason", FILTER, SORT, SHOW);
+  public static final TypedField<String> CUSTOM_HEADERS = FIELDS.json("customHeaders", SHOW);
+  public static final TypedField<String> ELEMENT_ID = FIELDS.text("elementId", FILTER, SORT, SHOW);
+  public static final TypedField<Long> ELEMENT_INSTANCE_KEY =
+      FIELDS.key("elementInstanceKey", FILTER, SORT, SHOW);
+  public static final TypedField<String> PROCESS_DEFINITION_ID =
+      FIELDS.text("processDefinitionId", FILTER, SORT, SHOW);
+  public static final TypedField<Long> PROCESS_DEFINITION_KEY =
+      FIELDS.key("processDefinitionKey", FILTER, SORT, SHOW);
+  public static final TypedField<Long> PROCESS_INSTANCE_KEY =
+      FIELDS.key("processInstanceKey", FILTER, SORT, SHOW);
+  public static final TypedField<Long> ROOT_PROCESS_INSTANCE_KEY =
+      FIELDS.key("rootProcessInstanceKey", FILTER, SHOW);
+  public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
+
+  private JobFields() {}
+
+  /// In the order of their declaration, which is that of a hit's values.
+  public static List<Field> all() {
+    return FIELDS.toList();
+  }
+}

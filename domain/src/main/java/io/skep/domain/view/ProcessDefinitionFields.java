@@ -1,0 +1,41 @@
+package io.skep.domain.view;
+
+import static io.skep.domain.search.Use.DETAIL;
+import static io.skep.domain.search.Use.FILTER;
+import static io.skep.domain.search.Use.SHOW;
+import static io.skep.domain.search.Use.SORT;
+
+import io.skep.domain.search.Field;
+import java.util.List;
+
+/// The fields of [io.skep.domain.search.Entity#PROCESS_DEFINITION].
+public final class ProcessDefinitionFields {
+  private static final FieldList FIELDS = new FieldList();
+
+  public static final TypedField<Long> PROCESS_DEFINITION_KEY =
+      FIELDS.key("processDefinitionKey", FILTER, SORT, SHOW);
+  public static final TypedField<String> PROCESS_DEFINITION_ID =
+      FIELDS.text("processDefinitionId", FILTER, SORT, SHOW);
+  public static final TypedField<String> NAME = FIELDS.text("name", FILTER, SORT, SHOW);
+  public static final TypedField<Long> VERSION = FIELDS.integer("version", FILTER, SORT, SHOW);
+  public static final TypedField<String> VERSION_TAG =
+      FIELDS.text("versionTag", FILTER, SORT, SHOW);
+  public static final TypedField<String> RESOURCE_NAME =
+      FIELDS.text("resourceName", FILTER, SORT, SHOW);
+  public static final TypedField<Boolean> HAS_START_FORM =
+      FIELDS.flag("hasStartForm", FILTER, SHOW);
+  public static final ChoiceField<ProcessDefinitionState> STATE =
+      FIELDS.choice("state", ProcessDefinitionState.class, FILTER, SHOW);
+  public static final TypedField<Boolean> IS_LATEST_VERSION =
+      FIELDS.flag("isLatestVersion", FILTER);
+  public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
+  public static final TypedField<String> START_FORM_ID = FIELDS.text("startFormId");
+  public static final TypedField<String> XML = FIELDS.text("xml", DETAIL);
+
+  private ProcessDefinitionFields() {}
+
+  /// In the order of their declaration, which is that of a hit's values.
+  public static List<Field> all() {
+    return FIELDS.toList();
+  }
+}

@@ -1,0 +1,49 @@
+package io.skep.domain.view;
+
+import static io.skep.domain.search.Use.FILTER;
+import static io.skep.domain.search.Use.SHOW;
+import static io.skep.domain.search.Use.SORT;
+
+import io.skep.domain.search.Field;
+import java.util.List;
+
+/// The fields of [io.skep.domain.search.Entity#PROCESS_INSTANCE].
+public final class ProcessInstanceFields {
+  private static final FieldList FIELDS = new FieldList();
+
+  public static final TypedField<Long> PROCESS_INSTANCE_KEY =
+      FIELDS.key("processInstanceKey", FILTER, SORT, SHOW);
+  public static final TypedField<String> PROCESS_DEFINITION_ID =
+      FIELDS.text("processDefinitionId", FILTER, SORT, SHOW);
+  public static final TypedField<String> PROCESS_DEFINITION_NAME =
+      FIELDS.text("processDefinitionName", FILTER, SORT, SHOW);
+  public static final TypedField<Long> PROCESS_DEFINITION_VERSION =
+      FIELDS.integer("processDefinitionVersion", FILTER, SORT, SHOW);
+  public static final TypedField<String> PROCESS_DEFINITION_VERSION_TAG =
+      FIELDS.text("processDefinitionVersionTag", FILTER, SORT, SHOW);
+  public static final TypedField<Long> PROCESS_DEFINITION_KEY =
+      FIELDS.key("processDefinitionKey", FILTER, SORT, SHOW);
+  public static final TypedField<Long> PARENT_PROCESS_INSTANCE_KEY =
+      FIELDS.key("parentProcessInstanceKey", FILTER, SORT, SHOW);
+  public static final TypedField<Long> PARENT_ELEMENT_INSTANCE_KEY =
+      FIELDS.key("parentElementInstanceKey", FILTER, SORT, SHOW);
+  public static final TypedField<Long> ROOT_PROCESS_INSTANCE_KEY =
+      FIELDS.key("rootProcessInstanceKey", FILTER, SHOW);
+  public static final TypedField<Long> START_DATE = FIELDS.date("startDate", FILTER, SORT, SHOW);
+  public static final TypedField<Long> END_DATE = FIELDS.date("endDate", FILTER, SORT, SHOW);
+  public static final ChoiceField<ProcessInstanceState> STATE =
+      FIELDS.choice("state", ProcessInstanceState.class, FILTER, SORT, SHOW);
+  public static final TypedField<Boolean> HAS_INCIDENT =
+      FIELDS.flag("hasIncident", FILTER, SORT, SHOW);
+  public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
+  public static final TypedField<String> BUSINESS_ID =
+      FIELDS.text("businessId", FILTER, SORT, SHOW);
+  public static final TypedField<List<String>> TAGS = FIELDS.texts("tags", FILTER, SHOW);
+
+  private ProcessInstanceFields() {}
+
+  /// In the order of their declaration, which is that of a hit's values.
+  public static List<Field> all() {
+    return FIELDS.toList();
+  }
+}

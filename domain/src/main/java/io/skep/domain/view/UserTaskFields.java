@@ -1,0 +1,58 @@
+package io.skep.domain.view;
+
+import static io.skep.domain.search.Use.FILTER;
+import static io.skep.domain.search.Use.SHOW;
+import static io.skep.domain.search.Use.SORT;
+
+import io.skep.domain.search.Field;
+import java.util.List;
+
+/// The fields of [io.skep.domain.search.Entity#USER_TASK].
+public final class UserTaskFields {
+  private static final FieldList FIELDS = new FieldList();
+
+  public static final TypedField<Long> USER_TASK_KEY = FIELDS.key("userTaskKey", FILTER, SHOW);
+  public static final TypedField<String> NAME = FIELDS.text("name", FILTER, SORT, SHOW);
+  public static final ChoiceField<UserTaskState> STATE =
+      FIELDS.choice("state", UserTaskState.class, FILTER, SHOW);
+  public static final TypedField<String> ASSIGNEE = FIELDS.text("assignee", FILTER, SHOW);
+  public static final TypedField<List<String>> CANDIDATE_GROUPS =
+      FIELDS.texts("candidateGroups", "candidateGroup", FILTER, SHOW);
+  public static final TypedField<List<String>> CANDIDATE_USERS =
+      FIELDS.texts("candidateUsers", "candidateUser", FILTER, SHOW);
+  public static final TypedField<Long> PRIORITY = FIELDS.integer("priority", FILTER, SORT, SHOW);
+  public static final TypedField<Long> CREATION_DATE =
+      FIELDS.date("creationDate", FILTER, SORT, SHOW);
+  public static final TypedField<Long> COMPLETION_DATE =
+      FIELDS.date("completionDate", FILTER, SORT, SHOW);
+  public static final TypedField<Long> FOLLOW_UP_DATE =
+      FIELDS.date("followUpDate", FILTER, SORT, SHOW);
+  public static final TypedField<Long> DUE_DATE = FIELDS.date("dueDate", FILTER, SORT, SHOW);
+  public static final TypedField<String> EXTERNAL_FORM_REFERENCE =
+      FIELDS.text("externalFormReference", SHOW);
+  public static final TypedField<Long> FORM_KEY = FIELDS.key("formKey", SHOW);
+  public static final TypedField<String> CUSTOM_HEADERS = FIELDS.json("customHeaders", SHOW);
+  public static final TypedField<String> ELEMENT_ID = FIELDS.text("elementId", FILTER, SHOW);
+  public static final TypedField<Long> ELEMENT_INSTANCE_KEY =
+      FIELDS.key("elementInstanceKey", FILTER, SHOW);
+  public static final TypedField<String> PROCESS_NAME = FIELDS.text("processName", SHOW);
+  public static final TypedField<String> PROCESS_DEFINITION_ID =
+      FIELDS.text("processDefinitionId", FILTER, SHOW);
+  public static final TypedField<Long> PROCESS_DEFINITION_VERSION =
+      FIELDS.integer("processDefinitionVersion", SHOW);
+  public static final TypedField<Long> PROCESS_DEFINITION_KEY =
+      FIELDS.key("processDefinitionKey", FILTER, SHOW);
+  public static final TypedField<Long> PROCESS_INSTANCE_KEY =
+      FIELDS.key("processInstanceKey", FILTER, SHOW);
+  public static final TypedField<Long> ROOT_PROCESS_INSTANCE_KEY =
+      FIELDS.key("rootProcessInstanceKey", FILTER, SHOW);
+  public static final TypedField<List<String>> TAGS = FIELDS.texts("tags", FILTER, SHOW);
+  public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SHOW);
+
+  private UserTaskFields() {}
+
+  /// In the order of their declaration, which is that of a hit's values.
+  public static List<Field> all() {
+    return FIELDS.toList();
+  }
+}

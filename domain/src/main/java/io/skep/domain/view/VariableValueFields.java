@@ -1,0 +1,35 @@
+package io.skep.domain.view;
+
+import static io.skep.domain.search.Use.CUT;
+import static io.skep.domain.search.Use.FILTER;
+import static io.skep.domain.search.Use.SHOW;
+import static io.skep.domain.search.Use.SORT;
+
+import io.skep.domain.search.Field;
+import java.util.List;
+
+/// The fields of [io.skep.domain.search.Entity#VARIABLE_VALUE].
+public final class VariableValueFields {
+  private static final FieldList FIELDS = new FieldList();
+
+  public static final TypedField<Long> VARIABLE_VALUE_KEY =
+      FIELDS.key("variableValueKey", FILTER, SORT, SHOW);
+  public static final TypedField<Long> VARIABLE_KEY = FIELDS.key("variableKey", FILTER, SORT, SHOW);
+  public static final TypedField<String> VALUE = FIELDS.text("value", FILTER, SHOW, CUT);
+  public static final TypedField<Boolean> IS_TRUNCATED = FIELDS.flag("isTruncated", FILTER, SHOW);
+  public static final TypedField<Long> REPLACED_DATE =
+      FIELDS.date("replacedDate", FILTER, SORT, SHOW);
+  public static final TypedField<String> ELEMENT_ID = FIELDS.text("elementId", FILTER, SORT, SHOW);
+  public static final TypedField<Long> PROCESS_INSTANCE_KEY =
+      FIELDS.key("processInstanceKey", FILTER, SORT, SHOW);
+  public static final TypedField<Long> ROOT_PROCESS_INSTANCE_KEY =
+      FIELDS.key("rootProcessInstanceKey", FILTER, SHOW);
+  public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
+
+  private VariableValueFields() {}
+
+  /// In the order of their declaration, which is that of a hit's values.
+  public static List<Field> all() {
+    return FIELDS.toList();
+  }
+}

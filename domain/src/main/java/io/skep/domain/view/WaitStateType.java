@@ -1,0 +1,22 @@
+package io.skep.domain.view;
+
+/// What an active element waits for.
+public enum WaitStateType implements Choice {
+  JOB(0),
+  USER_TASK(1),
+  MESSAGE(2),
+  TIMER(3),
+  SIGNAL(4),
+  CONDITION(5);
+
+  private final int number;
+
+  WaitStateType(int number) {
+    this.number = number;
+  }
+
+  @Override
+  public int number() {
+    return number;
+  }
+}
