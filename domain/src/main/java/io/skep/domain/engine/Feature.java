@@ -3,8 +3,8 @@ package io.skep.domain.engine;
 /// A change of what commands do, with the logic version that brought it. A log entry is run by the
 /// rules of its own version, so the code for both ways stays, and deciders ask [Turn#has].
 public enum Feature {
-  /// The built-in functions that the engine adds to FEEL take the arguments that Zeebe's take.
-  BOUNDED_BUILT_INS(2),
+  /// `exp` and `log` give what the FEEL library gives.
+  LIBRARY_EXP_AND_LOG(2),
 
   /// Jobs of execution listeners have the listener's headers.
   LISTENER_HEADERS(2),

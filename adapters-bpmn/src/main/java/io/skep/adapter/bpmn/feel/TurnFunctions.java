@@ -49,7 +49,7 @@ final class TurnFunctions implements FunctionProvider {
       case "uuid" ->
           EngineFunctions.only(EngineFunctions.function(_ -> new ValString(uuid().toString())));
       default ->
-          context.has(Feature.BOUNDED_BUILT_INS)
+          context.has(Feature.LIBRARY_EXP_AND_LOG)
               ? BuiltIns.named(name)
               : BuiltIns.formerlyNamed(name);
     };
