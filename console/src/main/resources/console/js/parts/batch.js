@@ -18,8 +18,7 @@ const TAKEN = {
 };
 
 /**
- * Those of a selection for which more holds. Commands for many ignore a `state` at the top of their filter, but not one
- * in `$or`; and what stands there is overwritten by nothing beside it.
+ * Those of a selection for which more holds. Both may name the same property, so the selection stands in `$or`.
  * @param {object} selection @param {object} [more]
  */
 export const within = (selection, more = {}) => ({ ...more, $or: [selection] });

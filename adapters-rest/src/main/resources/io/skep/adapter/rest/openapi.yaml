@@ -1050,7 +1050,7 @@ paths:
             schema:
               type: object
               properties:
-                filter: {type: object, additionalProperties: true, description: "As in the search of process instances"}
+                filter: {type: object, additionalProperties: true, description: "As in the search of process instances. A property that names no value, such as an empty $in, is refused"}
       responses:
         '200':
           description: What came of it.
@@ -1076,7 +1076,7 @@ paths:
             schema:
               type: object
               properties:
-                filter: {type: object, additionalProperties: true, description: "As in the search of process instances"}
+                filter: {type: object, additionalProperties: true, description: "As in the search of process instances. A property that names no value, such as an empty $in, is refused"}
       responses:
         '200':
           description: What came of it.
@@ -1102,7 +1102,7 @@ paths:
             schema:
               type: object
               properties:
-                filter: {type: object, additionalProperties: true, description: "As in the search of process instances"}
+                filter: {type: object, additionalProperties: true, description: "As in the search of process instances. A property that names no value, such as an empty $in, is refused"}
       responses:
         '200':
           description: What came of it.
@@ -1128,7 +1128,7 @@ paths:
             schema:
               type: object
               properties:
-                filter: {type: object, additionalProperties: true, description: "As in the search of process instances"}
+                filter: {type: object, additionalProperties: true, description: "As in the search of process instances. A property that names no value, such as an empty $in, is refused"}
       responses:
         '200':
           description: What came of it.
@@ -1154,7 +1154,7 @@ paths:
             schema:
               type: object
               properties:
-                filter: {type: object, additionalProperties: true, description: "As in the search of process instances"}
+                filter: {type: object, additionalProperties: true, description: "As in the search of process instances. A property that names no value, such as an empty $in, is refused"}
       responses:
         '200':
           description: What came of it.
@@ -1181,7 +1181,7 @@ paths:
               type: object
               required: [migrationPlan]
               properties:
-                filter: {type: object, additionalProperties: true, description: "As in the search of process instances"}
+                filter: {type: object, additionalProperties: true, description: "As in the search of process instances. A property that names no value, such as an empty $in, is refused"}
                 migrationPlan: {type: object, additionalProperties: true, description: "With targetProcessDefinitionKey and mappingInstructions"}
       responses:
         '200':
@@ -1209,7 +1209,7 @@ paths:
               type: object
               required: [moveInstructions]
               properties:
-                filter: {type: object, additionalProperties: true, description: "As in the search of process instances"}
+                filter: {type: object, additionalProperties: true, description: "As in the search of process instances. A property that names no value, such as an empty $in, is refused"}
                 moveInstructions: {type: array, items: {$ref: '#/components/schemas/Mapping'}}
       responses:
         '200':

@@ -1,7 +1,6 @@
 package io.skep.adapter.rest.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
@@ -18,7 +17,6 @@ import io.skep.domain.search.Operator;
 import io.skep.port.in.Batches;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -72,7 +70,7 @@ final class BatchRoutes implements RouteTable.Source {
 
   private CompletionStage<Response> cancel(Request request) {
     // What they have called ends with them.
-    Condition filter = filter(request, "");
+    Condition filter = filter(request);
     return toInstances(
         request,
         BatchWork.of(BatchType.CANCEL_PROCESS_INSTANCE),
@@ -83,21 +81,21 @@ final class BatchRoutes implements RouteTable.Source {
     return toInstances(
         request,
         BatchWork.of(BatchType.SUSPEND_PROCESS_INSTANCE),
-        Condition.all(Condition.equal(INSTANCE, "state", "ACTIVE"), filter(request, "")));
+        Condition.all(Condition.equal(INSTANCE, "state", "ACTIVE"), filter(request)));
   }
 
   private CompletionStage<Response> resume(Request request) {
     return toInstances(
         request,
         BatchWork.of(BatchType.RESUME_PROCESS_INSTANCE),
-        Condition.all(Condition.equal(INSTANCE, "state", "SUSPENDED"), filter(request, "")));
+        Condition.all(Condition.equal(INSTANCE, "state", "SUSPENDED"), filter(request)));
   }
 
   private CompletionStage<Response> delete(Request request) {
     return toInstances(
         request,
         BatchWork.of(BatchType.DELETE_PROCESS_INSTANCE),
-        Condition.all(ENDED, filter(request, "")));
+        Condition.all(ENDED, filter(request)));
   }
 
   private CompletionStage<Response> migrate(Request request) {
@@ -135,7 +133,7 @@ final class BatchRoutes implements RouteTable.Source {
   }
 
   private CompletionStage<Response> resolve(Request request) {
-    Condition instances = Condition.all(Lookup.RUNNING, filter(request, ""));
+    Condition instances = Condition.all(Lookup.RUNNING, filter(request));
     return toIncidents(
         request,
         new Condition.Related(
@@ -144,6 +142,9 @@ final class BatchRoutes implements RouteTable.Source {
 
   private CompletionStage<Response> resolveOfOne(Request request) {
     long key = request.key("key");
+    JsonNode body = ReadCall.body(request);
+    if (body != null && !body.isNull())
+      SearchReader.checkNames(body, Set.of("operationReference"), "");
     Lookup lookup = lookups.of(request);
     return lookup
         .one(INSTANCE, "process instance", key)
@@ -170,19 +171,8 @@ final class BatchRoutes implements RouteTable.Source {
 
   // ---- the request
 
-  /// What the filter says but for the state, which follows from what is to be done.
-  ///
-  /// @param other a further property that the body has
-  private static Condition filter(Request request, String other) {
-    JsonNode body = ReadCall.body(request);
-    if (body == null || !body.path("filter").isObject())
-      throw Problem.invalid("No filter provided");
-    var known = new HashSet<>(Set.of("filter", "operationReference"));
-    if (!other.isEmpty()) known.add(other);
-    SearchReader.checkNames(body, known, "");
-    ObjectNode filter = ((ObjectNode) body.get("filter")).deepCopy();
-    filter.remove("state");
-    return new FilterReader(INSTANCE).read(filter, "filter");
+  private static Condition filter(Request request, String... others) {
+    return FilterReader.selection(INSTANCE, ReadCall.body(request), others);
   }
 
   private static JsonNode needed(JsonNode object, String name) {

@@ -83,15 +83,11 @@ final class DeletionRoutes implements RouteTable.Source {
   }
 
   private CompletionStage<Response> deleteDecisions(Request request) {
-    JsonNode body = ReadCall.body(request);
-    if (body == null || !body.path("filter").isObject())
-      throw Problem.invalid("No filter provided");
-    refuseAllBut(Set.of("filter", REFERENCE), body);
     return start.run(
         request,
         BatchWork.of(BatchType.DELETE_DECISION_INSTANCE),
         DECISION,
-        new FilterReader(DECISION).read(body.get("filter"), "filter"),
+        FilterReader.selection(DECISION, ReadCall.body(request)),
         INSTANCE_OF_DECISION);
   }
 

@@ -1,14 +1,19 @@
 package io.skep.adapter.rest.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.search.RelatedFilter.Relation;
 import io.skep.domain.search.Condition;
+import io.skep.domain.search.ConditionCheck;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Field;
+import io.skep.domain.search.Hit;
 import io.skep.domain.search.Use;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +24,36 @@ final class FilterReader {
   /// Those whose values are JSON as text.
   private static final Set<Entity> VARIABLES = EnumSet.of(Entity.VARIABLE, Entity.CLUSTER_VARIABLE);
 
+  private static final Hit ABSENT_VARIABLE =
+      new Hit(0, Collections.nCopies(Entity.VARIABLE.fields().size(), null));
+
   private final Entity entity;
 
+  /// Whether what the filter finds is going to be changed.
+  private final boolean isSelection;
+
   FilterReader(Entity entity) {
+    this(entity, false);
+  }
+
+  private FilterReader(Entity entity, boolean isSelection) {
     this.entity = entity;
+    this.isSelection = isSelection;
+  }
+
+  /// The filter of a call that changes what it finds. It means the same as in a search, but what is
+  /// empty where a value belongs is refused.
+  ///
+  /// @param body of the call, `null` if there is none
+  /// @param others the properties of the body beside `filter` and `operationReference`
+  /// @throws Problem if there is no such filter, or the body has an unknown property
+  static Condition selection(Entity entity, JsonNode body, String... others) {
+    if (body == null || !body.path("filter").isObject())
+      throw Problem.invalid("No filter provided");
+    var known = new HashSet<>(List.of("filter", "operationReference"));
+    known.addAll(List.of(others));
+    SearchReader.checkNames(body, known, "");
+    return new FilterReader(entity, true).read(body.get("filter"), "filter");
   }
 
   /// @param at the filter's own property, for errors
@@ -32,7 +63,7 @@ final class FilterReader {
   }
 
   private Condition read(JsonNode filter, String at, boolean isOutermost) {
-    if (filter.isNull() || filter.isMissingNode()) return Condition.ALWAYS;
+    if (!isSelection && (filter.isNull() || filter.isMissingNode())) return Condition.ALWAYS;
     if (!filter.isObject()) throw Unreadable.property(at, "an object", filter);
     if (filter.has("batchOperationId") && filter.has("batchOperationKey")) {
       throw Problem.invalid(
@@ -46,7 +77,7 @@ final class FilterReader {
       String here = at + "." + name;
       RelatedFilter other = RelatedFilter.find(entity, name);
       if (other != null) {
-        Condition said = new ComparisonReader(other.theirs(), false).read(each.getValue(), here);
+        Condition said = compare(other.theirs(), false, each.getValue(), here);
         if (!said.equals(Condition.ALWAYS))
           related.computeIfAbsent(other.relation(), _ -> new ArrayList<>()).add(said);
       } else if (isOutermost && name.equals("$or") && entity == Entity.PROCESS_INSTANCE) {
@@ -57,7 +88,26 @@ final class FilterReader {
     }
     related.forEach((relation, said) -> conditions.add(relation.to(entity, said)));
     conditions.removeIf(Condition.ALWAYS::equals);
+    if (isSelection) refuseLoneEmptyList(filter, at);
     return conditions.isEmpty() ? Condition.ALWAYS : new Condition.All(conditions);
+  }
+
+  /// The Java client sends `tags`, `variables` and `$or` empty with every filter, so an empty list
+  /// beside other properties is no mistake. A filter that is nothing but one empty list is.
+  private static void refuseLoneEmptyList(JsonNode filter, String at) {
+    if (filter.size() != 1) return;
+    Map.Entry<String, JsonNode> only = filter.properties().iterator().next();
+    if (!only.getValue().isArray() || !only.getValue().isEmpty()) return;
+    throw Problem.invalid(
+        "Expected %s.%s to have at least one entry, but it is empty, which would select everything: give an entry, or leave the property out"
+            .formatted(at, only.getKey()));
+  }
+
+  private Condition compare(Field field, boolean isVariable, JsonNode said, String at) {
+    var reader = new ComparisonReader(field, isVariable);
+    Condition condition = reader.read(said, at);
+    if (isSelection) reader.refuseEmpty(said, at);
+    return condition;
   }
 
   private Condition anyOf(JsonNode filters, String at) {
@@ -92,7 +142,7 @@ final class FilterReader {
     for (Field field : entity.fields()) {
       if (field.askedAs().equals(name) && field.is(Use.FILTER)) {
         boolean isVariable = VARIABLES.contains(entity) && name.equals("value");
-        return new ComparisonReader(field, isVariable).read(said, at);
+        return compare(field, isVariable, said, at);
       }
     }
     throw Unreadable.because(at, "there is no such property among the filters of " + entity.path());
@@ -111,7 +161,7 @@ final class FilterReader {
     return ValueReader.flag(said, at) ? failed : new Condition.Unrelated(failed);
   }
 
-  /// Each of these has to be there: a name, and perhaps what its value is compared with.
+  /// Each of these has to hold: a name, and perhaps what its value is compared with.
   private Condition variables(JsonNode said, String at, String theirs, String ours) {
     if (said.isNull()) return Condition.ALWAYS;
     if (!said.isArray())
@@ -119,26 +169,26 @@ final class FilterReader {
     var relation = new Relation(Entity.VARIABLE, theirs, ours, Condition.ALWAYS);
     List<Condition> all = new ArrayList<>();
     for (int i = 0; i < said.size(); i++)
-      all.add(relation.to(entity, variable(said.get(i), "%s[%d]".formatted(at, i))));
+      all.add(variable(relation, said.get(i), "%s[%d]".formatted(at, i)));
     return new Condition.All(all);
   }
 
-  private static List<Condition> variable(JsonNode said, String at) {
+  private Condition variable(Relation relation, JsonNode said, String at) {
     if (!said.isObject() || !said.path("name").isTextual())
       throw Unreadable.property(at, "an object with a name", said);
-    List<Condition> conditions = new ArrayList<>();
     for (var each : said.properties()) {
-      String here = at + "." + each.getKey();
-      switch (each.getKey()) {
-        case "name" ->
-            conditions.add(Condition.equal(Entity.VARIABLE, "name", each.getValue().textValue()));
-        case "value" ->
-            conditions.add(
-                new ComparisonReader(Entity.VARIABLE.field("value"), true)
-                    .read(each.getValue(), here));
-        default -> throw Unreadable.property(here, "a name and a value", each.getValue());
-      }
+      if (!each.getKey().equals("name") && !each.getKey().equals("value"))
+        throw Unreadable.property(at + "." + each.getKey(), "a name and a value", each.getValue());
     }
-    return conditions;
+    Condition name = Condition.equal(Entity.VARIABLE, "name", said.get("name").textValue());
+    if (!said.has("value")) return relation.to(entity, List.of(name));
+    JsonNode value = said.get("value");
+    Condition compared = compare(Entity.VARIABLE.field("value"), true, value, at + ".value");
+    if (!value.path("$exists").equals(BooleanNode.FALSE))
+      return relation.to(entity, List.of(name, compared));
+    // As with any field that has no value, negations hold beside it and other operators do not.
+    return new ConditionCheck(_ -> List.of()).holds(compared, ABSENT_VARIABLE)
+        ? new Condition.Unrelated(relation.to(entity, List.of(name)))
+        : new Condition.Any(List.of());
   }
 }

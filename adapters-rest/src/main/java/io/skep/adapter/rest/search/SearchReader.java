@@ -19,6 +19,9 @@ import java.util.stream.Collectors;
 
 /// Takes the body of a search: filter, sort and page, all of which may be missing.
 public final class SearchReader {
+  /// More than any entity has to sort by.
+  private static final int MAX_ORDERS = 32;
+
   private SearchReader() {}
 
   /// The search that a body asks for.
@@ -78,6 +81,11 @@ public final class SearchReader {
     if (sort.isNull() || sort.isMissingNode()) return List.of();
     if (!sort.isArray())
       throw Unreadable.property("sort", "an array of {\"field\":..,\"order\":..}", sort);
+    if (sort.size() > MAX_ORDERS) {
+      throw Unreadable.because(
+          "sort",
+          "expected at most %d fields, but there are %d".formatted(MAX_ORDERS, sort.size()));
+    }
     List<Order> orders = new ArrayList<>();
     for (int i = 0; i < sort.size(); i++) orders.add(order(fields, sort.get(i), i));
     return List.copyOf(orders);

@@ -21,6 +21,7 @@ import io.skep.port.out.MemoryHistory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ final class Asked {
   final MemoryHistory history = new MemoryHistory();
   final RouteTable table = new RouteTable();
   final Lookups lookups = new Lookups(new OfMemory(history));
+  final List<RecordedBatches.Begun> batches = new ArrayList<>();
   private TenantScope tenants = TenantScope.OFF;
 
   Asked() {
@@ -43,6 +45,8 @@ final class Asked {
             new DefinitionRoutes(lookups),
             new InstanceParts(lookups),
             new TaskRoutes(lookups),
+            new BatchRoutes(lookups, new RecordedBatches(batches)),
+            new DeletionRoutes(lookups, new RecordedBatches(batches)),
             new ElementCounts(lookups),
             new DefinitionCounts(lookups),
             new IncidentCounts(lookups),
@@ -88,6 +92,7 @@ final class Asked {
       if (at >= 0) {
         String end = route.path().substring(at + 5);
         if (!path.startsWith(route.path().substring(0, at)) || !path.endsWith(end)) continue;
+        if (at > path.length() - end.length()) continue;
         String key = path.substring(at, path.length() - end.length());
         if (key.isEmpty() || key.contains("/")) continue;
         parameters = Map.of("key", key);

@@ -190,4 +190,14 @@ class SearchReaderTest {
     assertThrows(
         Problem.class, () -> found("{'filter':{'batchOperationId':'3','batchOperationKey':'3'}}"));
   }
+
+  @Test
+  void shouldRefuseASortByThousandsOfFields() {
+    String body = "{'sort':[%s{'field':'state'}]}".formatted("{'field':'state'},".repeat(3_000));
+
+    var refused = assertThrows(Problem.class, () -> new Asked().json("POST /v2/jobs/search", body));
+
+    assertEquals(400, refused.status());
+    assertTrue(refused.detail().contains("at most 32 fields"), refused.detail());
+  }
 }

@@ -1,0 +1,27 @@
+package io.skep.adapter.rest.search;
+
+import io.skep.domain.engine.batch.BatchItem;
+import io.skep.domain.engine.batch.BatchStatus;
+import io.skep.domain.engine.batch.BatchWork;
+import io.skep.port.in.Batches;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/// Notes the batches that are begun, and gives each the key 7.
+record RecordedBatches(List<Begun> begun) implements Batches {
+  record Begun(BatchWork work, List<BatchItem> items) {}
+
+  @Override
+  public CompletionStage<Long> create(
+      BatchWork work, List<BatchItem> items, List<String> tenantIds, String username) {
+    begun.add(new Begun(work, items));
+    return CompletableFuture.completedFuture(7L);
+  }
+
+  @Override
+  public CompletionStage<Void> change(
+      long batchKey, BatchStatus status, List<String> tenantIds, String username) {
+    throw new UnsupportedOperationException();
+  }
+}
