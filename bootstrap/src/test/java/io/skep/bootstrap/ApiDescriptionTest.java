@@ -68,6 +68,7 @@ class ApiDescriptionTest {
                       method.toString().toUpperCase(java.util.Locale.ROOT),
                       path.toString(),
                       null,
+                      null,
                       true)));
       }
     }

@@ -27,7 +27,7 @@ class RouteRolesTest {
       ADMINISTER POST /v2/users/search
       ADMINISTER PUT /v2/clock
       ADMINISTER PUT /v2/global-task-listeners/{}
-      LOOK GET /v2/authentication/me
+      IDENTIFIED GET /v2/authentication/me
       LOOK GET /v2/batch-operations/{}
       LOOK GET /v2/changes
       LOOK GET /v2/cluster-variables/global/{}
@@ -37,7 +37,6 @@ class RouteRolesTest {
       LOOK GET /v2/decision-instances/{}
       LOOK GET /v2/decision-requirements/{}
       LOOK GET /v2/decision-requirements/{}/xml
-      LOOK GET /v2/documents/{}
       LOOK GET /v2/element-instances/{}
       LOOK GET /v2/global-task-listeners/{}
       LOOK GET /v2/incidents/{}
@@ -91,6 +90,10 @@ class RouteRolesTest {
       LOOK POST /v2/user-tasks/{}/variables/search
       LOOK POST /v2/variable-values/search
       LOOK POST /v2/variables/search
+      LOOK_OR_WORK GET /v2/documents/{}
+      OPEN GET /v2/license
+      OPEN GET /v2/status
+      OPEN GET /v2/topology
       OPERATE DELETE /v2/cluster-variables/global/{}
       OPERATE DELETE /v2/cluster-variables/tenants/{}/{}
       OPERATE POST /v2/batch-operations/{}/cancellation
@@ -141,9 +144,6 @@ class RouteRolesTest {
       WORK POST /v2/user-tasks/{}/assignment
       WORK POST /v2/user-tasks/{}/completion
       WORK PUT /v2/element-instances/{}/variables
-      null GET /v2/license
-      null GET /v2/status
-      null GET /v2/topology
       """;
 
   @TempDir Path directory;
@@ -163,7 +163,7 @@ class RouteRolesTest {
                 route ->
                     "%s %s %s\n"
                         .formatted(
-                            route.role(),
+                            route.permission(),
                             route.method(),
                             route.path().replaceAll("\\{\\w+}", "{}")))
             .sorted()

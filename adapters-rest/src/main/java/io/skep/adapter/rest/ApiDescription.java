@@ -4,6 +4,7 @@ import static io.skep.adapter.rest.http.Handler.now;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dagger.Lazy;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.http.RouteTable.Route;
@@ -90,9 +91,11 @@ public final class ApiDescription implements RouteTable.Source {
 
   @Override
   public void addTo(RouteTable table) {
-    table.get(
-        "/openapi.yaml",
-        now(_ -> new Response(200, "application/yaml", of(routes.get()).getBytes(UTF_8))));
+    table
+        .requiring(Permission.OPEN)
+        .get(
+            "/openapi.yaml",
+            now(_ -> new Response(200, "application/yaml", of(routes.get()).getBytes(UTF_8))));
   }
 
   /// The document for what is in a table.

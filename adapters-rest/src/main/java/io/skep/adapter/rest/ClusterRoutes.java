@@ -3,6 +3,7 @@ package io.skep.adapter.rest;
 import static io.skep.adapter.rest.http.Handler.now;
 
 import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
@@ -30,7 +31,10 @@ final class ClusterRoutes implements RouteTable.Source {
 
   @Override
   public void addTo(RouteTable table) {
-    table.get("/v2/topology", now(this::topology)).get("/v2/status", now(this::status));
+    table
+        .requiring(Permission.OPEN)
+        .get("/v2/topology", now(this::topology))
+        .get("/v2/status", now(this::status));
   }
 
   private Response topology(Request request) {

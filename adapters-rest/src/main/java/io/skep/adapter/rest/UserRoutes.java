@@ -4,6 +4,7 @@ import static io.skep.adapter.rest.http.Handler.now;
 import static java.util.Locale.ROOT;
 
 import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.RouteTable;
@@ -24,7 +25,9 @@ final class UserRoutes implements RouteTable.Source {
   @Override
   public void addTo(RouteTable table) {
     table
+        .requiring(Permission.IDENTIFIED)
         .get("/v2/authentication/me", now(UserRoutes::me))
+        .requiring(Permission.OPEN)
         .get("/v2/license", now(UserRoutes::license));
   }
 

@@ -2,6 +2,7 @@ package io.skep.adapter.rest.command;
 
 import io.skep.adapter.rest.http.Client;
 import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
@@ -24,7 +25,10 @@ public final class ClockRoutes implements RouteTable.Source {
 
   @Override
   public void addTo(RouteTable table) {
-    table.put("/v2/clock", this::pin).post("/v2/clock/reset", this::reset);
+    table
+        .requiring(Permission.ADMINISTER)
+        .put("/v2/clock", this::pin)
+        .post("/v2/clock/reset", this::reset);
   }
 
   private void pin(Request request, Client client) {

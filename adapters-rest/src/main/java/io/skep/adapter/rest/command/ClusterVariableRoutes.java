@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.RouteTable;
@@ -34,6 +35,7 @@ public final class ClusterVariableRoutes implements RouteTable.Source {
   private void addTo(RouteTable table, String path, boolean ofTenant) {
     String one = path + "/{name}";
     table
+        .requiring(Permission.OPERATE)
         .post(path, create(ofTenant))
         .put(one, update(ofTenant))
         .delete(

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.skep.adapter.rest.http.Client;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
@@ -41,6 +42,7 @@ public final class DecisionRoutes implements RouteTable.Source {
   @Override
   public void addTo(RouteTable table) {
     table
+        .requiring(Permission.WORK)
         .post(
             "/v2/decision-definitions/evaluation",
             CommandCall.of(

@@ -2,6 +2,7 @@ package io.skep.adapter.rest.command;
 
 import io.skep.adapter.rest.http.JsonWriter;
 import io.skep.adapter.rest.http.Part;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
@@ -37,6 +38,7 @@ public final class DeploymentRoutes implements RouteTable.Source {
   @Override
   public void addTo(RouteTable table) {
     table
+        .requiring(Permission.OPERATE)
         .post(
             "/v2/deployments",
             CommandCall.of(

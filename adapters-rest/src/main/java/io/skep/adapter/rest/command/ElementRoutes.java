@@ -1,6 +1,7 @@
 package io.skep.adapter.rest.command;
 
 import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.engine.Command;
@@ -24,12 +25,14 @@ public final class ElementRoutes implements RouteTable.Source {
   @Override
   public void addTo(RouteTable table) {
     table
+        .requiring(Permission.WORK)
         .put(
             "/v2/element-instances/{elementInstanceKey}/variables",
             CommandCall.done(commands, ElementRoutes::setVariables))
         .post(
             "/v2/element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation",
             CommandCall.done(commands, ElementRoutes::activate))
+        .requiring(Permission.OPERATE)
         .post(
             "/v2/incidents/{incidentKey}/resolution",
             CommandCall.done(

@@ -3,6 +3,7 @@ package io.skep.adapter.rest.command;
 import io.skep.adapter.rest.http.Client;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
@@ -36,6 +37,7 @@ public final class GlobalListenerRoutes implements RouteTable.Source {
   @Override
   public void addTo(RouteTable table) {
     table
+        .requiring(Permission.ADMINISTER)
         .post(
             ALL,
             CommandCall.of(
@@ -58,6 +60,7 @@ public final class GlobalListenerRoutes implements RouteTable.Source {
                 request -> new DeleteGlobalListener(request.parameter("id")),
                 GlobalListenersRead.class,
                 _ -> Response.done()))
+        .requiring(Permission.LOOK)
         .get(ONE, this::get)
         .post(ALL + "/search", this::search);
   }

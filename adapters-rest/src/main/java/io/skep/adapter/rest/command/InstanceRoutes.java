@@ -2,6 +2,7 @@ package io.skep.adapter.rest.command;
 
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
@@ -41,6 +42,7 @@ public final class InstanceRoutes implements RouteTable.Source {
   @Override
   public void addTo(RouteTable table) {
     table
+        .requiring(Permission.WORK)
         .post(
             "/v2/process-instances",
             CommandCall.of(
@@ -49,6 +51,7 @@ public final class InstanceRoutes implements RouteTable.Source {
                 request -> request.body().number("requestTimeout", 0),
                 Answer.class,
                 InstanceRoutes::created))
+        .requiring(Permission.OPERATE)
         .post(ONE + "modification", CommandCall.done(commands, Modifications::read))
         .post(ONE + "migration", CommandCall.done(commands, InstanceRoutes::migrate));
     add(table, "cancellation", CancelProcessInstance::new);
@@ -58,10 +61,12 @@ public final class InstanceRoutes implements RouteTable.Source {
 
   /// A call that says nothing but which instance it is about.
   private void add(RouteTable table, String call, LongFunction<Command> command) {
-    table.post(
-        ONE + call,
-        CommandCall.done(
-            commands, request -> References.of(request.body(), command.apply(key(request)))));
+    table
+        .requiring(Permission.OPERATE)
+        .post(
+            ONE + call,
+            CommandCall.done(
+                commands, request -> References.of(request.body(), command.apply(key(request)))));
   }
 
   static long key(Request request) {

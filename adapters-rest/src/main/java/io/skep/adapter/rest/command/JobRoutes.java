@@ -3,6 +3,7 @@ package io.skep.adapter.rest.command;
 import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.rest.http.Client;
 import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
@@ -43,6 +44,7 @@ public final class JobRoutes implements RouteTable.Source {
   @Override
   public void addTo(RouteTable table) {
     table
+        .requiring(Permission.WORK)
         .post("/v2/jobs/activation", this::activate)
         .post(JOB + "/completion", CommandCall.done(commands, JobRoutes::complete))
         .post(JOB + "/failure", CommandCall.done(commands, JobRoutes::fail))

@@ -3,6 +3,7 @@ package io.skep.adapter.rest.command;
 import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.RouteTable;
@@ -28,6 +29,7 @@ public final class MessageRoutes implements RouteTable.Source {
   @Override
   public void addTo(RouteTable table) {
     table
+        .requiring(Permission.WORK)
         .post("/v2/messages/publication", call(MessageRoutes::publish, "messageKey"))
         .post(
             "/v2/messages/correlation",

@@ -1,6 +1,7 @@
 package io.skep.adapter.rest.command;
 
 import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.engine.Command;
@@ -26,6 +27,7 @@ public final class UserTaskRoutes implements RouteTable.Source {
   @Override
   public void addTo(RouteTable table) {
     table
+        .requiring(Permission.WORK)
         .post(TASK + "/assignment", CommandCall.done(commands, UserTaskRoutes::assign))
         .delete(
             TASK + "/assignee",

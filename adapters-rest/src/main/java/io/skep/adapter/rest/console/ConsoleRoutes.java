@@ -2,6 +2,7 @@ package io.skep.adapter.rest.console;
 
 import static io.skep.adapter.rest.http.Handler.now;
 
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
@@ -48,6 +49,7 @@ public final class ConsoleRoutes implements RouteTable.Source {
   @Override
   public void addTo(RouteTable table) {
     table
+        .requiring(Permission.OPEN)
         .get("/", now(request -> file("index.html", request)))
         .get("/console/{file...}", now(request -> file(request.parameter("file"), request)))
         .get("/operate", now(_ -> Response.redirect("/#/")))

@@ -8,6 +8,7 @@ import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.JsonWriter;
 import io.skep.adapter.rest.http.Part;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
@@ -54,12 +55,15 @@ public final class DocumentRoutes implements RouteTable.Source {
   public void addTo(RouteTable table) {
     String one = "/v2/documents/{documentId}";
     table
+        .requiring(Permission.WORK)
         .post("/v2/documents", handler(this::create))
         .post("/v2/documents/batch", handler(this::createMany))
-        .get(one, handler(this::content))
         .delete(one, handler(this::delete))
         .post(one + "/links", handler(this::link))
+        .requiring(Permission.LOOK_OR_WORK)
+        .get(one, handler(this::content))
         // The signature says that it may be read.
+        .requiring(Permission.OPEN)
         .get(LINKS + "{documentId}", handler(this::linked));
   }
 

@@ -3,15 +3,11 @@ package io.skep.adapter.rest.http;
 import io.skep.adapter.rest.http.RouteTable.Route;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
-import io.skep.port.in.Role;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 
 /// Has clients say who they are, and refuses what they may not do.
 final class Gate {
-  private static final String ME = "/v2/authentication/me";
-
   private final Access access;
 
   Gate(Access access) {
@@ -24,8 +20,8 @@ final class Gate {
   ///   no way to write a path leads past it
   void pass(
       Route route, String path, Request.Headers headers, Client client, Consumer<Caller> next) {
-    Role role = route.role();
-    if (role == null || access.isOpen()) {
+    Permission permission = route.permission();
+    if (permission == Permission.OPEN || access.isOpen()) {
       next.accept(Caller.ANYBODY);
       return;
     }
@@ -34,7 +30,7 @@ final class Gate {
         new Access.Listener() {
           @Override
           public void identified(Caller caller) {
-            if (route.path().equals(ME) || caller.may(role)) next.accept(caller);
+            if (permission.isGivenTo(caller)) next.accept(caller);
             else
               client.fail(
                   new Problem(
@@ -43,7 +39,7 @@ final class Gate {
                       "Expected '%s' to have the role %s for %s %s, but it has %s"
                           .formatted(
                               caller.name(),
-                              role.name().toLowerCase(Locale.ROOT),
+                              permission.roles(),
                               route.method(),
                               path,
                               caller.roles())));

@@ -1,6 +1,5 @@
 package io.skep.adapter.rest.http;
 
-import io.skep.port.in.Role;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,13 +22,8 @@ public final class RouteTable {
   ///
   /// @param method such as `GET`
   /// @param isBuilt whether it does more than to say that it is not there
-  public record Route(String method, String path, Handler handler, boolean isBuilt) {
-
-    /// What whoever calls it must be allowed to do; `null` if everybody may.
-    public Role role() {
-      return Rights.needed(method, path);
-    }
-  }
+  public record Route(
+      String method, String path, Permission permission, Handler handler, boolean isBuilt) {}
 
   /// A route and what stands in the path for its names.
   record Match(Route route, Map<String, String> parameters) {}
@@ -42,37 +36,61 @@ public final class RouteTable {
     Node rest;
   }
 
-  public RouteTable get(String path, Handler handler) {
-    return add(new Route("GET", path, handler, true));
+  /// The only way to add routes, so that none is without a permission.
+  public Routes requiring(Permission permission) {
+    return new Routes(permission);
   }
 
-  public RouteTable post(String path, Handler handler) {
-    return add(new Route("POST", path, handler, true));
+  /// Adds routes that need the same permission.
+  public final class Routes {
+    private final Permission permission;
+
+    private Routes(Permission permission) {
+      this.permission = permission;
+    }
+
+    /// For the routes that follow.
+    public Routes requiring(Permission other) {
+      return new Routes(other);
+    }
+
+    public Routes get(String path, Handler handler) {
+      return built("GET", path, handler);
+    }
+
+    public Routes post(String path, Handler handler) {
+      return built("POST", path, handler);
+    }
+
+    public Routes put(String path, Handler handler) {
+      return built("PUT", path, handler);
+    }
+
+    public Routes patch(String path, Handler handler) {
+      return built("PATCH", path, handler);
+    }
+
+    public Routes delete(String path, Handler handler) {
+      return built("DELETE", path, handler);
+    }
+
+    /// A call of the API that is not here: it says so by its name.
+    public Routes notBuilt(String method, String path) {
+      Handler handler =
+          (request, _) -> {
+            throw Problem.notBuilt(method, request.path());
+          };
+      add(new Route(method, path, permission, handler, false));
+      return this;
+    }
+
+    private Routes built(String method, String path, Handler handler) {
+      add(new Route(method, path, permission, handler, true));
+      return this;
+    }
   }
 
-  public RouteTable put(String path, Handler handler) {
-    return add(new Route("PUT", path, handler, true));
-  }
-
-  public RouteTable patch(String path, Handler handler) {
-    return add(new Route("PATCH", path, handler, true));
-  }
-
-  public RouteTable delete(String path, Handler handler) {
-    return add(new Route("DELETE", path, handler, true));
-  }
-
-  /// A call of the API that is not here: it says so by its name. What is added in earnest, before
-  /// or after, takes its place.
-  public RouteTable notBuilt(String method, String path) {
-    Handler handler =
-        (request, _) -> {
-          throw Problem.notBuilt(method, request.path());
-        };
-    return add(new Route(method, path, handler, false));
-  }
-
-  private RouteTable add(Route route) {
+  private void add(Route route) {
     Node node = root;
     for (String piece : pieces(route.path())) {
       if (piece.endsWith("...}")) {
@@ -85,19 +103,12 @@ public final class RouteTable {
         node = node.written.computeIfAbsent(piece, _ -> new Node());
       }
     }
-    Route other = node.byMethod.get(route.method());
-    if (other != null) {
-      if (other.isBuilt() && !route.isBuilt()) return this;
-      if (other.isBuilt()) {
-        throw new IllegalStateException(
-            "Expected one handler for %s %s, but there are two"
-                .formatted(route.method(), route.path()));
-      }
-      routes.remove(other);
+    if (node.byMethod.putIfAbsent(route.method(), route) != null) {
+      throw new IllegalStateException(
+          "Expected one handler for %s %s, but there are two"
+              .formatted(route.method(), route.path()));
     }
-    node.byMethod.put(route.method(), route);
     routes.add(route);
-    return this;
   }
 
   /// All of them.

@@ -1,6 +1,7 @@
 package io.skep.adapter.rest.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.RouteTable;
@@ -37,6 +38,7 @@ final class BatchReads implements RouteTable.Source {
   @Override
   public void addTo(RouteTable table) {
     table
+        .requiring(Permission.LOOK)
         .post("/v2/batch-operations/search", ReadCall.of(this::search))
         .get("/v2/batch-operations/{key}", ReadCall.of(this::get));
   }

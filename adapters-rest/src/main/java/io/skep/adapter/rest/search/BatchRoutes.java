@@ -1,6 +1,7 @@
 package io.skep.adapter.rest.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
@@ -47,6 +48,7 @@ final class BatchRoutes implements RouteTable.Source {
     String many = "/v2/process-instances/";
     String one = "/v2/batch-operations/{key}/";
     table
+        .requiring(Permission.OPERATE)
         .post(many + "cancellation", ReadCall.of(this::cancel))
         .post(many + "incident-resolution", ReadCall.of(this::resolve))
         .post(many + "{key}/incident-resolution", ReadCall.of(this::resolveOfOne))

@@ -1,6 +1,7 @@
 package io.skep.adapter.rest.search;
 
 import io.skep.adapter.rest.http.Client;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.port.in.Caller;
@@ -21,7 +22,7 @@ final class ChangeRoutes implements RouteTable.Source {
 
   @Override
   public void addTo(RouteTable table) {
-    table.get("/v2/changes", this::tell);
+    table.requiring(Permission.LOOK).get("/v2/changes", this::tell);
   }
 
   private void tell(Request request, Client client) {

@@ -1,6 +1,7 @@
 package io.skep.adapter.rest.search;
 
 import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.RouteTable;
@@ -25,6 +26,7 @@ final class ClusterVariableReads implements RouteTable.Source {
   public void addTo(RouteTable table) {
     String path = "/v2/cluster-variables/";
     table
+        .requiring(Permission.LOOK)
         .get(
             path + "global/{name}",
             ReadCall.of(request -> one(request, Condition.equal(VARIABLE, "scope", "GLOBAL"))))

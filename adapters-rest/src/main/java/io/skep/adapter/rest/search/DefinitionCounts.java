@@ -3,6 +3,7 @@ package io.skep.adapter.rest.search;
 import static io.skep.adapter.rest.search.RowPage.column;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.RouteTable;
@@ -63,6 +64,7 @@ final class DefinitionCounts implements RouteTable.Source {
   public void addTo(RouteTable table) {
     String path = "/v2/process-definitions/statistics/process-instances";
     table
+        .requiring(Permission.LOOK)
         .post(path, ReadCall.of(this::byProcess))
         .post(path + "-by-version", ReadCall.of(this::byVersion));
   }

@@ -2,6 +2,7 @@ package io.skep.adapter.rest.search;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.RouteTable;
@@ -29,6 +30,7 @@ final class DefinitionRoutes implements RouteTable.Source {
   @Override
   public void addTo(RouteTable table) {
     table
+        .requiring(Permission.LOOK)
         .get("/v2/process-definitions/{key}/xml", ReadCall.of(this::processXml))
         .get("/v2/decision-definitions/{key}/xml", ReadCall.of(this::decisionXml))
         .get("/v2/decision-requirements/{key}/xml", ReadCall.of(this::requirementsXml))

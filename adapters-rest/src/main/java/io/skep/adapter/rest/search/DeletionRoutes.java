@@ -1,6 +1,7 @@
 package io.skep.adapter.rest.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
@@ -35,6 +36,7 @@ final class DeletionRoutes implements RouteTable.Source {
   @Override
   public void addTo(RouteTable table) {
     table
+        .requiring(Permission.OPERATE)
         .post("/v2/process-instances/{key}/deletion", ReadCall.of(this::deleteInstance))
         .post("/v2/decision-instances/{key}/deletion", ReadCall.of(this::deleteDecision))
         .post("/v2/decision-instances/deletion", ReadCall.of(this::deleteDecisions));

@@ -2,6 +2,7 @@ package io.skep.adapter.rest.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.RouteTable;
@@ -33,6 +34,7 @@ final class ElementCounts implements RouteTable.Source {
   @Override
   public void addTo(RouteTable table) {
     table
+        .requiring(Permission.LOOK)
         .get(
             "/v2/process-instances/{key}/statistics/element-instances",
             ReadCall.of(this::ofInstance))

@@ -2,6 +2,7 @@ package io.skep.adapter.rest.search;
 
 import static io.skep.adapter.rest.search.RowPage.column;
 
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
@@ -45,16 +46,21 @@ final class IdentityRoutes implements RouteTable.Source {
 
   @Override
   public void addTo(RouteTable table) {
-    add(table, "user", "username", _ -> CompletableFuture.completedFuture(users()));
-    add(table, "role", "roleId", _ -> CompletableFuture.completedFuture(roles()));
-    add(table, "tenant", "tenantId", this::tenants);
-    table.post("/v2/roles/{roleId}/users/search", ReadCall.of(this::usersOfRole));
+    // Who else there is concerns administrators alone.
+    RouteTable.Routes ofUsers = table.requiring(Permission.ADMINISTER);
+    add(ofUsers, "user", "username", _ -> CompletableFuture.completedFuture(users()));
+    add(ofUsers, "role", "roleId", _ -> CompletableFuture.completedFuture(roles()));
+    add(table.requiring(Permission.LOOK), "tenant", "tenantId", this::tenants);
+    ofUsers.post("/v2/roles/{roleId}/users/search", ReadCall.of(this::usersOfRole));
   }
 
   private static void add(
-      RouteTable table, String what, String id, Function<Request, CompletionStage<Listing>> list) {
+      RouteTable.Routes routes,
+      String what,
+      String id,
+      Function<Request, CompletionStage<Listing>> list) {
     String path = "/v2/" + what + "s/";
-    table
+    routes
         .post(
             path + "search",
             ReadCall.of(

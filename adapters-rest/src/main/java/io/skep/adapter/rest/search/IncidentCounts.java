@@ -3,6 +3,7 @@ package io.skep.adapter.rest.search;
 import static io.skep.adapter.rest.search.RowPage.column;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.RouteTable;
@@ -51,6 +52,7 @@ final class IncidentCounts implements RouteTable.Source {
   public void addTo(RouteTable table) {
     String path = "/v2/incidents/statistics/process-instances-by-";
     table
+        .requiring(Permission.LOOK)
         .post(path + "error", ReadCall.of(this::byError))
         .post(path + "definition", ReadCall.of(this::byDefinition));
   }

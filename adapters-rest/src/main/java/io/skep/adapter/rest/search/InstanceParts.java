@@ -1,6 +1,7 @@
 package io.skep.adapter.rest.search;
 
 import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.RouteTable;
@@ -32,6 +33,7 @@ final class InstanceParts implements RouteTable.Source {
   public void addTo(RouteTable table) {
     String path = "/v2/process-instances/{key}";
     table
+        .requiring(Permission.LOOK)
         .get(path + "/sequence-flows", ReadCall.of(this::flows))
         .get(path + "/call-hierarchy", ReadCall.of(this::callers))
         .post(path + "/incidents/search", ReadCall.of(this::incidents))

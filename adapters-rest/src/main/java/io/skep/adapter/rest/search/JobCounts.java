@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
@@ -109,6 +110,7 @@ final class JobCounts implements RouteTable.Source {
   public void addTo(RouteTable table) {
     String path = "/v2/jobs/statistics/";
     table
+        .requiring(Permission.LOOK)
         .get(path + "global", ReadCall.of(this::ofAll))
         .post(path + "by-types", ReadCall.of(this::byType))
         .post(path + "by-workers", ReadCall.of(this::byWorker))

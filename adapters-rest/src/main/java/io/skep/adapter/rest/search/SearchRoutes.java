@@ -1,5 +1,6 @@
 package io.skep.adapter.rest.search;
 
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.RouteTable;
@@ -41,9 +42,13 @@ final class SearchRoutes implements RouteTable.Source {
     for (Entity entity : Entity.values()) {
       if (NOT_SEARCHED.contains(entity)) continue;
       String path = "/v2/" + entity.path();
-      table.post(path + "/search", ReadCall.of(request -> search(entity, request)));
+      table
+          .requiring(Permission.LOOK)
+          .post(path + "/search", ReadCall.of(request -> search(entity, request)));
       if (!SEARCHED_ONLY.contains(entity))
-        table.get(path + "/{key}", ReadCall.of(request -> get(entity, request)));
+        table
+            .requiring(Permission.LOOK)
+            .get(path + "/{key}", ReadCall.of(request -> get(entity, request)));
     }
   }
 

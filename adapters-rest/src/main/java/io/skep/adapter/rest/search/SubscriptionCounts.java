@@ -3,6 +3,7 @@ package io.skep.adapter.rest.search;
 import static io.skep.adapter.rest.search.RowPage.column;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.RouteTable;
@@ -44,8 +45,9 @@ final class SubscriptionCounts implements RouteTable.Source {
 
   @Override
   public void addTo(RouteTable table) {
-    table.post(
-        "/v2/process-definitions/statistics/message-subscriptions", ReadCall.of(this::count));
+    table
+        .requiring(Permission.LOOK)
+        .post("/v2/process-definitions/statistics/message-subscriptions", ReadCall.of(this::count));
   }
 
   private CompletionStage<Response> count(Request request) {

@@ -1,6 +1,7 @@
 package io.skep.adapter.rest.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.RouteTable;
@@ -35,6 +36,7 @@ final class TaskRoutes implements RouteTable.Source {
   public void addTo(RouteTable table) {
     String path = "/v2/user-tasks/{key}";
     table
+        .requiring(Permission.LOOK)
         .post(path + "/variables/search", ReadCall.of(this::variables))
         .post(path + "/effective-variables/search", ReadCall.of(this::effectiveVariables));
   }

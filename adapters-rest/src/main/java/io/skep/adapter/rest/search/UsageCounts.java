@@ -2,6 +2,7 @@ package io.skep.adapter.rest.search;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
@@ -53,7 +54,7 @@ final class UsageCounts implements RouteTable.Source {
 
   @Override
   public void addTo(RouteTable table) {
-    table.get("/v2/system/usage-metrics", ReadCall.of(this::count));
+    table.requiring(Permission.LOOK).get("/v2/system/usage-metrics", ReadCall.of(this::count));
   }
 
   private CompletionStage<Response> count(Request request) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class GateTest {
@@ -31,9 +32,15 @@ class GateTest {
 
   private static final Handler DONE = Handler.now(_ -> Response.done());
 
-  private final Dispatcher dispatcher =
-      new Dispatcher(
-          () -> new RouteTable().post("/v2/deployments", DONE).get("/v2/topology", DONE), ROLES);
+  private final Dispatcher dispatcher = new Dispatcher(GateTest::routes, ROLES);
+
+  private static RouteTable routes() {
+    var table = new RouteTable();
+    table.requiring(Permission.OPERATE).post("/v2/deployments", DONE);
+    table.requiring(Permission.OPEN).get("/v2/topology", DONE);
+    for (Permission each : Permission.values()) table.requiring(each).get("/" + each, DONE);
+    return table;
+  }
 
   private String answer(String method, String target, Map<String, String> headers) {
     var client = new TestClient();
@@ -54,6 +61,26 @@ class GateTest {
     assertEquals("401", answer("POST", target, Map.of()));
     assertEquals("403", answer("POST", target, Map.of("authorization", "WORK")));
     assertEquals("204", answer("POST", target, Map.of("authorization", "OPERATE")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "IDENTIFIED, LOOK WORK OPERATE ADMINISTER",
+    "LOOK, LOOK OPERATE ADMINISTER",
+    "WORK, WORK OPERATE ADMINISTER",
+    "LOOK_OR_WORK, LOOK WORK OPERATE ADMINISTER",
+    "OPERATE, OPERATE ADMINISTER",
+    "ADMINISTER, ADMINISTER"
+  })
+  void shouldGiveAPermissionToItsRoles(Permission permission, String roles) {
+    String path = "/" + permission;
+
+    assertEquals("401", answer("GET", path, Map.of()));
+    for (Role role : Role.values()) {
+      assertEquals(
+          roles.contains(role.name()) ? "204" : "403",
+          answer("GET", path, Map.of("authorization", role.name())));
+    }
   }
 
   @Test

@@ -27,15 +27,22 @@ class HttpServerTest {
 
   private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final BlockingQueue<Client> held = new LinkedBlockingQueue<>();
-  private final RouteTable table =
-      new RouteTable()
-          .post("/echo", Handler.now(request -> new Response(200, "text/plain", request.bytes())))
-          .get("/hold", (_, client) -> held.add(client))
-          .get(
-              "/fail",
-              (_, _) -> {
-                throw new IllegalStateException("a \"fault\"");
-              });
+  private final RouteTable table = routes();
+
+  private RouteTable routes() {
+    var routes = new RouteTable();
+    routes
+        .requiring(Permission.OPEN)
+        .post("/echo", Handler.now(request -> new Response(200, "text/plain", request.bytes())))
+        .get("/hold", (_, client) -> held.add(client))
+        .get(
+            "/fail",
+            (_, _) -> {
+              throw new IllegalStateException("a \"fault\"");
+            });
+    return routes;
+  }
+
   private final HttpServer server =
       new HttpServer(
           loop,

@@ -1,6 +1,7 @@
 package io.skep.adapter.rest.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,12 +11,16 @@ import org.junit.jupiter.api.Test;
 class RouteTableTest {
   private static final Handler DONE = Handler.now(_ -> Response.done());
 
-  private final RouteTable table =
-      new RouteTable()
-          .post("/v2/jobs/activation", DONE)
-          .patch("/v2/jobs/{jobKey}", DONE)
-          .post("/v2/jobs/{jobKey}/completion", DONE)
-          .get("/{file...}", DONE);
+  private final RouteTable table = new RouteTable();
+  private final RouteTable.Routes routes = table.requiring(Permission.OPEN);
+
+  RouteTableTest() {
+    routes
+        .post("/v2/jobs/activation", DONE)
+        .patch("/v2/jobs/{jobKey}", DONE)
+        .post("/v2/jobs/{jobKey}/completion", DONE)
+        .get("/{file...}", DONE);
+  }
 
   @Test
   void shouldFindWhatIsWrittenOutBeforeWhatHasAName() {
@@ -52,19 +57,16 @@ class RouteTableTest {
   }
 
   @Test
-  void shouldPreferWhatIsBuiltHoweverItWasAdded() {
-    // when
-    table.notBuilt("POST", "/v2/jobs/activation").notBuilt("GET", "/v2/license");
-    table.get("/v2/license", DONE);
+  void shouldRefuseToCallMissingWhatIsBuilt() {
+    routes.notBuilt("GET", "/v2/license");
 
-    // then
-    assertTrue(table.find("POST", "/v2/jobs/activation").route().isBuilt());
-    assertTrue(table.find("GET", "/v2/license").route().isBuilt());
-    assertEquals(5, table.routes().size());
+    assertFalse(table.find("GET", "/v2/license").route().isBuilt());
+    assertThrows(IllegalStateException.class, () -> routes.get("/v2/license", DONE));
+    assertThrows(IllegalStateException.class, () -> routes.notBuilt("POST", "/v2/jobs/activation"));
   }
 
   @Test
   void shouldRefuseTwoHandlersForOneCall() {
-    assertThrows(IllegalStateException.class, () -> table.post("/v2/jobs/{key}/completion", DONE));
+    assertThrows(IllegalStateException.class, () -> routes.post("/v2/jobs/{key}/completion", DONE));
   }
 }
