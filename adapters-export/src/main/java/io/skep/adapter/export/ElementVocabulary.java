@@ -4,6 +4,7 @@ import io.skep.domain.engine.RecordContext;
 import io.skep.domain.engine.element.Element;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.Place;
+import io.skep.domain.view.BpmnElementType;
 
 /// What is said of process instances and of elements in them.
 final class ElementVocabulary {
@@ -33,11 +34,19 @@ final class ElementVocabulary {
           new Vocabulary(
               "PROCESS_INSTANCE",
               "SEQUENCE_FLOW_TAKEN",
-              to -> place(place, "SEQUENCE_FLOW", "UNSPECIFIED", flow.id(), context, to));
+              to ->
+                  place(
+                      place,
+                      BpmnElementType.SEQUENCE_FLOW.name(),
+                      "UNSPECIFIED",
+                      flow.id(),
+                      context,
+                      to));
       case ElementEvent.EventTriggered triggered -> triggered(triggered, context);
       case ElementEvent.Escalated escalated -> escalation(escalated);
       // What only the engine has a use for.
-      default -> null;
+      case ElementEvent.Internal _, ElementEvent.DetailsGiven _, ElementEvent.ProcessCalled _ ->
+          null;
     };
   }
 
@@ -78,7 +87,13 @@ final class ElementVocabulary {
         intent,
         to -> {
           Element element = place.element();
-          place(place, element.type().name(), EventTypes.of(element), element.id(), context, to);
+          place(
+              place,
+              BpmnElementType.of(element.type()).name(),
+              EventTypes.of(element),
+              element.id(),
+              context,
+              to);
         });
   }
 

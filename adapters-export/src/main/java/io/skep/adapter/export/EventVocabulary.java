@@ -35,6 +35,8 @@ import io.skep.domain.engine.usertask.UserTaskEvent;
 import io.skep.domain.engine.usertask.UserTaskWaiting;
 import io.skep.domain.engine.variable.VariableCommand;
 import io.skep.domain.engine.variable.VariableEvent;
+import io.skep.domain.view.BpmnElementType;
+import io.skep.domain.view.IncidentErrorType;
 
 /// What events are called.
 final class EventVocabulary {
@@ -124,25 +126,29 @@ final class EventVocabulary {
   private static Vocabulary incident(IncidentEvent event, RecordContext context) {
     return switch (event) {
       case IncidentEvent.IncidentCreated(_, var type, String message, _, _, _) ->
-          incident("CREATED", type.name(), message, event, context);
+          incident("CREATED", IncidentErrorType.of(type), message, event, context);
       case IncidentEvent.IncidentMigrated(_, var type, String message, _, _, _) ->
-          incident("MIGRATED", type.name(), message, event, context);
+          incident("MIGRATED", IncidentErrorType.of(type), message, event, context);
       case IncidentEvent.IncidentResolved(_, var type, String message, _, _, _) ->
-          incident("RESOLVED", type.name(), message, event, context);
+          incident("RESOLVED", IncidentErrorType.of(type), message, event, context);
     };
   }
 
   private static Vocabulary incident(
-      String intent, String type, String message, IncidentEvent event, RecordContext context) {
+      String intent,
+      IncidentErrorType type,
+      String message,
+      IncidentEvent event,
+      RecordContext context) {
     Place place = event.place();
     // A job's error that no event catches has no element of its own in this vocabulary.
-    boolean isJobError = type.equals("UNHANDLED_ERROR_EVENT") && event.jobKey() != 0;
+    boolean isJobError = type == IncidentErrorType.UNHANDLED_ERROR_EVENT && event.jobKey() != 0;
     String elementId = isJobError ? "NO_CATCH_EVENT_FOUND" : place.element().id();
     return new Vocabulary(
         "INCIDENT",
         intent,
         to -> {
-          to.text("errorType", type)
+          to.text("errorType", type.name())
               .text("errorMessage", message)
               .text("elementId", elementId)
               .number("elementInstanceKey", event.elementInstanceKey())
@@ -197,7 +203,7 @@ final class EventVocabulary {
         intent,
         to -> {
           to.text("targetElementId", target.id())
-              .text("elementType", target.type().name())
+              .text("elementType", BpmnElementType.of(target.type()).name())
               .number("dueDate", start.dueAtMs())
               .number("repetitions", start.repetitions())
               .number("elementInstanceKey", elementInstanceKey)

@@ -13,6 +13,9 @@ import io.skep.domain.engine.job.JobEvent;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.job.JobOrigin;
 import io.skep.domain.engine.job.JobResult;
+import io.skep.domain.view.ApiJobKind;
+import io.skep.domain.view.BpmnElementType;
+import io.skep.domain.view.JobListenerEventType;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -107,7 +110,7 @@ final class JobVocabulary {
         .number("retries", activation.retries())
         .number("deadline", activation.deadlineMs() == 0 ? -1 : activation.deadlineMs())
         .text("elementId", place.element().id())
-        .text("elementType", place.element().type().name())
+        .text("elementType", BpmnElementType.of(place.element().type()).name())
         .number("elementInstanceKey", origin.elementInstanceKey())
         .number("processInstanceKey", place.processInstanceKey());
     ProcessDefinition definition = place.definition();
@@ -116,8 +119,8 @@ final class JobVocabulary {
         .number("processDefinitionVersion", definition.version())
         .text("tenantId", definition.tenantId())
         .json("customHeaders", origin.headers().toString())
-        .text("jobKind", kind(origin.kind()))
-        .text("jobListenerEventType", listenerEventType(origin.kind()));
+        .text("jobKind", ApiJobKind.of(origin.kind()).name())
+        .text("jobListenerEventType", JobListenerEventType.of(origin.kind()).name());
     InstanceWords.root(context, to);
     InstanceWords.details(context, to);
     return to;
@@ -168,25 +171,5 @@ final class JobVocabulary {
           case null, default -> null;
         };
     if (variables != null) to.json("variables", variables.toString());
-  }
-
-  private static String kind(JobKind kind) {
-    if (kind.isTaskListener()) return "TASK_LISTENER";
-    return kind.isListener() ? "EXECUTION_LISTENER" : kind.name();
-  }
-
-  private static String listenerEventType(JobKind kind) {
-    return switch (kind) {
-      case BPMN_ELEMENT, AD_HOC_SUB_PROCESS -> "UNSPECIFIED";
-      case START_LISTENER -> "START";
-      case END_LISTENER -> "END";
-      case BEFORE_ALL_LISTENER -> "BEFORE_ALL";
-      case CANCEL_LISTENER -> "CANCEL";
-      case CREATING_LISTENER -> "CREATING";
-      case ASSIGNING_LISTENER -> "ASSIGNING";
-      case UPDATING_LISTENER -> "UPDATING";
-      case COMPLETING_LISTENER -> "COMPLETING";
-      case CANCELING_LISTENER -> "CANCELING";
-    };
   }
 }

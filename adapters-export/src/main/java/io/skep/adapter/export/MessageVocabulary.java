@@ -7,6 +7,7 @@ import io.skep.domain.engine.message.MessageContent;
 import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
 import io.skep.domain.engine.message.Waiting;
+import io.skep.domain.view.BpmnElementType;
 import java.util.function.Consumer;
 
 /// What is said of messages and of those who wait for them.
@@ -117,7 +118,7 @@ final class MessageVocabulary {
               .text("messageName", event.start().messageName())
               .text("correlationKey", event.start().correlationKey())
               .text("elementId", element.id())
-              .text("elementType", element.type().name())
+              .text("elementType", BpmnElementType.of(element.type()).name())
               .number("processDefinitionKey", definition.key())
               .number("subscriptionKey", event.key())
               .flag("interrupting", event.start().interrupting())

@@ -8,6 +8,7 @@ import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.signal.SignalSubscription;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.view.BpmnElementType;
 import java.util.function.Consumer;
 
 /// What is said of signals and of those who listen for them.
@@ -83,7 +84,7 @@ final class SignalVocabulary {
                 to.number("processDefinitionKey", definition.key())
                     .text("bpmnProcessId", definition.bpmnProcessId())
                     .text("catchEventId", event.id())
-                    .text("bpmnElementType", event.type().name())
+                    .text("bpmnElementType", BpmnElementType.of(event.type()).name())
                     .number("catchEventInstanceKey", elementKey)
                     .text("signalName", signalName)
                     .text("tenantId", definition.tenantId())));

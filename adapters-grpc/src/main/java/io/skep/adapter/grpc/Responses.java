@@ -23,6 +23,8 @@ import io.skep.domain.engine.deployment.DeployedProcess;
 import io.skep.domain.engine.job.ActivatedJob;
 import io.skep.domain.engine.usertask.ListenedTask;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.view.ApiJobKind;
+import io.skep.domain.view.JobListenerEventType;
 
 /// From answers to responses.
 final class Responses {
@@ -149,24 +151,26 @@ final class Responses {
   }
 
   private static JobKind kind(ActivatedJob job) {
-    if (job.kind().isTaskListener()) return JobKind.TASK_LISTENER;
-    return job.kind().isListener()
-        ? JobKind.EXECUTION_LISTENER
-        : JobKind.valueOf(job.kind().name());
+    return switch (ApiJobKind.of(job.kind())) {
+      case BPMN_ELEMENT -> JobKind.BPMN_ELEMENT;
+      case EXECUTION_LISTENER -> JobKind.EXECUTION_LISTENER;
+      case TASK_LISTENER -> JobKind.TASK_LISTENER;
+      case AD_HOC_SUB_PROCESS -> JobKind.AD_HOC_SUB_PROCESS;
+    };
   }
 
   private static ListenerEventType listenerEventType(ActivatedJob job) {
-    return switch (job.kind()) {
-      case BPMN_ELEMENT, AD_HOC_SUB_PROCESS -> ListenerEventType.UNSPECIFIED;
+    return switch (JobListenerEventType.of(job.kind())) {
+      case UNSPECIFIED -> ListenerEventType.UNSPECIFIED;
       // The protocol has no names for these.
-      case BEFORE_ALL_LISTENER, CANCEL_LISTENER -> ListenerEventType.UNSPECIFIED;
-      case START_LISTENER -> ListenerEventType.START;
-      case END_LISTENER -> ListenerEventType.END;
-      case CREATING_LISTENER -> ListenerEventType.CREATING;
-      case ASSIGNING_LISTENER -> ListenerEventType.ASSIGNING;
-      case UPDATING_LISTENER -> ListenerEventType.UPDATING;
-      case COMPLETING_LISTENER -> ListenerEventType.COMPLETING;
-      case CANCELING_LISTENER -> ListenerEventType.CANCELING;
+      case BEFORE_ALL, CANCEL -> ListenerEventType.UNSPECIFIED;
+      case START -> ListenerEventType.START;
+      case END -> ListenerEventType.END;
+      case CREATING -> ListenerEventType.CREATING;
+      case ASSIGNING -> ListenerEventType.ASSIGNING;
+      case UPDATING -> ListenerEventType.UPDATING;
+      case COMPLETING -> ListenerEventType.COMPLETING;
+      case CANCELING -> ListenerEventType.CANCELING;
     };
   }
 

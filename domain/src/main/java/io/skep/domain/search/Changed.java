@@ -1,15 +1,31 @@
 package io.skep.domain.search;
 
 import io.skep.domain.engine.Event;
+import io.skep.domain.engine.backup.BackupEvent;
 import io.skep.domain.engine.batch.BatchEvent;
+import io.skep.domain.engine.clock.ClockEvent;
+import io.skep.domain.engine.clustervariable.ClusterVariableEvent;
+import io.skep.domain.engine.compensation.CompensationEvent;
+import io.skep.domain.engine.condition.ConditionEvent;
 import io.skep.domain.engine.decision.DecisionEvent.DecisionEvaluated;
 import io.skep.domain.engine.deployment.DeploymentEvent;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.incident.IncidentEvent;
+import io.skep.domain.engine.instance.InstanceEvent;
 import io.skep.domain.engine.job.JobEvent;
+import io.skep.domain.engine.listener.GlobalListenersChanged;
+import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
+import io.skep.domain.engine.outbox.OutboxEvent;
+import io.skep.domain.engine.purge.PurgeEvent;
+import io.skep.domain.engine.scale.ScaleEvent;
+import io.skep.domain.engine.signal.SignalEvent;
+import io.skep.domain.engine.timer.DueEvent;
+import io.skep.domain.engine.timer.StartTimerEvent;
+import io.skep.domain.engine.timer.TimerEvent;
 import io.skep.domain.engine.usertask.UserTaskEvent;
+import io.skep.domain.engine.usertask.UserTaskWaiting;
 import io.skep.domain.engine.variable.VariableEvent;
 
 /// What searches find other than before an event.
@@ -44,7 +60,44 @@ public record Changed(Entity entity, long processInstanceKey, String tenantId) {
       case DeploymentEvent.DecisionDeleted(_, var requirements) ->
           new Changed(Entity.DECISION_DEFINITION, 0, requirements.tenantId());
       case BatchEvent _ -> new Changed(Entity.BATCH_OPERATION, 0, null);
-      default -> null;
+      // These come with an event of the same turn that is named above.
+      case ElementEvent.FlowTaken _,
+          ElementEvent.DetailsGiven _,
+          ElementEvent.ProcessCalled _,
+          InstanceEvent _,
+          MessageEvent _,
+          TimerEvent _,
+          SignalEvent _,
+          ConditionEvent _,
+          VariableEvent.VariablesSet _ ->
+          null;
+      // Changes of resources and cluster variables are not followed; a purge changes everything.
+      case DeploymentEvent.VersionDeployed _,
+          DeploymentEvent.VersionDeleted _,
+          ClusterVariableEvent _,
+          PurgeEvent _ ->
+          null;
+      // No entity shows these. There is no default, so that a new kind of event has to be placed.
+      case ElementEvent.Internal _,
+          ElementEvent.EventTriggered _,
+          ElementEvent.Escalated _,
+          DeploymentEvent.ResourcesDeployed _,
+          DeploymentEvent.ResourceDeleted _,
+          DeploymentEvent.StartSubscriptionOpened _,
+          DeploymentEvent.StartSubscriptionClosed _,
+          DeploymentEvent.DistributionStarted _,
+          DeploymentEvent.DistributionAcknowledged _,
+          DeploymentEvent.DistributionEnded _,
+          CompensationEvent _,
+          UserTaskWaiting _,
+          StartTimerEvent _,
+          DueEvent _,
+          OutboxEvent _,
+          ClockEvent _,
+          GlobalListenersChanged _,
+          BackupEvent _,
+          ScaleEvent _ ->
+          null;
     };
   }
 

@@ -1,5 +1,7 @@
 package io.skep.domain.view;
 
+import io.skep.domain.engine.usertask.UserTaskEvent.Step;
+
 /// The state of a user task.
 public enum UserTaskState implements Choice {
   CREATING(0),
@@ -21,5 +23,21 @@ public enum UserTaskState implements Choice {
   @Override
   public int number() {
     return number;
+  }
+
+  /// The state of a task after a step, `null` if the step leaves it as it was.
+  public static UserTaskState after(Step step) {
+    return switch (step) {
+      case CREATING -> CREATING;
+      case CREATED, ASSIGNED, UPDATED, ASSIGNMENT_DENIED, UPDATE_DENIED, COMPLETION_DENIED ->
+          CREATED;
+      case ASSIGNING -> ASSIGNING;
+      case UPDATING -> UPDATING;
+      case COMPLETING -> COMPLETING;
+      case COMPLETED -> COMPLETED;
+      case CANCELING -> CANCELING;
+      case CANCELED -> CANCELED;
+      case CORRECTED -> null;
+    };
   }
 }

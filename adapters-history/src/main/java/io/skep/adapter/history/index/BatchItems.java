@@ -1,11 +1,8 @@
 package io.skep.adapter.history.index;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.Row;
-import io.skep.adapter.history.store.Table;
 import io.skep.domain.engine.batch.BatchEvent;
 import io.skep.domain.engine.batch.BatchEvent.BatchChanged;
 import io.skep.domain.engine.batch.BatchEvent.BatchCreated;
@@ -13,24 +10,19 @@ import io.skep.domain.engine.batch.BatchEvent.BatchItemEnded;
 import io.skep.domain.engine.batch.BatchItem;
 import io.skep.domain.engine.batch.BatchStatus;
 import io.skep.domain.engine.batch.BatchType;
-import io.skep.domain.json.JsonArray;
 import io.skep.domain.search.Entity;
-import java.util.Map;
+import io.skep.domain.view.ActorType;
+import io.skep.domain.view.BatchOperationFields;
+import io.skep.domain.view.BatchOperationItemFields;
+import io.skep.domain.view.BatchOperationItemState;
+import io.skep.domain.view.BatchOperationState;
+import io.skep.domain.view.BatchOperationType;
+import io.skep.domain.view.ProcessInstanceFields;
 
 /// Batch operations and what they deal with. Each partition knows its own part of one.
 final class BatchItems {
   private static final Entity OPERATION = Entity.BATCH_OPERATION;
   private static final Entity ITEM = Entity.BATCH_OPERATION_ITEM;
-
-  private static final Map<BatchType, Integer> TYPES =
-      Choice.ofAll(OPERATION, "batchOperationType", BatchType.class, Enum::name);
-  private static final Map<BatchStatus, Integer> STATES =
-      Choice.ofAll(OPERATION, "state", BatchStatus.class, Enum::name);
-  private static final int ACTOR_USER = Choice.of(OPERATION, "actorType", "USER");
-  private static final int ITEM_ACTIVE = Choice.of(ITEM, "state", "ACTIVE");
-  private static final int ITEM_COMPLETED = Choice.of(ITEM, "state", "COMPLETED");
-  private static final int ITEM_CANCELED = Choice.of(ITEM, "state", "CANCELED");
-  private static final int ITEM_FAILED = Choice.of(ITEM, "state", "FAILED");
 
   private final Batch batch;
 
@@ -38,51 +30,47 @@ final class BatchItems {
     this.batch = batch;
   }
 
-  private static int operation(String name) {
-    return Table.of(OPERATION).column(name);
-  }
-
-  private static int item(String name) {
-    return Table.of(ITEM).column(name);
-  }
-
   void apply(BatchEvent event, long timeMs) {
     switch (event) {
       case BatchCreated created -> create(created, timeMs);
       case BatchItemEnded ended -> end(ended, timeMs);
       case BatchChanged(long key, BatchStatus status, var left) -> {
-        Row row = batch.change(OPERATION, key).set(operation("state"), STATES.get(status));
-        if (status.isFinal()) row.set(operation("endDate"), timeMs);
+        Row row =
+            batch
+                .change(OPERATION, key)
+                .set(BatchOperationFields.STATE, BatchOperationState.of(status));
+        if (status.isFinal()) row.set(BatchOperationFields.END_DATE, timeMs);
         for (BatchItem each : left)
           batch
               .change(ITEM, id(key, each))
-              .set(item("state"), ITEM_CANCELED)
-              .set(item("processedDate"), timeMs);
+              .set(BatchOperationItemFields.STATE, BatchOperationItemState.CANCELED)
+              .set(BatchOperationItemFields.PROCESSED_DATE, timeMs);
       }
     }
   }
 
   private void create(BatchCreated created, long timeMs) {
-    int type = TYPES.get(created.work().type());
+    var type = BatchOperationType.of(created.work().type());
     Row row = batch.begin(OPERATION, created.key());
     if (!created.tenantIds().isEmpty())
-      row.set(operation("tenantIds"), new String(JsonArray.ofTexts(created.tenantIds()), UTF_8));
+      row.set(BatchOperationFields.TENANT_IDS, created.tenantIds());
     if (!created.username().isEmpty())
-      row.set(operation("actorType"), ACTOR_USER).set(operation("actorId"), created.username());
-    row.set(operation("batchOperationType"), type)
-        .set(operation("state"), STATES.get(BatchStatus.ACTIVE))
-        .set(operation("startDate"), timeMs)
-        .set(operation("operationsTotalCount"), created.items().size())
-        .set(operation("operationsFailedCount"), 0)
-        .set(operation("operationsCompletedCount"), 0);
+      row.set(BatchOperationFields.ACTOR_TYPE, ActorType.USER)
+          .set(BatchOperationFields.ACTOR_ID, created.username());
+    row.set(BatchOperationFields.BATCH_OPERATION_TYPE, type)
+        .set(BatchOperationFields.STATE, BatchOperationState.ACTIVE)
+        .set(BatchOperationFields.START_DATE, timeMs)
+        .set(BatchOperationFields.OPERATIONS_TOTAL_COUNT, created.items().size())
+        .set(BatchOperationFields.OPERATIONS_FAILED_COUNT, 0)
+        .set(BatchOperationFields.OPERATIONS_COMPLETED_COUNT, 0);
     for (BatchItem each : created.items()) {
       batch
           .begin(ITEM, id(created.key(), each))
-          .set(item("itemKey"), each.key())
-          .set(item("batchOperationKey"), created.key())
-          .set(item("operationType"), type)
-          .set(item("state"), ITEM_ACTIVE)
-          .set(item("processInstanceKey"), each.processInstanceKey());
+          .set(BatchOperationItemFields.ITEM_KEY, each.key())
+          .set(BatchOperationItemFields.BATCH_OPERATION_KEY, created.key())
+          .set(BatchOperationItemFields.OPERATION_TYPE, type)
+          .set(BatchOperationItemFields.STATE, BatchOperationItemState.ACTIVE)
+          .set(BatchOperationItemFields.PROCESS_INSTANCE_KEY, each.processInstanceKey());
     }
   }
 
@@ -90,19 +78,21 @@ final class BatchItems {
     boolean isDone = ended.failure().isEmpty();
     batch
         .change(OPERATION, ended.key())
-        .set(operation("operationsFailedCount"), ended.failed())
-        .set(operation("operationsCompletedCount"), ended.done());
+        .set(BatchOperationFields.OPERATIONS_FAILED_COUNT, ended.failed())
+        .set(BatchOperationFields.OPERATIONS_COMPLETED_COUNT, ended.done());
     Row row =
         batch
             .change(ITEM, id(ended.key(), ended.item()))
-            .set(item("state"), isDone ? ITEM_COMPLETED : ITEM_FAILED)
-            .set(item("processedDate"), timeMs);
-    if (!isDone) row.set(item("errorMessage"), ended.failure());
+            .set(
+                BatchOperationItemFields.STATE,
+                isDone ? BatchOperationItemState.COMPLETED : BatchOperationItemState.FAILED)
+            .set(BatchOperationItemFields.PROCESSED_DATE, timeMs);
+    if (!isDone) row.set(BatchOperationItemFields.ERROR_MESSAGE, ended.failure());
     // As one that ended long ago it goes with all that belongs to it.
     if (isDone && ended.type() == BatchType.DELETE_PROCESS_INSTANCE) {
       batch
           .change(Entity.PROCESS_INSTANCE, ended.item().key())
-          .set(Table.of(Entity.PROCESS_INSTANCE).column("endDate"), 0);
+          .set(ProcessInstanceFields.END_DATE, 0);
       batch.delete(Removal.Kind.PROCESS_INSTANCE, ended.item().key());
     }
     if (isDone && ended.type() == BatchType.DELETE_DECISION_INSTANCE) {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Row;
-import io.skep.adapter.history.store.Table;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.decision.DecisionEvent;
 import io.skep.domain.engine.decision.DecisionResult;
@@ -13,15 +12,14 @@ import io.skep.domain.engine.element.Place;
 import io.skep.domain.expression.EvaluatedDecision;
 import io.skep.domain.json.Json;
 import io.skep.domain.search.Entity;
+import io.skep.domain.view.DecisionDefinitionType;
+import io.skep.domain.view.DecisionInstanceFields;
+import io.skep.domain.view.DecisionInstanceState;
 import java.util.List;
 import java.util.function.BiConsumer;
 
 /// Decisions that were evaluated, each with those that it requires.
 final class DecisionItems {
-  private static final int EVALUATED = Choice.of(Entity.DECISION_INSTANCE, "state", "EVALUATED");
-  private static final int FAILED = Choice.of(Entity.DECISION_INSTANCE, "state", "FAILED");
-  private static final int TABLE = type("DECISION_TABLE");
-  private static final int EXPRESSION = type("LITERAL_EXPRESSION");
 
   /// Numbers of rows are made of the evaluation's key and the decision's place in it. The same
   /// number comes again when history is long gone.
@@ -29,16 +27,10 @@ final class DecisionItems {
 
   private static final long COUNTER_MASK = (1L << 51) - 1;
 
-  private static final Table INSTANCES = Table.of(Entity.DECISION_INSTANCE);
-
   private final Batch batch;
 
   DecisionItems(Batch batch) {
     this.batch = batch;
-  }
-
-  private static int type(String name) {
-    return Choice.of(Entity.DECISION_INSTANCE, "decisionDefinitionType", name);
   }
 
   void apply(DecisionEvent event, long timeMs) {
@@ -86,40 +78,35 @@ final class DecisionItems {
         batch.begin(
             Entity.DECISION_INSTANCE,
             Routing.key(Routing.ofKey(result.key()), number & COUNTER_MASK));
-    set(row, "decisionEvaluationInstanceKey", result.key() + "-" + index);
-    set(row, "decisionEvaluationKey", result.key());
-    set(row, "state", isFailure ? FAILED : EVALUATED);
-    set(row, "evaluationDate", timeMs);
-    if (isFailure) set(row, "evaluationFailure", result.failureMessage());
-    set(row, "decisionDefinitionId", decision.id());
-    set(row, "decisionDefinitionKey", decision.key());
-    set(row, "decisionDefinitionName", decision.name());
-    set(row, "decisionDefinitionVersion", decision.version());
-    set(row, "decisionRequirementsKey", result.requirements().key());
-    set(row, "rootDecisionDefinitionKey", result.decision().key());
-    set(row, "tenantId", result.requirements().tenantId());
+    row.set(DecisionInstanceFields.DECISION_EVALUATION_INSTANCE_KEY, result.key() + "-" + index);
+    row.set(DecisionInstanceFields.DECISION_EVALUATION_KEY, result.key());
+    row.set(
+        DecisionInstanceFields.STATE,
+        isFailure ? DecisionInstanceState.FAILED : DecisionInstanceState.EVALUATED);
+    row.set(DecisionInstanceFields.EVALUATION_DATE, timeMs);
+    if (isFailure) row.set(DecisionInstanceFields.EVALUATION_FAILURE, result.failureMessage());
+    row.set(DecisionInstanceFields.DECISION_DEFINITION_ID, decision.id());
+    row.set(DecisionInstanceFields.DECISION_DEFINITION_KEY, decision.key());
+    row.set(DecisionInstanceFields.DECISION_DEFINITION_NAME, decision.name());
+    row.set(DecisionInstanceFields.DECISION_DEFINITION_VERSION, decision.version());
+    row.set(DecisionInstanceFields.DECISION_REQUIREMENTS_KEY, result.requirements().key());
+    row.set(DecisionInstanceFields.ROOT_DECISION_DEFINITION_KEY, result.decision().key());
+    row.set(DecisionInstanceFields.TENANT_ID, result.requirements().tenantId());
     if (place != null) {
-      set(row, "elementInstanceKey", place.key());
-      set(row, "processDefinitionKey", place.definition().key());
-      set(row, "processInstanceKey", place.processInstanceKey());
+      row.set(DecisionInstanceFields.ELEMENT_INSTANCE_KEY, place.key());
+      row.set(DecisionInstanceFields.PROCESS_DEFINITION_KEY, place.definition().key());
+      row.set(DecisionInstanceFields.PROCESS_INSTANCE_KEY, place.processInstanceKey());
     }
-    set(row, "decisionDefinitionType", evaluated == null ? TABLE : type(evaluated));
-    set(row, "result", evaluated == null ? "null" : new String(evaluated.output(), UTF_8));
-    set(row, "evaluatedInputs", evaluated == null ? "[]" : inputs(evaluated));
-    set(row, "matchedRules", evaluated == null ? "[]" : rules(evaluated));
-  }
-
-  private static void set(Row row, String column, String text) {
-    row.set(INSTANCES.column(column), text);
-  }
-
-  private static void set(Row row, String column, long number) {
-    row.set(INSTANCES.column(column), number);
-  }
-
-  /// There are two names for all that can be.
-  private static int type(EvaluatedDecision evaluated) {
-    return evaluated.type() == EvaluatedDecision.Type.DECISION_TABLE ? TABLE : EXPRESSION;
+    row.set(
+        DecisionInstanceFields.DECISION_DEFINITION_TYPE,
+        evaluated == null
+            ? DecisionDefinitionType.DECISION_TABLE
+            : DecisionDefinitionType.of(evaluated.type()));
+    row.set(
+        DecisionInstanceFields.RESULT,
+        evaluated == null ? "null" : new String(evaluated.output(), UTF_8));
+    row.set(DecisionInstanceFields.EVALUATED_INPUTS, evaluated == null ? "[]" : inputs(evaluated));
+    row.set(DecisionInstanceFields.MATCHED_RULES, evaluated == null ? "[]" : rules(evaluated));
   }
 
   private static String inputs(EvaluatedDecision evaluated) {

@@ -4,29 +4,25 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.BpmnFile;
-import io.skep.adapter.history.store.Row;
-import io.skep.adapter.history.store.Table;
 import io.skep.domain.engine.deployment.DeployedDecision;
 import io.skep.domain.engine.deployment.DeployedResource;
 import io.skep.domain.engine.deployment.DeploymentEvent;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.search.Entity;
+import io.skep.domain.view.DecisionDefinitionFields;
+import io.skep.domain.view.DecisionRequirementsFields;
+import io.skep.domain.view.FormFields;
+import io.skep.domain.view.ProcessDefinitionFields;
+import io.skep.domain.view.ProcessDefinitionState;
+import io.skep.domain.view.ResourceFields;
 
 /// What was deployed. Processes stay after they were deleted, for the sake of their instances.
 final class DefinitionItems {
-  private static final int ACTIVE = state("ACTIVE");
-  private static final int DRAINING = state("DRAINING");
-  private static final int DELETED = state("DELETED");
-  private static final int STATE = Table.of(Entity.PROCESS_DEFINITION).column("state");
 
   private final Batch batch;
 
   DefinitionItems(Batch batch) {
     this.batch = batch;
-  }
-
-  private static int state(String name) {
-    return Choice.of(Entity.PROCESS_DEFINITION, "state", name);
   }
 
   void apply(DeploymentEvent event) {
@@ -35,7 +31,9 @@ final class DefinitionItems {
       case DeploymentEvent.ProcessDeleted(ProcessDefinition definition, int running) ->
           batch
               .change(Entity.PROCESS_DEFINITION, definition.key())
-              .set(STATE, running > 0 ? DRAINING : DELETED);
+              .set(
+                  ProcessDefinitionFields.STATE,
+                  running > 0 ? ProcessDefinitionState.DRAINING : ProcessDefinitionState.DELETED);
       case DeploymentEvent.DecisionDeployed(
               DeployedDecision decision,
               DeployedResource requirements) ->
@@ -44,25 +42,14 @@ final class DefinitionItems {
           batch.remove(Entity.DECISION_DEFINITION, decision.key());
       case DeploymentEvent.VersionDeployed(DeployedResource resource) -> deployed(resource);
       case DeploymentEvent.VersionDeleted(DeployedResource resource) -> deleted(resource);
-      default -> {}
+      case DeploymentEvent.ResourcesDeployed _,
+          DeploymentEvent.ResourceDeleted _,
+          DeploymentEvent.StartSubscriptionOpened _,
+          DeploymentEvent.StartSubscriptionClosed _,
+          DeploymentEvent.DistributionStarted _,
+          DeploymentEvent.DistributionAcknowledged _,
+          DeploymentEvent.DistributionEnded _ -> {}
     }
-  }
-
-  /// Deployments are rare, so columns are looked up by their names.
-  private record Columns(Row row, Table table) {
-    Columns set(String column, String text) {
-      row.set(table.column(column), text);
-      return this;
-    }
-
-    Columns set(String column, long number) {
-      row.set(table.column(column), number);
-      return this;
-    }
-  }
-
-  private Columns begin(Entity entity, long key) {
-    return new Columns(batch.begin(entity, key), Table.of(entity));
   }
 
   private void deployed(ProcessDefinition definition) {
@@ -70,58 +57,66 @@ final class DefinitionItems {
     var file = BpmnFile.read(resource);
     String versionTag = definition.model().versionTag();
     String startFormId = file.startFormId(definition.bpmnProcessId());
-    begin(Entity.PROCESS_DEFINITION, definition.key())
-        .set("processDefinitionId", definition.bpmnProcessId())
-        .set("name", file.name(definition.bpmnProcessId()))
-        .set("version", definition.version())
-        .set("versionTag", versionTag.isEmpty() ? null : versionTag)
-        .set("resourceName", resource.name())
-        .set("hasStartForm", startFormId == null ? 0 : 1)
-        .set("startFormId", startFormId)
-        .set("state", ACTIVE)
-        .set("tenantId", definition.tenantId())
-        .set("xml", new String(resource.content(), UTF_8));
+    batch
+        .begin(Entity.PROCESS_DEFINITION, definition.key())
+        .set(ProcessDefinitionFields.PROCESS_DEFINITION_ID, definition.bpmnProcessId())
+        .set(ProcessDefinitionFields.NAME, file.name(definition.bpmnProcessId()))
+        .set(ProcessDefinitionFields.VERSION, definition.version())
+        .set(ProcessDefinitionFields.VERSION_TAG, versionTag.isEmpty() ? null : versionTag)
+        .set(ProcessDefinitionFields.RESOURCE_NAME, resource.name())
+        .set(ProcessDefinitionFields.HAS_START_FORM, startFormId != null)
+        .set(ProcessDefinitionFields.START_FORM_ID, startFormId)
+        .set(ProcessDefinitionFields.STATE, ProcessDefinitionState.ACTIVE)
+        .set(ProcessDefinitionFields.TENANT_ID, definition.tenantId())
+        .set(ProcessDefinitionFields.XML, new String(resource.content(), UTF_8));
   }
 
   private void deployed(DeployedDecision decision, DeployedResource requirements) {
-    begin(Entity.DECISION_DEFINITION, decision.key())
-        .set("decisionDefinitionId", decision.id())
-        .set("name", decision.name())
-        .set("version", decision.version())
-        .set("decisionRequirementsId", requirements.id())
-        .set("decisionRequirementsKey", requirements.key())
-        .set("decisionRequirementsName", requirements.name())
-        .set("decisionRequirementsVersion", requirements.version())
-        .set("tenantId", requirements.tenantId());
+    batch
+        .begin(Entity.DECISION_DEFINITION, decision.key())
+        .set(DecisionDefinitionFields.DECISION_DEFINITION_ID, decision.id())
+        .set(DecisionDefinitionFields.NAME, decision.name())
+        .set(DecisionDefinitionFields.VERSION, decision.version())
+        .set(DecisionDefinitionFields.DECISION_REQUIREMENTS_ID, requirements.id())
+        .set(DecisionDefinitionFields.DECISION_REQUIREMENTS_KEY, requirements.key())
+        .set(DecisionDefinitionFields.DECISION_REQUIREMENTS_NAME, requirements.name())
+        .set(DecisionDefinitionFields.DECISION_REQUIREMENTS_VERSION, requirements.version())
+        .set(DecisionDefinitionFields.TENANT_ID, requirements.tenantId());
   }
 
   private void deployed(DeployedResource resource) {
     String content = new String(resource.resource().content(), UTF_8);
     switch (resource.kind()) {
       case DECISION_REQUIREMENTS ->
-          begin(Entity.DECISION_REQUIREMENTS, resource.key())
-              .set("decisionRequirementsId", resource.id())
-              .set("decisionRequirementsName", resource.name())
-              .set("version", resource.version())
-              .set("resourceName", resource.resource().name())
-              .set("tenantId", resource.tenantId())
-              .set("xml", content);
+          batch
+              .begin(Entity.DECISION_REQUIREMENTS, resource.key())
+              .set(DecisionRequirementsFields.DECISION_REQUIREMENTS_ID, resource.id())
+              .set(DecisionRequirementsFields.DECISION_REQUIREMENTS_NAME, resource.name())
+              .set(DecisionRequirementsFields.VERSION, resource.version())
+              .set(DecisionRequirementsFields.RESOURCE_NAME, resource.resource().name())
+              .set(DecisionRequirementsFields.TENANT_ID, resource.tenantId())
+              .set(DecisionRequirementsFields.XML, content);
       case FORM ->
-          begin(Entity.FORM, resource.key())
-              .set("formId", resource.id())
-              .set("version", resource.version())
-              .set("resourceName", resource.resource().name())
-              .set("tenantId", resource.tenantId())
+          batch
+              .begin(Entity.FORM, resource.key())
+              .set(FormFields.FORM_ID, resource.id())
+              .set(FormFields.VERSION, resource.version())
+              .set(FormFields.RESOURCE_NAME, resource.resource().name())
+              .set(FormFields.TENANT_ID, resource.tenantId())
               // Those who show it parse it, and JSON has no byte-order mark.
-              .set("schema", content.startsWith("\uFEFF") ? content.substring(1) : content);
+              .set(
+                  FormFields.SCHEMA, content.startsWith("\uFEFF") ? content.substring(1) : content);
       case FILE ->
-          begin(Entity.RESOURCE, resource.key())
-              .set("resourceId", resource.id())
-              .set("resourceName", resource.resource().name())
-              .set("version", resource.version())
-              .set("versionTag", resource.versionTag().isEmpty() ? null : resource.versionTag())
-              .set("tenantId", resource.tenantId())
-              .set("content", content);
+          batch
+              .begin(Entity.RESOURCE, resource.key())
+              .set(ResourceFields.RESOURCE_ID, resource.id())
+              .set(ResourceFields.RESOURCE_NAME, resource.resource().name())
+              .set(ResourceFields.VERSION, resource.version())
+              .set(
+                  ResourceFields.VERSION_TAG,
+                  resource.versionTag().isEmpty() ? null : resource.versionTag())
+              .set(ResourceFields.TENANT_ID, resource.tenantId())
+              .set(ResourceFields.CONTENT, content);
     }
   }
 

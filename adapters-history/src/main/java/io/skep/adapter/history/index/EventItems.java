@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Places;
 import io.skep.adapter.history.store.Row;
-import io.skep.adapter.history.store.Table;
 import io.skep.domain.engine.condition.ConditionEvent;
 import io.skep.domain.engine.element.Element;
 import io.skep.domain.engine.element.ElementType;
@@ -19,17 +18,15 @@ import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonArray;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.Entity;
+import io.skep.domain.view.EventSubscriptionFields;
+import io.skep.domain.view.WaitStateFields;
+import io.skep.domain.view.WaitStateType;
 import java.util.ArrayList;
 
 /// Timers, signals and conditions that elements wait for, as long as they do. Those of boundary
 /// events and event sub-processes are left out: their elements wait for something else.
 final class EventItems {
   private static final Entity ENTITY = Entity.EVENT_SUBSCRIPTION;
-  private static final int PLACE = column(Table.PLACE);
-  private static final int TYPE = column("waitStateType");
-  private static final int DETAILS = column("details");
-  private static final int ELEMENT = column("elementInstanceKey");
-  private static final int INSTANCE = column("processInstanceKey");
 
   private final Batch batch;
   private final Places places;
@@ -37,10 +34,6 @@ final class EventItems {
   EventItems(Batch batch, Places places) {
     this.batch = batch;
     this.places = places;
-  }
-
-  private static int column(String name) {
-    return Table.of(ENTITY).column(name);
   }
 
   void apply(TimerEvent event) {
@@ -53,9 +46,8 @@ final class EventItems {
               event.key(),
               place,
               start.element(),
-              "TIMER",
-              new JsonObject.Builder()
-                  .append("waitStateType", Json.quote("TIMER"))
+              WaitStateType.TIMER,
+              details(WaitStateType.TIMER)
                   .append("dueDate", number(start.dueAtMs()))
                   .append(
                       "repetitions", number(start.interval().isEmpty() ? 0 : start.repetitions())));
@@ -72,40 +64,51 @@ final class EventItems {
               key,
               place,
               start.event(),
-              "SIGNAL",
-              new JsonObject.Builder()
-                  .append("waitStateType", Json.quote("SIGNAL"))
-                  .append("signalName", Json.quote(start.signalName())));
+              WaitStateType.SIGNAL,
+              details(WaitStateType.SIGNAL).append("signalName", Json.quote(start.signalName())));
       case SignalEvent.SubscriptionDeleted(long key, _, var start, Place place)
           when isWaitedFor(place, start.event()) ->
           end(key);
-      default -> {}
+      case SignalEvent.SubscriptionCreated _,
+          SignalEvent.SubscriptionDeleted _,
+          SignalEvent.SignalBroadcast _ -> {}
     }
   }
 
   void apply(ConditionEvent event) {
-    if (!(event instanceof ConditionEvent.OfSubscription subscription)) return;
+    switch (event) {
+      case ConditionEvent.OfSubscription subscription -> follow(subscription);
+      case ConditionEvent.ConditionsEvaluated _ -> {}
+    }
+  }
+
+  private void follow(ConditionEvent.OfSubscription subscription) {
     Place place = subscription.place();
     int at = subscription.start().event();
     if (!isWaitedFor(place, at)) return;
     switch (subscription) {
       case ConditionEvent.ConditionCreated _ ->
-          begin(event.key(), place, at, "CONDITION", condition(place, at));
+          begin(subscription.key(), place, at, WaitStateType.CONDITION, condition(place, at));
       case ConditionEvent.ConditionTriggered _, ConditionEvent.ConditionDeleted _ ->
-          end(event.key());
+          end(subscription.key());
     }
   }
 
   /// A subscription was migrated with the element instance at a place.
   void move(long key, Place place, int event) {
-    Row row = batch.change(ENTITY, key).set(PLACE, places.of(place.definition(), event));
+    Row row = batch.change(ENTITY, key).setPlace(places.of(place.definition(), event));
     if (place.definition().model().element(event)
         instanceof IntermediateCatchEvent(_, ConditionDefinition _))
-      row.set(DETAILS, condition(place, event).build().toString());
+      row.set(EventSubscriptionFields.DETAILS, condition(place, event).build().toString());
+  }
+
+  private static JsonObject.Builder details(WaitStateType type) {
+    return new JsonObject.Builder()
+        .append(WaitStateFields.WAIT_STATE_TYPE.name(), Json.quote(type.name()));
   }
 
   private static JsonObject.Builder condition(Place place, int at) {
-    var details = new JsonObject.Builder().append("waitStateType", Json.quote("CONDITION"));
+    var details = details(WaitStateType.CONDITION);
     Element element = place.definition().model().element(at);
     if (!(element instanceof IntermediateCatchEvent(_, ConditionDefinition condition)))
       return details;
@@ -127,14 +130,15 @@ final class EventItems {
     return Long.toString(number).getBytes(UTF_8);
   }
 
-  private void begin(long key, Place place, int event, String type, JsonObject.Builder details) {
+  private void begin(
+      long key, Place place, int event, WaitStateType type, JsonObject.Builder details) {
     batch
         .begin(ENTITY, key)
-        .set(PLACE, places.of(place.definition(), event))
-        .set(TYPE, Choice.of(Entity.WAIT_STATE, "waitStateType", type))
-        .set(DETAILS, details.build().toString())
-        .set(ELEMENT, place.key())
-        .set(INSTANCE, place.processInstanceKey());
+        .setPlace(places.of(place.definition(), event))
+        .set(EventSubscriptionFields.WAIT_STATE_TYPE, type)
+        .set(EventSubscriptionFields.DETAILS, details.build().toString())
+        .set(EventSubscriptionFields.ELEMENT_INSTANCE_KEY, place.key())
+        .set(EventSubscriptionFields.PROCESS_INSTANCE_KEY, place.processInstanceKey());
   }
 
   private void end(long key) {

@@ -5,24 +5,45 @@ import io.skep.adapter.history.store.Places;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.StoredValues;
 import io.skep.domain.engine.Event;
+import io.skep.domain.engine.backup.BackupEvent;
 import io.skep.domain.engine.batch.BatchEvent;
+import io.skep.domain.engine.clock.ClockEvent;
 import io.skep.domain.engine.clustervariable.ClusterVariableEvent;
+import io.skep.domain.engine.compensation.CompensationEvent;
 import io.skep.domain.engine.condition.ConditionEvent;
 import io.skep.domain.engine.decision.DecisionEvent;
 import io.skep.domain.engine.deployment.DeploymentEvent;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
+import io.skep.domain.engine.instance.InstanceEvent;
 import io.skep.domain.engine.job.JobEvent;
+import io.skep.domain.engine.listener.GlobalListenersChanged;
 import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
+import io.skep.domain.engine.outbox.OutboxEvent;
 import io.skep.domain.engine.purge.PurgeEvent;
+import io.skep.domain.engine.scale.ScaleEvent;
 import io.skep.domain.engine.signal.SignalEvent;
+import io.skep.domain.engine.timer.DueEvent;
+import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.TimerEvent;
 import io.skep.domain.engine.usertask.UserTaskEvent;
+import io.skep.domain.engine.usertask.UserTaskWaiting;
 import io.skep.domain.engine.variable.VariableEvent;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Gathers what events say of the things that can be searched for.
 public final class Indexer {
+  private static final Logger LOG = LoggerFactory.getLogger(Indexer.class);
+
+  private final AtomicLong failedEvents = new AtomicLong();
+  private final Set<Class<?>> failedKinds = new HashSet<>();
   private final Batch batch;
   private final Places places;
   private final Instances instances;
@@ -66,11 +87,39 @@ public final class Indexer {
     jobs.isSurveying = isSurveying;
   }
 
-  /// Takes the next event.
+  /// How many events could not be indexed since this was made. Any thread may ask.
+  public long failedEvents() {
+    return failedEvents.get();
+  }
+
+  /// Takes the next event. One that cannot be indexed is logged and counted, see [#failedEvents]:
+  /// it would fail again at each retry and on each replica, and stop the history for good.
   ///
   /// @param timeMs of its turn, epoch milliseconds
   /// @param number tells it from all others of any partition
+  /// @throws RuntimeException if what was written before cannot be read; a retry may succeed
   public void apply(Event event, long timeMs, long number) {
+    try {
+      index(event, timeMs, number);
+    } catch (RuntimeException e) {
+      if (e.getCause() instanceof SQLException) throw e;
+      failed(event, timeMs, e);
+    }
+  }
+
+  private void failed(Event event, long timeMs, RuntimeException cause) {
+    long count = failedEvents.incrementAndGet();
+    // A bug may hit every instance: after the first of each kind, only each doubling is logged.
+    if (!failedKinds.add(event.getClass()) && Long.bitCount(count) != 1) return;
+    LOG.error(
+        "Expected to index {} of {}, but it failed. Searches may not show that change; {} events have failed so far",
+        event.getClass().getSimpleName(),
+        Instant.ofEpochMilli(timeMs),
+        count,
+        cause);
+  }
+
+  private void index(Event event, long timeMs, long number) {
     formerValues.apply(event, timeMs, number);
     switch (event) {
       case ElementEvent e -> {
@@ -101,7 +150,22 @@ public final class Indexer {
       case SignalEvent e -> events.apply(e);
       case ConditionEvent e -> events.apply(e);
       case DecisionEvent e -> decisions.apply(e, timeMs);
-      default -> {}
+      // Element events say all that searches show of an instance.
+      case InstanceEvent.InstanceCreated _,
+          InstanceEvent.InstanceModified _,
+          InstanceEvent.InstanceMigrated _,
+          InstanceEvent.ResultAwaited _,
+          InstanceEvent.ResultGiven _ -> {}
+      // No entity shows these. There is no default, so that a new kind of event has to be placed.
+      case CompensationEvent _,
+          UserTaskWaiting _,
+          StartTimerEvent _,
+          DueEvent _,
+          OutboxEvent _,
+          ClockEvent _,
+          GlobalListenersChanged _,
+          BackupEvent _,
+          ScaleEvent _ -> {}
     }
   }
 }

@@ -2,7 +2,6 @@ package io.skep.adapter.history.index;
 
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Places;
-import io.skep.adapter.history.store.Table;
 import io.skep.domain.engine.element.ElementEvent.ElementMigrated;
 import io.skep.domain.engine.element.ElementEvent.MovedEvent;
 import io.skep.domain.search.Entity;
@@ -33,6 +32,6 @@ final class MigratedItems {
   }
 
   private void move(Entity entity, long key, long place) {
-    batch.change(entity, key).set(Table.of(entity).column(Table.PLACE), place);
+    batch.change(entity, key).setPlace(place);
   }
 }

@@ -3,111 +3,106 @@ package io.skep.adapter.history.index;
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Places;
 import io.skep.adapter.history.store.Row;
-import io.skep.adapter.history.store.Table;
 import io.skep.domain.cluster.Routing;
-import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.message.MessageEvent;
-import io.skep.domain.engine.message.ProcessSubscription;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
 import io.skep.domain.search.Entity;
+import io.skep.domain.view.CorrelatedMessageSubscriptionFields;
+import io.skep.domain.view.MessageSubscriptionFields;
+import io.skep.domain.view.MessageSubscriptionState;
 
 /// Who waits for messages, and who has got which.
 final class SubscriptionItems {
-  private static final int CREATED = state("CREATED");
-  private static final int CORRELATED = state("CORRELATED");
-  private static final int DELETED = state("DELETED");
-  private static final Columns WAITING = new Columns(Entity.MESSAGE_SUBSCRIPTION);
-  private static final Columns TAKEN = new Columns(Entity.CORRELATED_MESSAGE_SUBSCRIPTION);
-  private static final int STATE = waiting("messageSubscriptionState");
-  private static final int UPDATED = waiting("lastUpdatedDate");
-  private static final int SUBSCRIPTION = taken("subscriptionKey");
-  private static final int MESSAGE = taken("messageKey");
-  private static final int TIME = taken("correlationTime");
-  private static final int PARTITION = taken("partitionId");
-
   private final Batch batch;
   private final Places places;
-
-  /// Columns that both have, in different places.
-  private record Columns(int place, int name, int correlationKey, int element, int instance) {
-    Columns(Entity entity) {
-      this(
-          Table.of(entity).column(Table.PLACE),
-          Table.of(entity).column("messageName"),
-          Table.of(entity).column("correlationKey"),
-          Table.of(entity).column("elementInstanceKey"),
-          Table.of(entity).column("processInstanceKey"));
-    }
-  }
 
   SubscriptionItems(Batch batch, Places places) {
     this.batch = batch;
     this.places = places;
   }
 
-  private static int state(String name) {
-    return Choice.of(Entity.MESSAGE_SUBSCRIPTION, "messageSubscriptionState", name);
-  }
-
-  private static int waiting(String column) {
-    return Table.of(Entity.MESSAGE_SUBSCRIPTION).column(column);
-  }
-
-  private static int taken(String column) {
-    return Table.of(Entity.CORRELATED_MESSAGE_SUBSCRIPTION).column(column);
-  }
-
   /// @param number of the event, by which what has no key is told
   void apply(ProcessSubscriptionEvent event, long timeMs, long number) {
     switch (event) {
-      case ProcessSubscriptionEvent.SubscriptionOpening _ -> {
-        Row row = batch.begin(Entity.MESSAGE_SUBSCRIPTION, event.key());
-        set(row, WAITING, event).set(STATE, CREATED).set(UPDATED, timeMs);
-      }
+      case ProcessSubscriptionEvent.SubscriptionOpening _ -> open(event, timeMs);
       case ProcessSubscriptionEvent.SubscriptionOpened _ -> {}
       case ProcessSubscriptionEvent.MessageCorrelated correlated -> {
-        become(event, CORRELATED, timeMs);
-        Row row = batch.begin(Entity.CORRELATED_MESSAGE_SUBSCRIPTION, number);
-        set(row, TAKEN, event);
-        setMessage(row, correlated.messageKey(), event.key(), timeMs);
+        become(event, MessageSubscriptionState.CORRELATED, timeMs);
+        correlate(number, correlated.messageKey(), event.key(), timeMs)
+            .setPlace(placeOf(event))
+            .set(CorrelatedMessageSubscriptionFields.MESSAGE_NAME, event.start().messageName())
+            .set(
+                CorrelatedMessageSubscriptionFields.CORRELATION_KEY, event.start().correlationKey())
+            .set(
+                CorrelatedMessageSubscriptionFields.ELEMENT_INSTANCE_KEY,
+                event.elementInstanceKey())
+            .set(
+                CorrelatedMessageSubscriptionFields.PROCESS_INSTANCE_KEY,
+                event.place().processInstanceKey());
       }
-      case ProcessSubscriptionEvent.SubscriptionClosed _ -> become(event, DELETED, timeMs);
+      case ProcessSubscriptionEvent.SubscriptionClosed _ ->
+          become(event, MessageSubscriptionState.DELETED, timeMs);
     }
   }
 
-  private void become(ProcessSubscriptionEvent event, int state, long timeMs) {
-    batch.change(Entity.MESSAGE_SUBSCRIPTION, event.key()).set(STATE, state).set(UPDATED, timeMs);
+  private void open(ProcessSubscriptionEvent event, long timeMs) {
+    batch
+        .begin(Entity.MESSAGE_SUBSCRIPTION, event.key())
+        .setPlace(placeOf(event))
+        .set(MessageSubscriptionFields.MESSAGE_NAME, event.start().messageName())
+        .set(MessageSubscriptionFields.CORRELATION_KEY, event.start().correlationKey())
+        .set(MessageSubscriptionFields.ELEMENT_INSTANCE_KEY, event.elementInstanceKey())
+        .set(MessageSubscriptionFields.PROCESS_INSTANCE_KEY, event.place().processInstanceKey());
+    become(event, MessageSubscriptionState.CREATED, timeMs);
   }
 
-  private Row set(Row row, Columns columns, ProcessSubscriptionEvent event) {
-    ProcessSubscription.Start start = event.start();
-    Place place = event.place();
-    return row.set(columns.place, places.of(place.definition(), start.event()))
-        .set(columns.name, start.messageName())
-        .set(columns.correlationKey, start.correlationKey())
-        .set(columns.element, event.elementInstanceKey())
-        .set(columns.instance, place.processInstanceKey());
+  private void become(ProcessSubscriptionEvent event, MessageSubscriptionState state, long timeMs) {
+    batch
+        .change(Entity.MESSAGE_SUBSCRIPTION, event.key())
+        .set(MessageSubscriptionFields.MESSAGE_SUBSCRIPTION_STATE, state)
+        .set(MessageSubscriptionFields.LAST_UPDATED_DATE, timeMs);
   }
 
-  private static void setMessage(Row row, long messageKey, long subscriptionKey, long timeMs) {
-    row.set(MESSAGE, messageKey)
-        .set(SUBSCRIPTION, subscriptionKey)
-        .set(TIME, timeMs)
-        .set(PARTITION, Routing.ofKey(messageKey));
+  private long placeOf(ProcessSubscriptionEvent event) {
+    return places.of(event.place().definition(), event.start().event());
+  }
+
+  private Row correlate(long number, long messageKey, long subscriptionKey, long timeMs) {
+    return batch
+        .begin(Entity.CORRELATED_MESSAGE_SUBSCRIPTION, number)
+        .set(CorrelatedMessageSubscriptionFields.MESSAGE_KEY, messageKey)
+        .set(CorrelatedMessageSubscriptionFields.SUBSCRIPTION_KEY, subscriptionKey)
+        .set(CorrelatedMessageSubscriptionFields.CORRELATION_TIME, timeMs)
+        .set(CorrelatedMessageSubscriptionFields.PARTITION_ID, Routing.ofKey(messageKey));
   }
 
   /// Of those who wait at a start event only what they have got is kept.
   void apply(MessageEvent event, long timeMs, long number) {
-    if (!(event instanceof MessageEvent.InstanceStarted started)) return;
+    switch (event) {
+      case MessageEvent.InstanceStarted started -> start(started, timeMs, number);
+      // The correlation key's side; searches show the instance's.
+      case MessageEvent.MessagePublished _,
+          MessageEvent.MessageExpired _,
+          MessageEvent.SubscriptionCreated _,
+          MessageEvent.MessageCorrelating _,
+          MessageEvent.MessageCorrelated _,
+          MessageEvent.MessageRejected _,
+          MessageEvent.SubscriptionDeleted _,
+          MessageEvent.StartReleased _ -> {}
+    }
+  }
+
+  private void start(MessageEvent.InstanceStarted started, long timeMs, long number) {
     var subscription = started.subscription();
     Row row =
-        batch
-            .begin(Entity.CORRELATED_MESSAGE_SUBSCRIPTION, number)
-            .set(TAKEN.place, places.of(subscription.definition(), subscription.startEvent()))
-            .set(TAKEN.name, started.content().name())
-            .set(TAKEN.instance, started.processInstanceKey());
+        correlate(number, started.messageKey(), started.key(), timeMs)
+            .setPlace(places.of(subscription.definition(), subscription.startEvent()))
+            .set(CorrelatedMessageSubscriptionFields.MESSAGE_NAME, started.content().name())
+            .set(
+                CorrelatedMessageSubscriptionFields.PROCESS_INSTANCE_KEY,
+                started.processInstanceKey());
     if (!started.content().correlationKey().isEmpty())
-      row.set(TAKEN.correlationKey, started.content().correlationKey());
-    setMessage(row, started.messageKey(), event.key(), timeMs);
+      row.set(
+          CorrelatedMessageSubscriptionFields.CORRELATION_KEY, started.content().correlationKey());
   }
 }

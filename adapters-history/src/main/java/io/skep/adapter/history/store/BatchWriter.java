@@ -1,6 +1,7 @@
 package io.skep.adapter.history.store;
 
 import io.skep.domain.search.Entity;
+import io.skep.domain.view.VariableFields;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -21,8 +22,8 @@ public final class BatchWriter {
   private static final int TOGETHER = 32;
 
   private static final Table VARIABLES = Table.of(Entity.VARIABLE);
-  private static final int NAME = VARIABLES.column("name");
-  private static final int VALUE = VARIABLES.column("value");
+  private static final int NAME = VARIABLES.column(VariableFields.NAME);
+  private static final int VALUE = VARIABLES.column(VariableFields.VALUE);
 
   private final Connection connection;
   private final ValueIndex values;

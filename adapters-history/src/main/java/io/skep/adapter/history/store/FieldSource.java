@@ -3,6 +3,18 @@ package io.skep.adapter.history.store;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Field;
 import io.skep.domain.search.FieldType;
+import io.skep.domain.view.DecisionDefinitionFields;
+import io.skep.domain.view.ElementInstanceFields;
+import io.skep.domain.view.FormFields;
+import io.skep.domain.view.JobFields;
+import io.skep.domain.view.ProcessDefinitionFields;
+import io.skep.domain.view.ProcessDefinitionState;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.SequenceFlowFields;
+import io.skep.domain.view.UserTaskFields;
+import io.skep.domain.view.VariableFields;
+import io.skep.domain.view.VariableValueFields;
+import io.skep.domain.view.WaitStateFields;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -39,23 +51,22 @@ public final class FieldSource {
           "elementName",
           "tenantId");
 
-  private static final Map<String, String> OF_PLACE_BY_OTHER_NAME =
+  private static final Map<Field, String> OF_PLACE_BY_OTHER_NAME =
       Map.of(
-          "ELEMENT_INSTANCE.type", "elementType",
-          "USER_TASK.name", "elementName",
-          "USER_TASK.processName", "processDefinitionName",
-          "WAIT_STATE.bpmnProcessId", "processDefinitionId",
-          "WAIT_STATE.elementType", "elementType");
+          ElementInstanceFields.TYPE, "elementType",
+          UserTaskFields.NAME, "elementName",
+          UserTaskFields.PROCESS_NAME, "processDefinitionName",
+          WaitStateFields.BPMN_PROCESS_ID, "processDefinitionId",
+          WaitStateFields.ELEMENT_TYPE, "elementType");
 
-  private static final String HAS_INCIDENT = "PROCESS_INSTANCE.hasIncident";
-  private static final Map<String, String> COMPUTED = computed();
+  private static final Map<Field, String> COMPUTED = computed();
 
   /// What is known of items for which a field is true, and finds them fast.
-  private static final Map<String, String> IF_TRUE =
+  private static final Map<Field, String> IF_TRUE =
       Map.of(
-          HAS_INCIDENT,
+          ProcessInstanceFields.HAS_INCIDENT,
           "@.id IN " + StuckInstances.ALL,
-          "ELEMENT_INSTANCE.hasIncident",
+          ElementInstanceFields.HAS_INCIDENT,
           "@.processInstanceKey IN " + StuckInstances.ALL);
 
   /// A column that is left empty if it has the most likely value.
@@ -63,36 +74,41 @@ public final class FieldSource {
 
   private FieldSource() {}
 
-  private static Map<String, String> computed() {
-    // An incident that nobody has resolved has the first of the states.
-    String incidents = "SELECT %s FROM incident o WHERE o.state = 0 AND o.processInstanceKey = ";
+  private static Map<Field, String> computed() {
+    String incidents =
+        "SELECT %s FROM incident o WHERE "
+            + StuckInstances.IS_ACTIVE
+            + " AND o.processInstanceKey = ";
     String ofElement = incidents + "@.processInstanceKey AND o.elementInstanceKey = @.id";
-    var all = new HashMap<String, String>();
-    all.put(HAS_INCIDENT, StuckInstances.contain("@.id"));
-    all.put("PROCESS_INSTANCE.rootProcessInstanceKey", "coalesce(@.rootProcessInstanceKey, @.id)");
+    var all = new HashMap<Field, String>();
+    all.put(ProcessInstanceFields.HAS_INCIDENT, StuckInstances.contain("@.id"));
     all.put(
-        "ELEMENT_INSTANCE.hasIncident",
+        ProcessInstanceFields.ROOT_PROCESS_INSTANCE_KEY,
+        "coalesce(@.rootProcessInstanceKey, @.id)");
+    all.put(
+        ElementInstanceFields.HAS_INCIDENT,
         ("(EXISTS(%s) OR EXISTS(SELECT 1 FROM process_instance e"
                 + " WHERE e.parentProcessInstanceKey = @.processInstanceKey"
                 + " AND e.parentElementInstanceKey = @.id AND %s))")
             .formatted(ofElement.formatted("1"), StuckInstances.contain("e.id")));
-    all.put("ELEMENT_INSTANCE.incidentKey", "(" + ofElement.formatted("min(o.id)") + ")");
+    all.put(ElementInstanceFields.INCIDENT_KEY, "(" + ofElement.formatted("min(o.id)") + ")");
     String tenant = ofInstance("(SELECT p.tenantId FROM place p WHERE p.id = o.place)");
-    all.put("VARIABLE.tenantId", tenant);
-    all.put("VARIABLE_VALUE.tenantId", tenant);
+    all.put(VariableFields.TENANT_ID, tenant);
+    all.put(VariableValueFields.TENANT_ID, tenant);
     // One number tells both the flow and the process.
     all.put(
-        "SEQUENCE_FLOW.sequenceFlowId",
+        SequenceFlowFields.SEQUENCE_FLOW_ID,
         "(SELECT @.processInstanceKey || '_' || p.elementId FROM place p WHERE p.id = @.place)");
-    all.put("USER_TASK.tags", ofInstance("o.tags"));
-    all.put("JOB.worker", "coalesce(@.worker, '')");
-    all.put("JOB.customHeaders", "coalesce(@.customHeaders, '{}')");
-    all.put("USER_TASK.customHeaders", "coalesce(@.customHeaders, '{}')");
+    all.put(UserTaskFields.TAGS, ofInstance("o.tags"));
+    all.put(JobFields.WORKER, "coalesce(@.worker, '')");
+    all.put(JobFields.CUSTOM_HEADERS, "coalesce(@.customHeaders, '{}')");
+    all.put(UserTaskFields.CUSTOM_HEADERS, "coalesce(@.customHeaders, '{}')");
+    String isActive = "state = " + ProcessDefinitionState.ACTIVE.number();
     all.put(
-        "PROCESS_DEFINITION.isLatestVersion",
-        "(@.state = 0 AND " + isLatest("processDefinitionId", " AND o.state = 0") + ")");
-    all.put("DECISION_DEFINITION.isLatestVersion", isLatest("decisionDefinitionId", ""));
-    all.put("FORM.isLatestVersion", isLatest("formId", ""));
+        ProcessDefinitionFields.IS_LATEST_VERSION,
+        "(@.%s AND %s)".formatted(isActive, isLatest("processDefinitionId", " AND o." + isActive)));
+    all.put(DecisionDefinitionFields.IS_LATEST_VERSION, isLatest("decisionDefinitionId", ""));
+    all.put(FormFields.IS_LATEST_VERSION, isLatest("formId", ""));
     return all;
   }
 
@@ -112,12 +128,8 @@ public final class FieldSource {
   /// Whether an item's row has a column for it.
   static boolean isOwnColumn(Entity entity, Field field) {
     if (isRowNumber(entity, field) || placeColumn(entity, field) != null) return false;
-    String computed = COMPUTED.get(nameOf(entity, field));
+    String computed = COMPUTED.get(field);
     return computed == null ? !field.name().equals(ROOT) : computed.startsWith(OR_ELSE);
-  }
-
-  private static String nameOf(Entity entity, Field field) {
-    return entity.name() + '.' + field.name();
   }
 
   /// Whether the value is the number of the row.
@@ -131,7 +143,7 @@ public final class FieldSource {
   /// The column of `place` that has the value, or `null` if it is no matter of the place.
   public static String placeColumn(Entity entity, Field field) {
     if (!hasPlace(entity)) return null;
-    String other = OF_PLACE_BY_OTHER_NAME.get(nameOf(entity, field));
+    String other = OF_PLACE_BY_OTHER_NAME.get(field);
     return other != null ? other : OF_PLACE.contains(field.name()) ? field.name() : null;
   }
 
@@ -140,7 +152,7 @@ public final class FieldSource {
   ///
   /// @param row the name that the statement gives to the item's row
   public static String ifTrue(Entity entity, Field field, String row) {
-    String condition = IF_TRUE.get(nameOf(entity, field));
+    String condition = IF_TRUE.get(field);
     return condition == null ? null : condition.replace("@", row);
   }
 
@@ -152,7 +164,7 @@ public final class FieldSource {
     String ofPlace = placeColumn(entity, field);
     if (ofPlace != null)
       return "(SELECT p.%s FROM place p WHERE p.id = %s.place)".formatted(ofPlace, row);
-    String computed = COMPUTED.get(nameOf(entity, field));
+    String computed = COMPUTED.get(field);
     if (computed == null && field.name().equals(ROOT))
       computed = ofInstance("coalesce(o.rootProcessInstanceKey, o.id)");
     return computed == null

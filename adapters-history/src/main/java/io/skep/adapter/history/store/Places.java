@@ -5,8 +5,7 @@ import io.skep.domain.engine.element.Element;
 import io.skep.domain.engine.element.ElementType;
 import io.skep.domain.engine.element.Flow;
 import io.skep.domain.engine.element.Place;
-import io.skep.domain.search.Entity;
-import io.skep.domain.search.Field;
+import io.skep.domain.view.BpmnElementType;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -23,7 +22,6 @@ public final class Places {
   private static final int ELEMENT_BITS = 20;
 
   private static final long NONE = -1;
-  private static final Field TYPE = Entity.ELEMENT_INSTANCE.field("type");
 
   private final Long2LongHashMap numbers = new Long2LongHashMap(NONE);
   private final List<ProcessDefinition> added = new ArrayList<>();
@@ -113,7 +111,7 @@ public final class Places {
     insert.setString(7, definition.tenantId());
     insert.setString(8, id);
     insert.setString(9, file.name(id));
-    insert.setInt(10, TYPE.choices().indexOf(type.name()));
+    insert.setInt(10, BpmnElementType.of(type).number());
     insert.executeUpdate();
   }
 }

@@ -1,5 +1,13 @@
 package io.skep.adapter.history.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.domain.json.JsonArray;
+import io.skep.domain.view.Choice;
+import io.skep.domain.view.ChoiceField;
+import io.skep.domain.view.TypedField;
+import java.util.List;
+
 /// What a batch is going to write of an item: all of a new one, or what has changed of one that is
 /// there.
 public final class Row {
@@ -74,6 +82,41 @@ public final class Row {
   /// The text that was set, `null` if none was.
   public String text(int column) {
     return texts == null ? null : texts[column];
+  }
+
+  /// Says at which element the item is.
+  ///
+  /// @param place a number from [Places]
+  public Row setPlace(long place) {
+    return set(table.placeColumn(), place);
+  }
+
+  public Row set(TypedField<Long> field, long number) {
+    return set(table.column(field), number);
+  }
+
+  public Row set(TypedField<Boolean> field, boolean flag) {
+    return set(table.column(field), flag);
+  }
+
+  /// Sets a text, or takes it away if it is `null`.
+  public Row set(TypedField<String> field, String text) {
+    return set(table.column(field), text);
+  }
+
+  /// Sets texts; an empty list is stored as no value.
+  public Row set(TypedField<List<String>> field, List<String> texts) {
+    return set(
+        table.column(field), texts.isEmpty() ? null : new String(JsonArray.ofTexts(texts), UTF_8));
+  }
+
+  public <E extends Enum<E> & Choice> Row set(ChoiceField<E> field, E choice) {
+    return set(table.column(field), choice.number());
+  }
+
+  /// Takes a value away: the item has none from now on.
+  public Row clear(TypedField<?> field) {
+    return clear(table.column(field));
   }
 
   public Row set(int column, long number) {

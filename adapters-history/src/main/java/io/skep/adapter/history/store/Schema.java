@@ -1,14 +1,19 @@
 package io.skep.adapter.history.store;
 
 import io.skep.domain.search.Entity;
+import io.skep.domain.view.ElementInstanceState;
+import io.skep.domain.view.IncidentState;
+import io.skep.domain.view.ProcessInstanceState;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Makes the tables, and adds the columns of fields that are new.
 public final class Schema {
@@ -18,7 +23,13 @@ public final class Schema {
 
   /// The states of process instances that have not ended, by their numbers. An index is limited to
   /// them: SQLite uses it for statements that say the same in the same words.
-  public static final String RUNNING = "0, 3";
+  public static final String RUNNING =
+      Arrays.stream(ProcessInstanceState.values())
+          .filter(ProcessInstanceState::isRunning)
+          .map(ProcessInstanceState::number)
+          .sorted()
+          .map(String::valueOf)
+          .collect(Collectors.joining(", "));
 
   /// Every index slows down the writing, so there is one only where searches would have to look at
   /// a whole table otherwise. Numbers of rows grow with time, and are an index by themselves.
@@ -33,12 +44,14 @@ public final class Schema {
               + RUNNING
               + ")",
           "element_instance_instance ON element_instance(processInstanceKey)",
-          "element_instance_active ON element_instance(place) WHERE state = 0",
+          "element_instance_active ON element_instance(place) WHERE state = "
+              + ElementInstanceState.ACTIVE.number(),
           "variable_instance ON variable(processInstanceKey)",
           "variable_value_variable ON variable_value(variableKey)",
           "variable_value_instance ON variable_value(processInstanceKey)",
           "incident_instance ON incident(processInstanceKey)",
-          "incident_active ON incident(processInstanceKey, elementInstanceKey) WHERE state = 0",
+          "incident_active ON incident(processInstanceKey, elementInstanceKey) WHERE state = "
+              + IncidentState.ACTIVE.number(),
           "job_instance ON job(processInstanceKey)",
           "job_open ON job(type) WHERE endTime IS NULL",
           "user_task_instance ON user_task(processInstanceKey)",

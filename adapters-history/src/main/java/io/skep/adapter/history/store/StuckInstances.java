@@ -1,13 +1,20 @@
 package io.skep.adapter.history.store;
 
+import io.skep.domain.view.IncidentState;
+
 /// Process instances that have an incident, as SQL. One that was called is a part of its caller: so
 /// an incident is one of all callers, too.
 final class StuckInstances {
+  /// An incident that nobody has resolved, if its row is named `o`.
+  static final String IS_ACTIVE = "o.state = " + IncidentState.ACTIVE.number();
+
   /// The numbers of all of them. There are few, so it is good to begin with them.
   static final String ALL =
       "(WITH RECURSIVE stuck(id) AS ("
           + "SELECT o.processInstanceKey FROM incident o"
-          + " WHERE o.state = 0 AND o.processInstanceKey IS NOT NULL"
+          + " WHERE "
+          + IS_ACTIVE
+          + " AND o.processInstanceKey IS NOT NULL"
           + " UNION SELECT p.parentProcessInstanceKey FROM stuck, process_instance p"
           + " WHERE p.id = stuck.id AND p.parentProcessInstanceKey IS NOT NULL"
           + ") SELECT id FROM stuck)";
@@ -23,7 +30,7 @@ final class StuckInstances {
             + " WHERE c.parentProcessInstanceKey = called.id"
             // As a join, SQLite would make an index for it each time.
             + ") SELECT 1 FROM called WHERE EXISTS(SELECT 1 FROM incident o"
-            + " WHERE o.processInstanceKey = called.id AND o.state = 0))")
-        .formatted(id);
+            + " WHERE o.processInstanceKey = called.id AND %s))")
+        .formatted(id, IS_ACTIVE);
   }
 }

@@ -28,17 +28,26 @@ public final class Table {
   private final String name;
   private final List<Column> columns = new ArrayList<>();
 
+  /// The column of each field by the field's index, -1 where it has none.
+  private final int[] columnOfField;
+
+  private final int placeColumn;
+
   /// @param isText whether it holds texts, else whole numbers
   record Column(String name, boolean isText) {}
 
   private Table(Entity entity) {
     this.entity = entity;
     this.name = entity.name().toLowerCase(Locale.ROOT);
-    if (FieldSource.hasPlace(entity)) columns.add(new Column(PLACE, false));
+    placeColumn = FieldSource.hasPlace(entity) ? 0 : -1;
+    if (placeColumn == 0) columns.add(new Column(PLACE, false));
     if (entity == Entity.PROCESS_INSTANCE) columns.add(new Column(FLOWS, true));
-    for (Field field : entity.fields())
-      if (FieldSource.isOwnColumn(entity, field))
-        columns.add(new Column(field.name(), isText(field.type())));
+    columnOfField = new int[entity.fields().size()];
+    for (Field field : entity.fields()) {
+      boolean isOwn = FieldSource.isOwnColumn(entity, field);
+      columnOfField[field.index()] = isOwn ? columns.size() : -1;
+      if (isOwn) columns.add(new Column(field.name(), isText(field.type())));
+    }
   }
 
   private static Map<Entity, Table> all() {
@@ -82,6 +91,23 @@ public final class Table {
 
   public boolean hasColumn(String name) {
     return columns.stream().anyMatch(column -> column.name().equals(name));
+  }
+
+  /// The place of a field's column in rows.
+  ///
+  /// @throws IllegalArgumentException if the field is of another entity, or has no column
+  public int column(Field field) {
+    if (entity.has(field) && columnOfField[field.index()] >= 0) return columnOfField[field.index()];
+    throw new IllegalArgumentException(
+        "Expected a field with a column in %s, but it is '%s'".formatted(name, field));
+  }
+
+  /// The place of the column [#PLACE] in rows.
+  ///
+  /// @throws IllegalStateException if its items are at no element
+  public int placeColumn() {
+    if (placeColumn >= 0) return placeColumn;
+    throw new IllegalStateException("Expected %s to have places, but it has none".formatted(name));
   }
 
   /// The place of a column in rows.

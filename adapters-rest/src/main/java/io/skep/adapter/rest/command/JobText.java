@@ -2,8 +2,9 @@ package io.skep.adapter.rest.command;
 
 import io.skep.adapter.rest.http.JsonWriter;
 import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.usertask.ListenedTask;
+import io.skep.domain.view.ApiJobKind;
+import io.skep.domain.view.JobListenerEventType;
 
 /// A job as workers get it.
 final class JobText {
@@ -27,8 +28,8 @@ final class JobText {
             .key("processInstanceKey", job.processInstanceKey())
             .key("processDefinitionKey", job.processDefinitionKey())
             .key("elementInstanceKey", job.elementInstanceKey())
-            .text("kind", kind(job.kind()))
-            .text("listenerEventType", listenerEventType(job.kind()))
+            .text("kind", ApiJobKind.of(job.kind()).name())
+            .text("listenerEventType", JobListenerEventType.of(job.kind()).name())
             .texts("tags", job.tags())
             .nothing("rootProcessInstanceKey");
     if (job.kind().isTaskListener()) write(ListenedTask.of(job.customHeaders()), body);
@@ -49,16 +50,5 @@ final class JobText {
         .number("priority", task.priority())
         .key("userTaskKey", task.userTaskKey())
         .close();
-  }
-
-  private static String kind(JobKind kind) {
-    if (kind.isTaskListener()) return "TASK_LISTENER";
-    return kind.isListener() ? "EXECUTION_LISTENER" : kind.name();
-  }
-
-  private static String listenerEventType(JobKind kind) {
-    return kind.isListener() || kind.isTaskListener()
-        ? kind.name().substring(0, kind.name().indexOf("_LISTENER"))
-        : "UNSPECIFIED";
   }
 }

@@ -18,6 +18,9 @@ public sealed interface ElementEvent extends Event {
     }
   }
 
+  /// The engine's own bookkeeping: it makes no record, and no search shows it.
+  sealed interface Internal extends ElementEvent {}
+
   /// @param cause how it was entered
   record ElementActivating(Place place, Cause cause) implements LifeEvent {}
 
@@ -41,7 +44,7 @@ public sealed interface ElementEvent extends Event {
   /// A join has used up one token of each of its incoming flows.
   ///
   /// @param key of the scope
-  record TokensSpent(long key, List<Flow> incoming) implements ElementEvent {}
+  record TokensSpent(long key, List<Flow> incoming) implements Internal {}
 
   /// An event on the edge of an activity, or behind an event-based gateway, has occurred. It is
   /// entered at once, or when the activity or the gateway has ended if it is the end of that.
@@ -67,22 +70,22 @@ public sealed interface ElementEvent extends Event {
   /// @param event index of an end event that ends the scope, of an event sub-process, or of the
   ///   start event with which the scope begins
   /// @param variables what came with the event
-  record ScopeInterrupted(long key, int event, JsonObject variables) implements ElementEvent {}
+  record ScopeInterrupted(long key, int event, JsonObject variables) implements Internal {}
 
   /// A token was on its way when its scope was interrupted.
   ///
   /// @param key of the scope
-  record TokenDropped(long key) implements ElementEvent {}
+  record TokenDropped(long key) implements Internal {}
 
   /// Everything else in an interrupted scope has ended.
   ///
   /// @param key of the scope
-  record ScopeCleared(long key) implements ElementEvent {}
+  record ScopeCleared(long key) implements Internal {}
 
   /// A token is on its way to the first element of a scope, or to an event sub-process in it.
   ///
   /// @param key of the scope
-  record TokenMade(long key) implements ElementEvent {}
+  record TokenMade(long key) implements Internal {}
 
   /// An element instance goes on by another definition.
   ///
@@ -108,7 +111,7 @@ public sealed interface ElementEvent extends Event {
   /// An event that has occurred is entered, and somebody is told before it goes on.
   ///
   /// @param variables what came with it
-  record OccurrenceKept(long key, JsonObject variables) implements ElementEvent {}
+  record OccurrenceKept(long key, JsonObject variables) implements Internal {}
 
   /// A process instance was created with more than variables.
   record DetailsGiven(long key, InstanceDetails details) implements ElementEvent {}
@@ -117,7 +120,7 @@ public sealed interface ElementEvent extends Event {
   ///
   /// @param key of the element instance
   /// @param listener place in [Node#listeners]
-  record ListenerReached(long key, int listener) implements ElementEvent {}
+  record ListenerReached(long key, int listener) implements Internal {}
 
   /// A process instance stands still until it is resumed.
   record InstanceSuspended(Place place) implements LifeEvent {}
@@ -128,14 +131,14 @@ public sealed interface ElementEvent extends Event {
   /// A suspended process instance takes this step when it is resumed.
   ///
   /// @param key of the process instance
-  record StepHeld(long key, Command step) implements ElementEvent {}
+  record StepHeld(long key, Command step) implements Internal {}
 
   /// A multi-instance activity begins.
   ///
   /// @param key of the whole
   /// @param items of which activities begin at once, as JSON; `null` if they begin one after
   ///   another
-  record LoopStarted(long key, int size, byte[] items) implements ElementEvent {}
+  record LoopStarted(long key, int size, byte[] items) implements Internal {}
 
   /// One of several activities begins.
   ///
@@ -143,18 +146,18 @@ public sealed interface ElementEvent extends Event {
   /// @param index of its item, from 0 on
   /// @param nextAt where its item ends in those of the whole
   record IterationStarted(long key, long elementInstanceKey, int index, int nextAt)
-      implements ElementEvent {}
+      implements Internal {}
 
   /// One of several activities is about to complete.
   ///
   /// @param key of the whole
   /// @param last whether all others end with it
-  record IterationEnding(long key, boolean last) implements ElementEvent {}
+  record IterationEnding(long key, boolean last) implements Internal {}
 
   /// One of several activities was terminated, and the others go on.
   ///
   /// @param key of the whole
-  record IterationTerminated(long key) implements ElementEvent {}
+  record IterationTerminated(long key) implements Internal {}
 
   /// A call activity has made a process instance.
   ///
@@ -166,40 +169,40 @@ public sealed interface ElementEvent extends Event {
   /// The process instance that a call activity has made has ended.
   ///
   /// @param key of the call activity's instance
-  record CalledProcessEnded(long key) implements ElementEvent {}
+  record CalledProcessEnded(long key) implements Internal {}
 
   /// An instance has gone on without waiting, and has steps left; or it has come to rest.
   ///
   /// @param key of the outermost process instance
   /// @param effort `null` if it has come to rest
-  record EffortCounted(long key, Effort effort) implements ElementEvent {}
+  record EffortCounted(long key, Effort effort) implements Internal {}
 
   /// An instance has done too much without waiting, and takes these steps when an incident is
   /// resolved.
   ///
   /// @param key of the outermost process instance
-  record StepsStopped(long key, long incidentKey, List<Command> steps) implements ElementEvent {}
+  record StepsStopped(long key, long incidentKey, List<Command> steps) implements Internal {}
 
   /// The steps that were stopped come next.
   ///
   /// @param key of the outermost process instance
-  record StepsReleased(long key) implements ElementEvent {}
+  record StepsReleased(long key) implements Internal {}
 
   /// So many instances have been started by thrown signals since there last were no follow-ups
   /// left.
   ///
   /// @param key always -1
-  record SignalStartsCounted(long key, long total) implements ElementEvent {}
+  record SignalStartsCounted(long key, long total) implements Internal {}
 
   /// More follow-ups than one turn may do are left for a later turn.
   ///
   /// @param key always -1
-  record FollowUpsLeft(long key, List<Command> commands) implements ElementEvent {}
+  record FollowUpsLeft(long key, List<Command> commands) implements Internal {}
 
   /// The follow-ups that were left have been taken up again.
   ///
   /// @param key always -1
-  record FollowUpsTaken(long key) implements ElementEvent {}
+  record FollowUpsTaken(long key) implements Internal {}
 
   /// How an element was entered, which says what token it used up.
   enum Cause {

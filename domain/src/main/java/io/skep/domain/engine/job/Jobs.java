@@ -28,6 +28,7 @@ import io.skep.domain.engine.usertask.TaskListeners;
 import io.skep.domain.engine.variable.Variables;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.view.ApiJobKind;
 
 /// Decides what becomes of jobs.
 public final class Jobs {
@@ -206,11 +207,6 @@ public final class Jobs {
     turn.answer(new Answer.Done(job.key()));
   }
 
-  private static String nameOf(JobKind kind) {
-    if (kind.isTaskListener()) return "TASK_LISTENER";
-    return kind.isListener() ? "EXECUTION_LISTENER" : kind.name();
-  }
-
   /// What there is when a job has used up its retries.
   public static IncidentType noRetries(JobKind kind) {
     if (kind.isTaskListener()) return IncidentType.TASK_LISTENER_NO_RETRIES;
@@ -228,7 +224,7 @@ public final class Jobs {
           INVALID_STATE,
           "Cannot throw BPMN error from %s job with key '%d', type '%s' and processInstanceKey '%d'"
               .formatted(
-                  nameOf(job.origin().kind()),
+                  ApiJobKind.of(job.origin().kind()),
                   job.key(),
                   job.type(),
                   job.origin().place().processInstanceKey()));
