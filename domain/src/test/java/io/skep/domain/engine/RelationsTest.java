@@ -1,0 +1,80 @@
+package io.skep.domain.engine;
+
+import static io.skep.domain.engine.ScriptedRun.Interference.LISTENERS;
+import static io.skep.domain.engine.ScriptedRun.Interference.MIGRATION;
+import static io.skep.domain.engine.ScriptedRun.Interference.RESTART;
+import static io.skep.domain.engine.ScriptedRun.Interference.SHORT_TURNS;
+import static io.skep.domain.engine.ScriptedRun.Interference.SUSPENSION;
+
+import io.skep.domain.Seeds;
+import io.skep.domain.engine.ScriptedRun.Interference;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/// Relations between runs of drawn processes: the same elements are completed and terminated, with
+/// the same results, whatever interferes. `-Dseed=` repeats a run, `-Dseeds=` tries more.
+class RelationsTest {
+  private static final int SEEDS = Integer.getInteger("seeds", 100);
+
+  @Test
+  void shouldEndAlikeInEveryOrder() {
+    holds(EnumSet.of(SHORT_TURNS), Set.of());
+  }
+
+  @Test
+  void shouldEndAlikeWithListenersThatAnswerLast() {
+    holds(EnumSet.of(LISTENERS), EnumSet.of(SHORT_TURNS));
+  }
+
+  @Test
+  void shouldEndAlikeWithSuspensions() {
+    holds(EnumSet.of(SUSPENSION), EnumSet.of(LISTENERS, SHORT_TURNS));
+  }
+
+  @Test
+  void shouldEndAlikeWithMigrationsToAnEqualModel() {
+    holds(EnumSet.of(MIGRATION), EnumSet.of(LISTENERS, SHORT_TURNS));
+  }
+
+  @Test
+  void shouldEndAlikeWithRestarts() {
+    holds(EnumSet.of(RESTART), EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION, MIGRATION));
+  }
+
+  /// @param perhaps each of these interferes in half of the runs
+  private static void holds(Set<Interference> always, Set<Interference> perhaps) {
+    Seeds.of(
+        SEEDS,
+        random -> {
+          var interferences = EnumSet.copyOf(always);
+          for (Interference each : perhaps) if (random.nextBoolean()) interferences.add(each);
+          compare(interferences, random);
+        });
+  }
+
+  private static void compare(Set<Interference> interferences, SplittableRandom random) {
+    // given
+    long model = random.nextLong();
+    Map<String, Integer> expected = new ScriptedRun(model, Set.of(), random.split()).play();
+
+    // when
+    var run = new ScriptedRun(model, interferences, random.split());
+    Map<String, Integer> found = run.play();
+
+    // then
+    var subjects = new TreeSet<>(expected.keySet());
+    subjects.addAll(found.keySet());
+    List<String> differences =
+        subjects.stream()
+            .filter(each -> !Objects.equals(expected.get(each), found.get(each)))
+            .map(each -> "%s: %s, not %s".formatted(each, found.get(each), expected.get(each)))
+            .toList();
+    if (!differences.isEmpty()) throw run.failure("another outcome " + differences, null);
+  }
+}

@@ -1,0 +1,209 @@
+package io.skep.domain.engine;
+
+import static io.skep.domain.engine.EngineFixture.TENANT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.skep.domain.engine.Cues.Action;
+import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.element.Element;
+import io.skep.domain.engine.element.ElementCommand.ContinueFollowUps;
+import io.skep.domain.engine.element.ElementEvent;
+import io.skep.domain.engine.element.ElementInstance;
+import io.skep.domain.engine.element.ElementState;
+import io.skep.domain.engine.element.ProcessModel;
+import io.skep.domain.engine.instance.ModificationCommand.Mapping;
+import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
+import io.skep.domain.engine.instance.SuspensionCommand.ResumeProcessInstance;
+import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
+import io.skep.domain.engine.store.Presence;
+import io.skep.domain.engine.variable.VariableEvent;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// One instance of a [ScriptedModel] from its start to its end, in an order drawn from a seed.
+final class ScriptedRun {
+  private static final int MAX_COMMANDS = 50_000;
+
+  /// What happens beside the script, and must not change the outcome.
+  enum Interference {
+    /// Listeners that do nothing, and answer when nothing else can be done.
+    LISTENERS,
+    SUSPENSION,
+    /// To an equal model.
+    MIGRATION,
+    RESTART,
+    /// Turns end after a few steps, so that the others come between the steps of one command.
+    SHORT_TURNS
+  }
+
+  private final Set<Interference> interferences;
+  private final SplittableRandom random;
+  private final FakeResources resources = new FakeResources();
+  private final CheckpointMemory checkpoints = new CheckpointMemory();
+  private final HistoryInvariants history = new HistoryInvariants(1);
+  private final Map<String, Integer> outcome = new TreeMap<>();
+  private final List<String> log = new ArrayList<>();
+  private final Cues cues;
+  private final int maxFollowUps;
+  private Engine engine;
+  private int commands;
+
+  ScriptedRun(long modelSeed, Set<Interference> interferences, SplittableRandom random) {
+    this.interferences = interferences;
+    this.random = random;
+    maxFollowUps = has(Interference.SHORT_TURNS) ? random.nextInt(1, 5) : Engine.MAX_FOLLOW_UPS;
+    engine = newEngine();
+    var names = new AtomicInteger();
+    var first = new ScriptedModel(modelSeed, has(Interference.LISTENERS), false, names);
+    cues = new Cues(first.script());
+    deploy(first);
+    if (has(Interference.MIGRATION))
+      deploy(new ScriptedModel(modelSeed, has(Interference.LISTENERS), true, names));
+  }
+
+  private boolean has(Interference interference) {
+    return interferences.contains(interference);
+  }
+
+  private Engine newEngine() {
+    var fresh = new Engine(1, 1, resources, true);
+    fresh.limitFollowUps(maxFollowUps);
+    return fresh;
+  }
+
+  private void deploy(ScriptedModel drawn) {
+    var file = resources.file("drawn.bpmn", drawn.processes().toArray(ProcessModel[]::new));
+    process(new DeployResources(List.of(file), TENANT));
+  }
+
+  /// @return how often each element was completed and terminated, and the collected results
+  /// @throws AssertionError if a command is refused or the instance stands still
+  Map<String, Integer> play() {
+    process(EngineFixture.createCommand(ScriptedModel.ROOT, "{}"));
+    while (engine.state().elements().size() > 0 || engine.hasBacklog()) {
+      interfere();
+      if (engine.hasBacklog()) process(new ContinueFollowUps());
+      else if (engine.state().elements().size() > 0) act();
+    }
+    return outcome;
+  }
+
+  private void act() {
+    List<Action> allowed = cues.allowed(engine.state());
+    List<Action> first = allowed.stream().filter(action -> !action.isListener()).toList();
+    if (!allowed.isEmpty()) {
+      Action action = oneOf(first.isEmpty() ? allowed : first);
+      cues.gave(action);
+      action.commands().forEach(this::process);
+      return;
+    }
+    List<ElementInstance> suspended =
+        instances().stream().filter(ElementInstance::isSuspended).toList();
+    if (suspended.isEmpty()) throw failure("the instance stands still: " + living(), null);
+    process(new ResumeProcessInstance(oneOf(suspended).key()));
+  }
+
+  private void interfere() {
+    if (has(Interference.RESTART) && random.nextInt(3) == 0) restart();
+    if (has(Interference.MIGRATION) && random.nextBoolean() && !instances().isEmpty())
+      migrate(oneOf(instances()));
+    if (!has(Interference.SUSPENSION) || random.nextInt(3) > 0 || instances().isEmpty()) return;
+    ElementInstance instance = oneOf(instances());
+    if (instance.isSuspended()) process(new ResumeProcessInstance(instance.key()));
+    else if (instance.state() != ElementState.TERMINATING)
+      process(new SuspendProcessInstance(instance.key()));
+  }
+
+  private void restart() {
+    checkpoints.begin(engine);
+    checkpoints.finish();
+    Engine restored = checkpoints.restore(newEngine(), resources);
+    assertEquals(EngineDigest.of(engine), EngineDigest.of(restored), "restored");
+    engine = restored;
+    Presence.bringAllBack(engine.state().aggregates());
+    log.add("restart");
+  }
+
+  private void migrate(ElementInstance instance) {
+    // A suspended instance refuses what clients ask of it.
+    if (instance.isSuspended()) return;
+    var source = instance.definition();
+    var target =
+        engine.state().processes().version(source.bpmnProcessId(), 3 - source.version(), TENANT);
+    List<Mapping> mappings =
+        source.model().elements().stream()
+            .skip(1)
+            .map(Element::id)
+            .filter(id -> !id.equals("unused") && !id.equals("unreached"))
+            .distinct()
+            .map(id -> new Mapping(id, id))
+            .toList();
+    process(new MigrateProcessInstance(instance.key(), target.key(), mappings));
+  }
+
+  private void process(Command command) {
+    if (++commands > MAX_COMMANDS) throw failure("the instance does not end: " + living(), null);
+    Outcome result = engine.process(command, EngineFixture.START_MS, commands, commands);
+    log.add("> " + (command instanceof MigrateProcessInstance ? "migrate" : command));
+    for (Event event : result.events()) {
+      log.add(Trace.line(event));
+      history.check(event, EngineFixture.START_MS);
+      count(event);
+    }
+    if (result.fault() != null) throw failure("a fault", result.fault());
+    if (result.answer() instanceof Rejection refused) throw failure(refused.toString(), null);
+    try {
+      Presence.bringAllBack(engine.state().aggregates());
+      StateInvariants.check(engine.state(), true);
+    } catch (AssertionError e) {
+      throw failure(e.getMessage(), e);
+    }
+  }
+
+  private void count(Event event) {
+    switch (event) {
+      case ElementEvent.ElementCompleted _, ElementEvent.ElementTerminated _ -> {
+        String line = Trace.line(event);
+        if (!line.contains(Script.MAYBE)) outcome.merge(line, 1, Integer::sum);
+      }
+      case VariableEvent.Assignment variable
+          when variable.name().startsWith("results")
+              && variable.scopeKey() == variable.processInstanceKey() ->
+          outcome.put(variable.name() + new String(variable.value(), StandardCharsets.UTF_8), 1);
+      default -> {}
+    }
+  }
+
+  /// With the last things that happened; `-Dlog=` says how many.
+  AssertionError failure(String what, Throwable cause) {
+    int from = Math.max(0, log.size() - Integer.getInteger("log", 25));
+    return new AssertionError(
+        "%s with %s, after\n  %s"
+            .formatted(what, interferences, String.join("\n  ", log.subList(from, log.size()))),
+        cause);
+  }
+
+  private List<ElementInstance> all() {
+    var elements = engine.state().elements();
+    return Arrays.stream(elements.sortedKeys()).mapToObj(elements::get).toList();
+  }
+
+  private List<ElementInstance> instances() {
+    return all().stream().filter(each -> each.scopeKey() == 0).toList();
+  }
+
+  private List<String> living() {
+    return all().stream().map(each -> each.element().id() + " " + each.state()).toList();
+  }
+
+  private <T> T oneOf(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+}
