@@ -113,6 +113,33 @@ tests:
             exp_annotations:
               summary: "The last backup that can be restored is 2d 1h 0m 0s old"
 
+  - name: the disk of records is full, and a record is replaced
+    interval: 1m
+    input_series:
+      - series: 'skep_records_unwritable{instance="a",partition="1"}'
+        values: "0 0 1 1 1 1"
+      - series: 'skep_records_replaced_total{instance="a",partition="1"}'
+        values: "0 0 0 0 1 1"
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: SkepRecordsUnwritable
+        exp_alerts: []
+      - eval_time: 5m
+        alertname: SkepRecordsUnwritable
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, partition: "1"}
+            exp_annotations:
+              summary: "The disk of a takes no records of partition 1"
+      - eval_time: 3m
+        alertname: SkepRecordsReplaced
+        exp_alerts: []
+      - eval_time: 5m
+        alertname: SkepRecordsReplaced
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, partition: "1"}
+            exp_annotations:
+              summary: "Records of partition 1 were exported as ERROR records by a"
+
   - name: PostgreSQL is away
     interval: 1m
     input_series:

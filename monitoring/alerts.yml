@@ -81,6 +81,19 @@ groups:
         annotations:
           summary: "{{ $value | humanize }} more incidents than a quarter of an hour ago"
 
+      - alert: SkepRecordsUnwritable
+        expr: skep_records_unwritable == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} takes no records of partition {{ $labels.partition }}"
+
+      - alert: SkepRecordsReplaced
+        expr: increase(skep_records_replaced_total[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Records of partition {{ $labels.partition }} were exported as ERROR records by {{ $labels.instance }}"
+
       - alert: SkepBackupOld
         expr: time() - max(skep_backup_last_completed_timestamp_seconds) > 2 * 86400
         for: 15m

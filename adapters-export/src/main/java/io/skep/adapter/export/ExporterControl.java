@@ -54,10 +54,13 @@ final class ExporterControl implements Exporting {
   }
 
   private static Stream<String> problem(Partition partition, String id) {
-    String problem =
-        partition.isLed() && partition.missing.isFetching()
-            ? "it waits for records that are on other brokers"
-            : partition.exporters.problem(id);
+    // Followers write records too, and every exporter depends on them.
+    String problem = partition.records.problem();
+    if (problem.isEmpty())
+      problem =
+          partition.isLed() && partition.missing.isFetching()
+              ? "it waits for records that are on other brokers"
+              : partition.exporters.problem(id);
     return problem.isEmpty()
         ? Stream.empty()
         : Stream.of("partition %d: %s".formatted(partition.id, problem));

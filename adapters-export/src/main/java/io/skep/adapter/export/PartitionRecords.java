@@ -17,6 +17,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -60,8 +61,11 @@ final class PartitionRecords {
   private volatile boolean asleep;
   private volatile boolean closed;
 
-  /// Whether the disk takes nothing.
-  private volatile boolean failing;
+  /// Why the disk takes nothing, `null` while it does.
+  private volatile String failure;
+
+  /// How many records were replaced by `ERROR` records.
+  private final AtomicLong fallbacks = new AtomicLong();
 
   /// Whether records had to be left out, so that the log has to make them again.
   private volatile boolean incomplete;
@@ -91,13 +95,26 @@ final class PartitionRecords {
     this.states = states;
     this.written = written;
     this.missing = missing;
-    this.words = new RecordWords(partitionId);
+    this.words = new RecordWords(partitionId, fallbacks::incrementAndGet);
     this.seen = files.last();
     thread = Thread.ofPlatform().daemon().name("records-" + partitionId).start(this::run);
   }
 
   RecordFiles files() {
     return files;
+  }
+
+  /// Why records do not reach the disk, empty if they do.
+  String problem() {
+    if (incomplete)
+      return "its records could not be written and are left out; make room and restart the broker";
+    String cause = failure;
+    return cause == null ? "" : "its records cannot be written: " + cause;
+  }
+
+  /// How many records could not be put into words since the start.
+  long fallbacks() {
+    return fallbacks.get();
   }
 
   /// Takes records of a turn. Waits only if very many are there already that the disk has not
@@ -112,7 +129,7 @@ final class PartitionRecords {
 
   private void awaitRoom() {
     while (broughtCount - takenCount > MOST_WAITING && !closed) {
-      if (failing) {
+      if (failure != null) {
         giveUp();
         return;
       }
@@ -310,16 +327,16 @@ final class PartitionRecords {
     while (!incomplete) {
       try {
         step.run();
-        if (failing) LOG.info("Partition {}: records can be written again", partitionId);
-        failing = false;
+        if (failure != null) LOG.info("Partition {}: records can be written again", partitionId);
+        failure = null;
         return;
       } catch (IOException e) {
-        if (!failing)
+        if (failure == null)
           LOG.error(
               "Partition {}: expected to write records, but: {}. It is tried again",
               partitionId,
               e.toString());
-        failing = true;
+        failure = e.toString();
         // What comes behind it is left out as well: the log makes again what is behind the last
         // one.
         if (closed) incomplete = true;

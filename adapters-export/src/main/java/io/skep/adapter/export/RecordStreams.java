@@ -39,6 +39,7 @@ public final class RecordStreams implements RecordSink {
   private final Membership membership;
   private final ExporterHost host;
   private final ExporterCare care;
+  private final RecordMeters recordMeters;
   private final Map<Integer, Partition> partitions = new ConcurrentSkipListMap<>();
   private volatile boolean closing;
 
@@ -76,6 +77,7 @@ public final class RecordStreams implements RecordSink {
     this.brokers = brokers;
     this.membership = membership;
     this.care = care;
+    this.recordMeters = new RecordMeters(meters);
     this.host = new ExporterHost(settings.exporters(), settings.brokerVersion(), meters);
   }
 
@@ -155,6 +157,7 @@ public final class RecordStreams implements RecordSink {
     if (partition != null) {
       partition.missing.close();
       partition.exporters.remove();
+      recordMeters.remove(partitionId);
       partition.records.close();
     }
     Path directory = directory(partitionId);
@@ -188,6 +191,7 @@ public final class RecordStreams implements RecordSink {
       var missing = new MissingRecords(partitionId, settings, files, states, brokers, membership);
       var records =
           new PartitionRecords(partitionId, files, states, exporters::wake, missing::fetch);
+      recordMeters.add(partitionId, records);
       missing.fetch();
       return new Partition(partitionId, records, exporters, missing);
     } catch (IOException e) {

@@ -7,6 +7,8 @@ import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Record;
 import io.skep.domain.engine.RecordContext;
 import io.skep.domain.engine.element.ElementEvent.LifeEvent;
+import java.util.HashSet;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,7 +18,9 @@ final class RecordWords {
 
   private final int partitionId;
   private final JsonLine line = new JsonLine();
-  private boolean complained;
+  private final Runnable onFallback;
+  private final Set<Class<?>> failedKinds = new HashSet<>();
+  private long fallbacks;
 
   /// Of the last command.
   private long commandPosition;
@@ -31,7 +35,9 @@ final class RecordWords {
 
   private record Value(long shape, byte[] json) {}
 
-  RecordWords(int partitionId) {
+  /// @param onFallback runs for each record that cannot be put into words
+  RecordWords(int partitionId, Runnable onFallback) {
+    this.onFallback = onFallback;
     this.partitionId = partitionId;
   }
 
@@ -43,21 +49,64 @@ final class RecordWords {
     commandPosition = record.position();
   }
 
-  /// @return `null` if it says nothing to others, as some events of this engine, or cannot be told:
-  ///   it alone is left out then
+  /// @return `null` if it says nothing to others, as some events of this engine; an `ERROR` record
+  ///   in its place if it cannot be put into words
   StoredRecord of(Record record) {
     try {
       return words(record);
     } catch (RuntimeException e) {
-      if (!complained)
-        LOG.error(
-            "Expected to tell what record {} of partition {} says, but it failed. It is left out, and so are others like it",
-            record.position(),
-            partitionId,
-            e);
-      complained = true;
-      return null;
+      report(record, e);
+      return fallback(record, e);
     }
+  }
+
+  private void report(Record record, RuntimeException cause) {
+    onFallback.run();
+    fallbacks++;
+    // A bug may hit every instance: after the first of each kind, only each doubling is logged.
+    if (!failedKinds.add(record.content().getClass()) && Long.bitCount(fallbacks) != 1) return;
+    LOG.error(
+        "Expected to export record {} of partition {}, a {}, but it failed. An ERROR record takes its place; {} have so far",
+        record.position(),
+        partitionId,
+        record.content().getClass().getSimpleName(),
+        fallbacks,
+        cause);
+  }
+
+  /// Without the exception's message and stack, which may differ between replicas: a position has
+  /// one content.
+  private StoredRecord fallback(Record record, RuntimeException cause) {
+    String rejected =
+        record.rejection() == null ? "" : ", rejected as " + record.rejection().reason();
+    RecordContext context = record.context();
+    line.begin()
+        .text(
+            "exceptionMessage",
+            "Expected to export a record of %s%s, but it failed with %s"
+                .formatted(
+                    record.content().getClass().getSimpleName(),
+                    rejected,
+                    cause.getClass().getName()))
+        .number("errorEventPosition", record.position())
+        .number(
+            "processInstanceKey",
+            context == null || context.place() == null ? -1 : context.place().processInstanceKey());
+    return new StoredRecord(
+        record.position(),
+        record.sourcePosition(),
+        record.key(),
+        record.timestampMs(),
+        RecordKind.EVENT,
+        "ERROR",
+        "CREATED",
+        "",
+        "",
+        line.shape(),
+        line.end(),
+        record.origin().operationReference(),
+        record.origin().username(),
+        record.origin().batchKey());
   }
 
   private Value value(Record record, Vocabulary words) {

@@ -3,6 +3,7 @@ package io.skep.adapter.export;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.camunda.zeebe.exporter.api.context.Context;
 import io.camunda.zeebe.exporter.api.context.Controller;
@@ -14,6 +15,7 @@ import io.skep.adapter.export.TestExporter.Script;
 import io.skep.domain.engine.variable.VariableEvent.VariableCreated;
 import io.skep.domain.engine.variable.VariableEvent.VariableUpdated;
 import io.skep.domain.json.JsonObject;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,6 +48,34 @@ class ExporterTroubleTest {
 
   private static VariableCreated created() {
     return new VariableCreated(41, 42, 40, DOCUMENT, 0);
+  }
+
+  @Test
+  void shouldSayOnAFollowerTooThatTheDiskTakesNoRecords() throws IOException {
+    try (var partitions = new LedPartitions(directory, TestExporter.settings(id)).start()) {
+      // given: something is in the way of the first file
+      partitions.streams.isWhole(1, 0);
+      Path obstacle = Files.createDirectory(directory.resolve("1/%019d.records".formatted(1)));
+      var unwritable = partitions.meters.get("skep_records_unwritable").gauge();
+      assertEquals(0, unwritable.value());
+
+      // when
+      partitions.bring(created());
+
+      // then
+      Patience.await("the metric", () -> unwritable.value() == 1);
+      String problem = partitions.control.exporters().getFirst().problem();
+      assertTrue(problem.startsWith("partition 1: its records cannot be written: "), problem);
+
+      // when
+      Files.delete(obstacle);
+      partitions.lead();
+
+      // then
+      Patience.await("the record", () -> script.positions().contains(1L));
+      assertEquals("", partitions.control.exporters().getFirst().problem());
+      assertEquals(0, unwritable.value());
+    }
   }
 
   private String problem(LedPartitions partitions) {

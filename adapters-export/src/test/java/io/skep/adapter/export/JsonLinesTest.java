@@ -161,7 +161,7 @@ class JsonLinesTest {
   }
 
   @Test
-  void shouldLeaveOutNothingButWhatCannotBeToldOrHasNoNameOutside() {
+  void shouldLeaveOutNothingButWhatHasNoNameOutside() {
     // given
     Path file = directory.resolve("records.jsonl");
     var broken = new VariableCreated(41, 42, 40, null, 0);
@@ -170,11 +170,37 @@ class JsonLinesTest {
     try (var partitions = partitions(file)) {
       partitions.bring(
           variable("a", "1"), broken, new MessageReceived(-1, 2, 1), variable("a", "1"));
-      Patience.await("two lines", () -> lines(file).size() == 2);
+      Patience.await("three lines", () -> lines(file).size() == 3);
+      assertEquals(1, partitions.meters.get("skep_records_replaced").functionCounter().count());
     }
 
     // then
+    String replaced = lines(file).get(1);
+    for (String part :
+        List.of(
+            "\"position\":2,",
+            "\"key\":41,",
+            "\"valueType\":\"ERROR\",\"intent\":\"CREATED\"",
+            "a record of VariableCreated",
+            "\"errorEventPosition\":2")) assertTrue(replaced.contains(part), replaced);
+    JsonObject.parse(replaced.getBytes(UTF_8));
     assertTrue(lines(file).getLast().contains("\"position\":4,"), lines(file).getLast());
+  }
+
+  @Test
+  void shouldBeginANewLineBehindOneThatACrashHasCut() throws IOException {
+    // given
+    Path file = Files.writeString(directory.resolve("records.jsonl"), "{\"partitionId\":1,\"posi");
+
+    // when
+    try (var partitions = partitions(file)) {
+      partitions.bring(variable("a", "1"));
+      Patience.await("the record", () -> String.join("", lines(file)).contains("VARIABLE"));
+    }
+
+    // then
+    assertEquals(2, lines(file).size());
+    JsonObject.parse(lines(file).getLast().getBytes(UTF_8));
   }
 
   @Test

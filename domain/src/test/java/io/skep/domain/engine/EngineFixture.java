@@ -158,6 +158,11 @@ public final class EngineFixture {
     return resources.file(name, models);
   }
 
+  /// A file with this content, which is read as the model whatever it says.
+  public Resource fileWith(String name, String content, ProcessModel model) {
+    return resources.fileWith(name, content, model);
+  }
+
   /// A file that is no process.
   public Resource file(String name, ProcessReader.Reading reading) {
     return resources.file(name, reading);

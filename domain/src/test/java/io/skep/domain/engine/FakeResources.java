@@ -25,6 +25,12 @@ public final class FakeResources implements ProcessReader {
     return new Resource(name, content.getBytes(UTF_8));
   }
 
+  /// A file with this content, which is read as the model whatever it says.
+  public Resource fileWith(String name, String content, ProcessModel model) {
+    byContent.put(content, new Readable(List.of(model)));
+    return new Resource(name, content.getBytes(UTF_8));
+  }
+
   /// A file of a size.
   public Resource largeFile(String name, int bytes, ProcessModel... models) {
     String content = ("models #" + byContent.size() + " ").repeat(bytes).substring(0, bytes);

@@ -9,7 +9,7 @@ import io.skep.adapter.export.typed.TypedRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SeekableByteChannel;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,10 +19,14 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Appends every record to a file, one JSON object a line. All partitions of a broker share the
-/// file.
+/// file. A line is acknowledged once it is synced.
 public final class JsonLinesExporter implements Exporter {
+  private static final Logger LOG = LoggerFactory.getLogger(JsonLinesExporter.class);
+
   /// How metrics and logs name it.
   private static final String ID = "recordLog";
 
@@ -38,20 +42,48 @@ public final class JsonLinesExporter implements Exporter {
 
   private static final Duration AGAIN = Duration.ofSeconds(1);
 
-  /// What is not written yet.
+  /// Written lines wait so long for their sync, unless there are [#MOST_UNSYNCED] bytes of them.
+  private static final Duration SYNC_AFTER = Duration.ofMillis(100);
+
+  private static final int MOST_UNSYNCED = 3 << 20;
+
+  /// What is not synced yet. After a failed sync the system may have dropped it, and the next sync
+  /// would succeed all the same: so it is kept, to be written again.
   private final JsonBytes lines = new JsonBytes(2 * PLENTY);
 
-  /// The position of the last record in it.
+  private final Sync sync;
+
+  /// How many bytes of the lines are written.
+  private int written;
+
+  /// The position of the last record in the lines.
   private long last;
 
+  /// Pipes and terminals cannot be synced.
+  private boolean isRegularFile;
+
+  private boolean isSyncScheduled;
   private boolean isScheduled;
   private Path file;
   private Object lock;
   private Controller controller;
-  private SeekableByteChannel channel;
+  private FileChannel channel;
 
   /// Whether the file ends within a line that could not be written as a whole.
   private boolean torn;
+
+  @FunctionalInterface
+  interface Sync {
+    void force(FileChannel channel) throws IOException;
+  }
+
+  public JsonLinesExporter() {
+    this(channel -> channel.force(false));
+  }
+
+  JsonLinesExporter(Sync sync) {
+    this.sync = sync;
+  }
 
   /// What brings records into this file.
   public static ExporterSettings to(Path file) {
@@ -77,12 +109,12 @@ public final class JsonLinesExporter implements Exporter {
 
   /// Nobody but the user of this process can read a new file: it holds the variables of all
   /// instances.
-  private static SeekableByteChannel append(Path file) throws IOException {
+  private static FileChannel append(Path file) throws IOException {
     var options = Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     if (!FileSystems.getDefault().supportedFileAttributeViews().contains("posix"))
-      return Files.newByteChannel(file, options);
+      return FileChannel.open(file, options);
     var ownerOnly = PosixFilePermissions.fromString("rw-------");
-    return Files.newByteChannel(file, options, PosixFilePermissions.asFileAttribute(ownerOnly));
+    return FileChannel.open(file, options, PosixFilePermissions.asFileAttribute(ownerOnly));
   }
 
   @Override
@@ -90,14 +122,40 @@ public final class JsonLinesExporter implements Exporter {
     this.controller = controller;
     try {
       channel = append(file);
+      isRegularFile = Files.isRegularFile(file);
+      if (!isRegularFile) return;
+      endTornLine();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+    syncName();
+  }
+
+  /// A crash may have left a part of a line, which would spoil the next one.
+  private void endTornLine() throws IOException {
+    synchronized (lock) {
+      if (!Files.isReadable(file)) return;
+      var lastByte = ByteBuffer.allocate(1);
+      try (var reading = FileChannel.open(file)) {
+        if (reading.size() == 0 || reading.read(lastByte, reading.size() - 1) < 1) return;
+      }
+      if (lastByte.get(0) != '\n') writeAll(ByteBuffer.wrap(new byte[] {'\n'}));
+    }
+  }
+
+  private void syncName() {
+    try (var directory = FileChannel.open(file.toRealPath().getParent())) {
+      directory.force(true);
+    } catch (IOException e) {
+      // Not every system lets a directory be opened, and the lines are synced all the same.
+      LOG.debug("Expected to sync the directory of '{}', but: {}", file, e.toString());
     }
   }
 
   @Override
   public void export(Record<?> record) {
-    if (lines.size() >= PLENTY) write();
+    if (lines.size() >= MOST_UNSYNCED) sync();
+    else if (lines.size() - written >= PLENTY) write();
     if (record instanceof TypedRecord typed) typed.writeWhole(lines);
     else lines.raw(record.toJson());
     lines.ascii('\n');
@@ -116,23 +174,51 @@ public final class JsonLinesExporter implements Exporter {
       controller.scheduleCancellableTask(AGAIN, this::writeSoon);
       throw e;
     }
+    if (isSyncScheduled) return;
+    isSyncScheduled = true;
+    controller.scheduleCancellableTask(SYNC_AFTER, this::syncSoon);
+  }
+
+  private void syncSoon() {
+    isSyncScheduled = false;
+    try {
+      sync();
+    } catch (UncheckedIOException e) {
+      isSyncScheduled = true;
+      controller.scheduleCancellableTask(AGAIN, this::syncSoon);
+      throw e;
+    }
+  }
+
+  /// Writes, syncs and acknowledges all lines.
+  private void sync() {
+    if (lines.size() == 0) return;
+    write();
+    try {
+      if (isRegularFile) sync.force(channel);
+    } catch (IOException e) {
+      written = 0;
+      throw new UncheckedIOException(e);
+    }
+    lines.cutTo(0);
+    written = 0;
+    controller.updateLastExportedRecordPosition(last);
   }
 
   /// Writes lines as a whole: others write to the same file. After a failure all of them come
   /// again.
   private void write() {
-    if (lines.size() == 0) return;
+    if (lines.size() == written) return;
     synchronized (lock) {
       try {
         if (torn) writeAll(ByteBuffer.wrap(new byte[] {'\n'}));
         torn = false;
-        writeAll(lines.view());
+        writeAll(lines.view().position(written).slice());
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
     }
-    lines.cutTo(0);
-    controller.updateLastExportedRecordPosition(last);
+    written = lines.size();
   }
 
   private void writeAll(ByteBuffer bytes) throws IOException {
@@ -147,7 +233,7 @@ public final class JsonLinesExporter implements Exporter {
   public void close() {
     if (channel == null) return;
     try (var _ = channel) {
-      write();
+      sync();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -61,6 +61,8 @@ final class BatchItems {
         .set(BatchOperationFields.STATE, BatchOperationState.ACTIVE)
         .set(BatchOperationFields.START_DATE, timeMs)
         .set(BatchOperationFields.OPERATIONS_TOTAL_COUNT, created.items().size())
+        // These would be failures of a partition as a whole; here only items fail.
+        .set(BatchOperationFields.ERRORS, "[]")
         .set(BatchOperationFields.OPERATIONS_FAILED_COUNT, 0)
         .set(BatchOperationFields.OPERATIONS_COMPLETED_COUNT, 0);
     for (BatchItem each : created.items()) {

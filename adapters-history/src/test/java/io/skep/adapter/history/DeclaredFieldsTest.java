@@ -1,0 +1,156 @@
+package io.skep.adapter.history;
+
+import static io.skep.domain.engine.EngineFixture.TENANT;
+import static io.skep.domain.engine.EngineFixture.json;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.skep.domain.engine.AttributedCommand;
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.Events;
+import io.skep.domain.engine.FakeDecisions;
+import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.RestrictedCommand;
+import io.skep.domain.engine.batch.BatchCommand.ContinueBatches;
+import io.skep.domain.engine.batch.BatchCommand.CreateBatch;
+import io.skep.domain.engine.batch.BatchItem;
+import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.engine.batch.BatchWork;
+import io.skep.domain.engine.clustervariable.ClusterVariableCommand.CreateClusterVariable;
+import io.skep.domain.engine.deployment.Binding;
+import io.skep.domain.engine.deployment.ResourceKind;
+import io.skep.domain.engine.element.InstanceDetails;
+import io.skep.domain.engine.element.task.Assignment;
+import io.skep.domain.engine.instance.InstanceCommand.CreateWithDetails;
+import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
+import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.job.JobResult;
+import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.expression.FakeExpression;
+import io.skep.domain.expression.ProcessReader.Document;
+import io.skep.domain.expression.StaticText;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Field;
+import io.skep.domain.view.UserTaskFields;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A field that nothing writes is `null` for ever, and a filter on it finds nothing. To add a
+/// field, index it and let something here give it a value.
+class DeclaredFieldsTest {
+  /// What the history reads in the file itself.
+  private static final String NAMES =
+      """
+      <process id="order" name="Order"><startEvent id="start"><formDefinition formId="entry"/>
+      </startEvent><userTask id="approve" name="Approve"/></process>
+      """;
+
+  private static final String VARIABLES =
+      "{\"id\":\"a\",\"count\":1,\"groups\":[\"sales\"],\"users\":[\"ada\"]}";
+
+  /// What a search gives for a column that was never written.
+  private static final Set<Object> NO_VALUES = Set.of("", "{}", List.of());
+
+  private final Set<String> unwritten = new TreeSet<>();
+
+  @Test
+  void shouldWriteEveryDeclaredField(@TempDir Path directory) {
+    try (var fixture = new HistoryFixture(directory)) {
+      // given
+      for (Entity entity : Entity.values())
+        for (Field field : entity.fields()) unwritten.add(entity + "." + field);
+      EngineFixture engine = fixture.engine;
+      deploy(engine);
+
+      // when
+      long instanceKey = run(fixture);
+      strikeOutWritten(fixture);
+      var items = List.of(new BatchItem(instanceKey, instanceKey), new BatchItem(7, 7));
+      var batch = new CreateBatch(1, 0, BatchWork.of(BatchType.CANCEL_PROCESS_INSTANCE), items);
+      engine.process(new AttributedCommand(new RestrictedCommand(batch, List.of(TENANT)), "ada"));
+      engine.process(new ContinueBatches());
+      strikeOutWritten(fixture);
+
+      // then
+      assertEquals(List.of(), new ArrayList<>(unwritten));
+    }
+  }
+
+  private void strikeOutWritten(HistoryFixture fixture) {
+    for (Entity entity : Entity.values())
+      for (Map<String, Object> item : fixture.all(entity))
+        item.forEach(
+            (name, value) -> {
+              if (!NO_VALUES.contains(value)) unwritten.remove(entity + "." + name);
+            });
+  }
+
+  private static void deploy(EngineFixture engine) {
+    engine.deploy(
+        engine.file("entry.form", new Document(ResourceKind.FORM, "entry", "")),
+        engine.file("robot.rpa", new Document(ResourceKind.FILE, "robot", "v1")),
+        engine.file("rules.dmn", FakeDecisions.decisions("rules", "pick")));
+    engine.deploy(
+        ModelBuilder.process("shipment").start("start").task("ship").headers("{\"a\":\"b\"}"));
+    var order =
+        ModelBuilder.process("order")
+            .versionTag("v1")
+            .start("start")
+            .parallel("fork")
+            .userTask("approve", assignment("entry", Binding.LATEST))
+            .headers("{\"a\":\"b\"}")
+            .heardBy(JobKind.COMPLETING_LISTENER, "check")
+            .at("fork")
+            .userTask("sign", assignment("https://forms.example/sign", null))
+            .at("fork")
+            .call("call", "shipment")
+            .at("fork")
+            .decision("decide", "pick", Binding.LATEST, "picked")
+            .at("fork")
+            .waitFor("pause", Events.after("PT1H"))
+            .at("fork")
+            .waitFor("paid", Events.message("payment", "id"));
+    engine.deploy(engine.fileWith("order.bpmn", NAMES, order.build()));
+  }
+
+  private static Assignment assignment(String form, Binding binding) {
+    var date = StaticText.string("2030-01-02T03:04:05+02:00");
+    return new Assignment(
+        StaticText.string("ada"),
+        FakeExpression.variable("groups"),
+        FakeExpression.variable("users"),
+        date,
+        date,
+        null,
+        new Assignment.Form(StaticText.string(form), binding));
+  }
+
+  /// @return the key of the instance, which still runs
+  private static long run(HistoryFixture fixture) {
+    EngineFixture engine = fixture.engine;
+    engine.process(new CreateClusterVariable("region", "1".getBytes(UTF_8), TENANT));
+    var details = new InstanceDetails(List.of("vip"), "A1", List.of());
+    engine.process(
+        new CreateWithDetails(
+            EngineFixture.createCommand("order", VARIABLES), List.of(), details, false));
+    engine.publish("payment", "a", "{\"count\":2}");
+    engine.throwError(engine.activate("ship"), "LOST", "{}");
+    engine.create("shipment");
+    engine.fail(engine.activate("ship"), 1, 0);
+    for (Map<String, Object> task : fixture.all(Entity.USER_TASK))
+      engine.process(
+          new CompleteUserTask(
+              (long) task.get(UserTaskFields.USER_TASK_KEY.name()), json("{}"), ""));
+    var check = engine.activate("check");
+    engine.process(
+        new CompleteJobWithResult(
+            check.key(), json("{}"), new JobResult(true, "too dear", json("{}"))));
+    return check.processInstanceKey();
+  }
+}
