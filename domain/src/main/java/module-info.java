@@ -21,6 +21,7 @@ module io.skep.domain {
   exports io.skep.domain.engine.element.task;
   exports io.skep.domain.engine.evaluation;
   exports io.skep.domain.engine.export;
+  exports io.skep.domain.engine.history;
   exports io.skep.domain.engine.incident;
   exports io.skep.domain.engine.instance;
   exports io.skep.domain.engine.job;

@@ -59,7 +59,7 @@ final class InstanceWatch implements RecordSink {
 
   private void take(int partitionId, Event event) {
     switch (event) {
-      case ElementActivating(Place place, _) -> of(place).activating(place);
+      case ElementActivating(Place place, _, _) -> of(place).activating(place);
       case ElementActivated(Place place) -> of(place).activated(place);
       case ElementCompleted(Place place) -> of(place).ended(place, true);
       case ElementTerminated(Place place) -> of(place).ended(place, false);

@@ -1,12 +1,17 @@
 package io.skep.partition;
 
+import io.skep.port.out.BackupAddition;
 import io.skep.port.out.BackupStore;
 import io.skep.port.out.OperatorLog;
-import io.skep.port.out.PartitionCopy;
 import io.skep.port.out.PartitionLog;
 import io.skep.port.out.RecordSink;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /// Stores what a partition holds as of the marks in its log, where this broker leads it.
 final class BackupTaker {
@@ -14,6 +19,7 @@ final class BackupTaker {
   private final long base;
   private final Optional<BackupStore> store;
   private final RecordSink records;
+  private final Set<BackupAddition> additions;
   private final OperatorLog log;
 
   /// The last backup that was marked. Of the thread that applies entries.
@@ -24,6 +30,7 @@ final class BackupTaker {
     this.base = origin.base();
     this.store = environment.backups();
     this.records = environment.records();
+    this.additions = environment.backupAdditions();
     this.log = environment.log();
   }
 
@@ -55,18 +62,30 @@ final class BackupTaker {
               .formatted(partitionId, backupId));
       return;
     }
+    var files = new TreeMap<String, BackupAddition.Held>();
+    files.put("records", directory -> records.copy(partitionId, position, directory));
+    for (BackupAddition each : additions)
+      files.put(each.directory(), each.at(partitionId, position));
     // At once: the log behind the last snapshot does not stay for ever.
     Thread.ofPlatform()
         .daemon()
         .name("backup-%d-%d".formatted(partitionId, backupId))
-        .start(() -> store(backupId, index, position, partition));
+        .start(() -> store(backupId, index, position, partition, files));
   }
 
-  private void store(long backupId, long index, long position, PartitionLog partition) {
+  private static void copy(Map<String, BackupAddition.Held> files, Path parent) throws IOException {
+    for (var each : files.entrySet())
+      each.getValue().copyInto(Files.createDirectory(parent.resolve(each.getKey())));
+  }
+
+  private void store(
+      long backupId,
+      long index,
+      long position,
+      PartitionLog partition,
+      Map<String, BackupAddition.Held> files) {
     try {
-      PartitionCopy.Addition recordFiles =
-          directory -> records.copy(partitionId, position, directory);
-      BackupStore.Source source = () -> partition.copy(index, recordFiles);
+      BackupStore.Source source = () -> partition.copy(index, parent -> copy(files, parent));
       if (store.get().store(backupId, partitionId, base, position, source))
         log.info("Partition %d is in backup %d".formatted(partitionId, backupId));
       else
@@ -75,6 +94,8 @@ final class BackupTaker {
                 .formatted(partitionId, backupId));
     } catch (IOException | RuntimeException e) {
       log.error("Expected partition %d to be in backup %d".formatted(partitionId, backupId), e);
+    } finally {
+      files.values().forEach(BackupAddition.Held::close);
     }
   }
 }

@@ -4,6 +4,7 @@ import dagger.Binds;
 import dagger.BindsOptionalOf;
 import dagger.Module;
 import dagger.Provides;
+import dagger.multibindings.Multibinds;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.port.in.Backups;
 import io.skep.port.in.ClusterPlan;
@@ -14,6 +15,7 @@ import io.skep.port.in.Node;
 import io.skep.port.in.PartitionCommands;
 import io.skep.port.in.PartitionSettings;
 import io.skep.port.in.PartitionStatuses;
+import io.skep.port.out.BackupAddition;
 import io.skep.port.out.BackupStore;
 import io.skep.port.out.BrokerClient;
 import io.skep.port.out.Clock;
@@ -60,6 +62,9 @@ public interface BrokerUseCasesModule {
   @BindsOptionalOf
   Backups backups();
 
+  @Multibinds
+  Set<BackupAddition> backupAdditions();
+
   @Provides
   @Singleton
   static PartitionEnvironment environment(
@@ -79,7 +84,8 @@ public interface BrokerUseCasesModule {
       OperatorLog log,
       Optional<History> history,
       Optional<BackupStore> backups,
-      Optional<Provider<Backups>> backupCalls) {
+      Optional<Provider<Backups>> backupCalls,
+      Set<BackupAddition> backupAdditions) {
     return new PartitionEnvironment(
         settings,
         reader,
@@ -97,6 +103,7 @@ public interface BrokerUseCasesModule {
         log,
         history,
         backups,
-        backupCalls);
+        backupCalls,
+        backupAdditions);
   }
 }

@@ -4,6 +4,7 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.State;
+import io.skep.domain.engine.backup.BackupCommand;
 import io.skep.domain.engine.batch.BatchCommand.ContinueBatches;
 import io.skep.domain.engine.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.listener.GlobalListenerCommand.ConfigureGlobalListeners;
@@ -37,6 +38,18 @@ final class OwnCommands {
   /// Proposes a command again and again while it leads; also one that has to wait until all brokers
   /// are upgraded.
   void propose(Command command, Reply.Listener listener) {
+    sequencer.submit(pending(command, listener));
+  }
+
+  /// What has to be in the log before any other command of this lead, `null` if nothing has.
+  ///
+  /// @param restoredId see [PartitionOrigin#restoredId]
+  Pending first(State state, long restoredId) {
+    if (restoredId <= state.backupMark().restoredId()) return null;
+    return pending(new BackupCommand.SkipKeys(restoredId), _ -> {});
+  }
+
+  private Pending pending(Command command, Reply.Listener listener) {
     byte[] encoded = environment.codec().encode(command);
     Reply.Listener retrying =
         reply -> {
@@ -48,8 +61,7 @@ final class OwnCommands {
             listener.onReply(reply);
           }
         };
-    sequencer.submit(
-        new Pending(command, encoded, null, retrying, false, environment.clock().nanoTime()));
+    return new Pending(command, encoded, null, retrying, false, environment.clock().nanoTime());
   }
 
   /// Has follow-ups and batches go on that turns have left, by one command at a time for each.

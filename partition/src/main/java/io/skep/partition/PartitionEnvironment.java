@@ -4,6 +4,7 @@ import io.skep.domain.expression.ProcessReader;
 import io.skep.port.in.Backups;
 import io.skep.port.in.LeaderCalls;
 import io.skep.port.in.PartitionSettings;
+import io.skep.port.out.BackupAddition;
 import io.skep.port.out.BackupStore;
 import io.skep.port.out.BrokerClient;
 import io.skep.port.out.Clock;
@@ -17,6 +18,7 @@ import io.skep.port.out.RecordSink;
 import io.skep.port.out.Scheduler;
 import jakarta.inject.Provider;
 import java.util.Optional;
+import java.util.Set;
 
 /// What all partitions of a broker share.
 ///
@@ -42,4 +44,5 @@ record PartitionEnvironment(
     OperatorLog log,
     Optional<History> history,
     Optional<BackupStore> backups,
-    Optional<Provider<Backups>> backupCalls) {}
+    Optional<Provider<Backups>> backupCalls,
+    Set<BackupAddition> backupAdditions) {}

@@ -6,10 +6,17 @@ import io.skep.domain.cluster.layout.ClusterLayout;
 ///
 /// @param messagePartitions how many partitions the cluster began with
 /// @param base see [io.skep.domain.cluster.layout.PartitionLayout#base]
-record PartitionOrigin(int partitionId, int messagePartitions, long base) {
+/// @param restoredId of the backup after whose restore keys leap ahead, 0 if they do not
+record PartitionOrigin(int partitionId, int messagePartitions, long base, long restoredId) {
+  PartitionOrigin(int partitionId, int messagePartitions, long base) {
+    this(partitionId, messagePartitions, base, 0);
+  }
 
   static PartitionOrigin in(ClusterLayout layout, int partitionId) {
     return new PartitionOrigin(
-        partitionId, layout.founding().partitions(), layout.partition(partitionId).base());
+        partitionId,
+        layout.founding().partitions(),
+        layout.partition(partitionId).base(),
+        layout.skipsKeys() ? layout.founding().backupId() : 0);
   }
 }

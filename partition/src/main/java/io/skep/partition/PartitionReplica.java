@@ -26,6 +26,7 @@ import java.util.function.Consumer;
 /// does what the turns ask of the outside.
 final class PartitionReplica implements Replica {
   private final int partitionId;
+  private final long restoredId;
   private final PartitionEnvironment environment;
   private final InFlightLimit limit;
   private final PartitionClock clock;
@@ -59,6 +60,7 @@ final class PartitionReplica implements Replica {
 
   PartitionReplica(PartitionOrigin origin, PartitionEnvironment environment) {
     this.partitionId = origin.partitionId();
+    this.restoredId = origin.restoredId();
     this.environment = environment;
     this.limit = new InFlightLimit(environment.settings().limit());
     this.clock = new PartitionClock(environment.clock());
@@ -192,7 +194,9 @@ final class PartitionReplica implements Replica {
     lookForBackup(index);
     if (sequencer.isLeading()) dueTrigger.arm(turns.engine().nextDueAtMs());
     long nanos = environment.clock().nanoTime() - startNanos;
-    environment.metrics().applied(partitionId, count, (int) (position - before), position, nanos);
+    // After a restore positions leap, over no records.
+    int records = position - before > Integer.MAX_VALUE ? count : (int) (position - before);
+    environment.metrics().applied(partitionId, count, records, position, nanos);
     answers.prompt();
     if (sequencer.isLeading()) lookAfter(withheld::add);
     if (own instanceof Sequencer.Batch batch) {
@@ -319,7 +323,8 @@ final class PartitionReplica implements Replica {
     backups.notice(turns.engine().state().backupMark().backupId());
     clock.goOnFrom(turns.engine().nowMs());
     logic.acted(turns.engine().state().logicVersion());
-    sequencer.lead(term, turns.engine().nowMs());
+    sequencer.lead(
+        term, turns.engine().nowMs(), ownCommands.first(turns.engine().state(), restoredId));
     jobStreams.lead();
     become(PartitionRole.LEADER, term);
     dueTrigger.reset();

@@ -77,7 +77,11 @@ final class Sequencer {
     private long nextRequest;
     private long lastTimeMs;
 
-    Lead(long term, long lastTimeMs) {
+    /// Goes into the log before anything else; `null` if nothing has to, or it has.
+    private Pending first;
+
+    Lead(long term, long lastTimeMs, Pending first) {
+      this.first = first;
       this.term = term;
       this.nextRequest = term << 40;
       this.lastTimeMs = lastTimeMs;
@@ -143,7 +147,14 @@ final class Sequencer {
   ///
   /// @param timeMs of the last turn: time does not go back
   void lead(long term, long timeMs) {
-    lead = new Lead(term, timeMs);
+    lead(term, timeMs, null);
+  }
+
+  /// As above, with a command that has to come before all others.
+  ///
+  /// @param first `null` if there is none
+  void lead(long term, long timeMs, Pending first) {
+    lead = new Lead(term, timeMs, first);
     held = false;
     drain();
   }
@@ -300,7 +311,7 @@ final class Sequencer {
       }
       if (hasRoom.getAsBoolean()) unpark();
       if (held || !mayPropose(entriesInFlight.get())) return;
-      List<Pending> commands = take();
+      List<Pending> commands = now.first == null ? take() : takeFirst(now);
       if (commands == null) return;
       propose(now, commands);
     }
@@ -316,6 +327,14 @@ final class Sequencer {
       inFlight.add(pending);
       enqueue(pending);
     }
+  }
+
+  private List<Pending> takeFirst(Lead now) {
+    if (!hasRoom.getAsBoolean()) return null;
+    Pending first = now.first;
+    now.first = null;
+    inFlight.add(first);
+    return List.of(first);
   }
 
   private List<Pending> take() {

@@ -18,6 +18,7 @@ import io.skep.port.out.Reply.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -50,7 +51,8 @@ class BrokerUseCaseTest {
             shared.log(),
             shared.history(),
             shared.backups(),
-            shared.backupCalls());
+            shared.backupCalls(),
+            Set.of());
     return new BrokerUseCase(environment, logs);
   }
 

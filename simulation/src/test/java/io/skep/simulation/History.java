@@ -120,7 +120,7 @@ final class History {
     living.follow(event);
     switch (event) {
       case JobEvent job -> check(partition, job);
-      case ElementEvent.ElementActivating(Place place, _) when isRoot(place) -> {
+      case ElementEvent.ElementActivating(Place place, _, _) when isRoot(place) -> {
         partition.created.add(place.key());
         partition.running.add(place.key());
       }

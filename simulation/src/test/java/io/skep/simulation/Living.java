@@ -44,7 +44,7 @@ final class Living {
 
   void follow(Event event) {
     switch (event) {
-      case ElementEvent.ElementActivating(Place place, _) -> begin(place);
+      case ElementEvent.ElementActivating(Place place, _, _) -> begin(place);
       case ElementEvent.ElementCompleted(Place place) -> end(place);
       case ElementEvent.ElementTerminated(Place place) -> end(place);
       case ElementEvent.ElementMigrated migrated ->

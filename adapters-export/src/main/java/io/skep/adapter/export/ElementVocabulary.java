@@ -14,7 +14,7 @@ final class ElementVocabulary {
   /// @return `null` for events that have no name outside
   static Vocabulary of(ElementEvent event, RecordContext context) {
     return switch (event) {
-      case ElementEvent.ElementActivating(Place place, _) ->
+      case ElementEvent.ElementActivating(Place place, _, _) ->
           element("ELEMENT_ACTIVATING", place, context);
       case ElementEvent.ElementActivated(Place place) ->
           element("ELEMENT_ACTIVATED", place, context);

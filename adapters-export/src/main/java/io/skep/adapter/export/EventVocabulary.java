@@ -17,6 +17,7 @@ import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.Element;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.Place;
+import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
 import io.skep.domain.engine.job.JobEvent;
@@ -67,6 +68,7 @@ final class EventVocabulary {
           UserTaskWaiting _,
           ClockEvent _,
           BackupEvent _,
+          HistoryEvent _,
           ScaleEvent _,
           ClusterVariableEvent _,
           PurgeEvent _,

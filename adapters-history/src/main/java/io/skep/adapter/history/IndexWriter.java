@@ -11,6 +11,7 @@ import io.skep.adapter.history.store.Places;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.Removals;
 import io.skep.adapter.history.store.Retention;
+import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.Running;
 import io.skep.adapter.history.store.Schema;
 import io.skep.adapter.history.store.StoredValues;
@@ -170,10 +171,9 @@ final class IndexWriter implements AutoCloseable {
 
   /// Takes some of what is missing.
   void survey() {
-    long nowMs = Math.max(System.currentTimeMillis(), lastMs);
     boolean isMore = true;
     while (isMore && batch.size() < SURVEYED_AT_ONCE)
-      isMore = survey.next(event -> indexer.apply(event, nowMs, 0));
+      isMore = survey.next(event -> indexer.apply(event, Row.UNKNOWN_TIME, 0));
     if (isMore) return;
     surveyedUpTo = survey.position();
     survey = null;

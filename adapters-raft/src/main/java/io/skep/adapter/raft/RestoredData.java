@@ -1,6 +1,5 @@
 package io.skep.adapter.raft;
 
-import io.skep.adapter.raft.backup.CopiedPartition;
 import io.skep.adapter.raft.backup.StoredBackups;
 import io.skep.adapter.raft.backup.StoredPartition;
 import io.skep.adapter.raft.disk.Directories;
@@ -18,8 +17,10 @@ import io.skep.port.out.LogException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,6 +36,14 @@ public final class RestoredData {
 
   /// Gets its name when it is complete, so that no broker starts with a part of it.
   private static final String UNFINISHED = "raft.unfinished";
+
+  /// Below the logs until they are complete: what belongs beside them.
+  private static final String ADDED = "added";
+
+  private static final String RECORDS = "records";
+
+  /// Directories of a partition that stay with its log.
+  private static final Set<String> OF_LOG = Set.of("sm", "current");
 
   /// What an empty disk holds.
   private static final String LOST_AND_FOUND = "lost+found";
@@ -70,7 +79,7 @@ public final class RestoredData {
       }
       OwnerOnly.restrict(logs);
       sync(logs);
-      placeRecords(logs);
+      placeAdded(logs);
       Disk.REAL.rename(logs, directory.resolve(LOGS));
       Disk.REAL.syncDirectory(directory);
       return bytes;
@@ -93,7 +102,7 @@ public final class RestoredData {
       partitions.add(new PartitionLayout(id, each.members(), former.partition(id).base(), logId));
     }
     var founding = new Founding(settings.clusterSize(), former.founding().partitions(), backupId);
-    return ClusterLayout.first(founding, partitions, former.nextBase());
+    return ClusterLayout.restored(founding, partitions, former.nextBase());
   }
 
   private static void checkEmpty(Path directory) throws IOException {
@@ -163,21 +172,43 @@ public final class RestoredData {
       storage.getMetadataFile().persist(RaftStorageMetadata.valueOf(partition.term(), null));
     }
     partition.fetch(directory);
-    Path records = directory.resolve(CopiedPartition.RECORDS);
-    if (Files.exists(records)) {
-      Path kept =
-          Files.createDirectories(directory.getParent().resolveSibling(CopiedPartition.RECORDS));
-      Disk.REAL.rename(records, kept.resolve(Integer.toString(partitionId)));
-    }
+    gatherAdded(partitionId, directory, directory.getParent().resolveSibling(ADDED));
     marker.remember(partitionId, partition.group());
     return partition.bytes();
   }
 
-  /// They lie beside the logs.
-  private void placeRecords(Path logs) throws IOException {
-    Path records = logs.resolve(CopiedPartition.RECORDS);
-    if (Files.exists(records))
-      Disk.REAL.rename(records, settings.dataDirectory().resolve(CopiedPartition.RECORDS));
+  /// Puts the records, the history and the documents of a partition to those of the others.
+  private static void gatherAdded(int partitionId, Path partition, Path added) throws IOException {
+    for (Path kind : list(partition)) {
+      String name = kind.getFileName().toString();
+      if (!Files.isDirectory(kind) || OF_LOG.contains(name)) continue;
+      Path to = added.resolve(name);
+      merge(kind, name.equals(RECORDS) ? to.resolve(Integer.toString(partitionId)) : to);
+    }
+  }
+
+  private static void merge(Path from, Path to) throws IOException {
+    Files.createDirectories(to);
+    for (Path each : list(from)) {
+      Path target = to.resolve(each.getFileName());
+      if (Files.isDirectory(each)) merge(each, target);
+      else Files.move(each, target, StandardCopyOption.REPLACE_EXISTING);
+    }
+    Files.delete(from);
+  }
+
+  private void placeAdded(Path logs) throws IOException {
+    Path added = logs.resolve(ADDED);
+    if (!Files.exists(added)) return;
+    for (Path kind : list(added))
+      Disk.REAL.rename(kind, settings.dataDirectory().resolve(kind.getFileName()));
+    Files.delete(added);
+  }
+
+  private static List<Path> list(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.toList();
+    }
   }
 
   private static void sync(Path directory) throws IOException {

@@ -13,6 +13,7 @@ import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.port.out.BackupStore.Part;
 import io.skep.port.out.BackupStore.Progress;
 import io.skep.port.out.LogException;
+import io.skep.port.out.PartitionCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,6 +98,38 @@ class RestoredDataTest {
         var state = restored.broker(id).replica().state;
         RecordingReplica.await("all to have it", () -> state.contains("another"));
       }
+    }
+  }
+
+  @Test
+  void shouldPutWhatOthersHaveAddedBesideTheLogs() throws Exception {
+    // given
+    List<String> names = List.of("records/5.records", "history/partition-1.db", "documents/a/b");
+    try (var cluster = cluster("before", 1)) {
+      cluster.startListening(0);
+      cluster.broker(0).open();
+      commit(cluster, 0, 2);
+      Broker leader = cluster.leader(1);
+      long index = leader.replica().indices.getLast();
+      PartitionCopy.Addition files =
+          parent -> {
+            for (String name : names) {
+              Files.createDirectories(parent.resolve(name).getParent());
+              Files.writeString(parent.resolve(name), name);
+            }
+          };
+      backups().begin(7, 1, null);
+      backups().store(7, 1, 0, 100, () -> leader.log().copy(index, files));
+    }
+
+    // when
+    try (var restored = cluster("after", 1)) {
+      restore(7, restored, 0);
+
+      // then
+      Path data = restored.settings(0).dataDirectory();
+      for (String name : names)
+        assertEquals(name, Files.readString(data.resolve(name.replace("records/", "records/1/"))));
     }
   }
 

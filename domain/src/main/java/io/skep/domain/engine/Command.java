@@ -12,6 +12,7 @@ import io.skep.domain.engine.element.AdHocCommand;
 import io.skep.domain.engine.element.ElementCommand;
 import io.skep.domain.engine.evaluation.EvaluationCommand;
 import io.skep.domain.engine.export.ExportCommand;
+import io.skep.domain.engine.history.HistoryCommand;
 import io.skep.domain.engine.incident.IncidentCommand;
 import io.skep.domain.engine.instance.InstanceCommand;
 import io.skep.domain.engine.job.JobCommand;
@@ -64,6 +65,7 @@ public sealed interface Command
         PurgeCommand,
         GlobalListenerCommand,
         BackupCommand,
+        HistoryCommand,
         ScaleCommand,
         AppendEntries,
         ReadingCommand {

@@ -32,6 +32,7 @@ import io.skep.domain.engine.element.Elements;
 import io.skep.domain.engine.evaluation.EvaluationCommand;
 import io.skep.domain.engine.evaluation.Evaluations;
 import io.skep.domain.engine.export.ExportCommand;
+import io.skep.domain.engine.history.HistoryCommand;
 import io.skep.domain.engine.incident.IncidentCommand;
 import io.skep.domain.engine.incident.Incidents;
 import io.skep.domain.engine.instance.InstanceCommand;
@@ -398,6 +399,7 @@ public final class Engine {
       case ClusterVariableCommand c -> ClusterVariables.process(c, turn);
       case PurgeCommand c -> Purges.process(c, turn);
       case BackupCommand c -> Backups.process(c, turn);
+      case HistoryCommand c -> HistoryCommand.process(c, turn);
       case ScaleCommand c -> Scaling.process(c, turn);
       case BatchCommand c -> Batches.process(c, turn);
       case GlobalListenerCommand c -> GlobalListeners.process(c, turn);

@@ -1,5 +1,7 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.batch.BatchEvent;
+import io.skep.domain.engine.batch.RunningBatch;
 import io.skep.domain.engine.clustervariable.ClusterVariable;
 import io.skep.domain.engine.clustervariable.ClusterVariableEvent;
 import io.skep.domain.engine.condition.ConditionEvent;
@@ -9,6 +11,7 @@ import io.skep.domain.engine.deployment.DeployedResource;
 import io.skep.domain.engine.deployment.DeploymentEvent;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.ElementInstance;
+import io.skep.domain.engine.element.InstanceDetails;
 import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.job.Job;
 import io.skep.domain.engine.job.JobEvent;
@@ -33,6 +36,9 @@ import java.util.function.Consumer;
 /// that could have led there, one aggregate after the other, while the engine goes on. Everything
 /// is called between two turns.
 ///
+/// Events that have a time tell when something began, or 0 if the state does not know it. The times
+/// of the others are not known.
+///
 /// What has begun since the survey was made is left out: its own events tell of it.
 public final class EngineSurvey {
   private final State state;
@@ -53,6 +59,8 @@ public final class EngineSurvey {
       keys = state.aggregates().sortedKeys();
       for (ClusterVariable variable : state.clusterVariables().all())
         events.accept(new ClusterVariableEvent.ClusterVariableSet(variable.key(), variable));
+      for (RunningBatch batch : state.batches().all())
+        events.accept(new BatchEvent.BatchFound(batch.key(), batch));
     }
     if (next == keys.length) return false;
     state.beginTurn();
@@ -98,11 +106,18 @@ public final class EngineSurvey {
   }
 
   private static void element(ElementInstance instance, Consumer<Event> events) {
-    events.accept(new ElementEvent.ElementActivating(instance.place(), ElementEvent.Cause.START));
-    if (instance.calledKey() != 0)
+    long key = instance.key();
+    events.accept(
+        new ElementEvent.ElementActivating(
+            instance.place(), ElementEvent.Cause.START, instance.startedAtMs()));
+    // With the called instance: its caller has a lower key, and is known by then.
+    if (instance.callerKey() != 0)
       events.accept(
-          new ElementEvent.ProcessCalled(
-              instance.key(), instance.calledKey(), instance.callDepth()));
+          new ElementEvent.ProcessCalled(instance.callerKey(), key, instance.callDepth()));
+    if (!instance.details().equals(InstanceDetails.NONE))
+      events.accept(new ElementEvent.DetailsGiven(key, instance.details()));
+    if (instance.startedBy() != null)
+      events.accept(new ElementEvent.StarterNamed(key, instance.startedBy()));
     if (instance.scopeKey() == 0 && instance.isSuspended())
       events.accept(new ElementEvent.InstanceSuspended(instance.place()));
   }
@@ -169,7 +184,7 @@ public final class EngineSurvey {
 
   private static void userTask(UserTask task, Consumer<Event> events) {
     Place place = task.place();
-    for (Step step : List.of(Step.CREATING, Step.CREATED))
+    for (Step step : steps(task))
       events.accept(
           new UserTaskEvent(
               task.key(),
@@ -180,5 +195,18 @@ public final class EngineSurvey {
               List.of(),
               JsonObject.empty(),
               task.createdAtMs()));
+  }
+
+  /// The steps that lead to the state of a task, which may wait for a listener.
+  private static List<Step> steps(UserTask task) {
+    if (task.waiting() == null) return List.of(Step.CREATING, Step.CREATED);
+    return switch (task.waiting().event()) {
+      case CREATING_LISTENER -> List.of(Step.CREATING);
+      case ASSIGNING_LISTENER -> List.of(Step.CREATING, Step.CREATED, Step.ASSIGNING);
+      case UPDATING_LISTENER -> List.of(Step.CREATING, Step.CREATED, Step.UPDATING);
+      case COMPLETING_LISTENER -> List.of(Step.CREATING, Step.CREATED, Step.COMPLETING);
+      case CANCELING_LISTENER -> List.of(Step.CREATING, Step.CREATED, Step.CANCELING);
+      default -> List.of(Step.CREATING, Step.CREATED);
+    };
   }
 }

@@ -9,6 +9,7 @@ import io.skep.domain.engine.condition.ConditionEvent;
 import io.skep.domain.engine.decision.DecisionEvent;
 import io.skep.domain.engine.deployment.DeploymentEvent;
 import io.skep.domain.engine.element.ElementEvent;
+import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
 import io.skep.domain.engine.job.JobEvent;
@@ -51,6 +52,7 @@ public sealed interface Event
         ClusterVariableEvent,
         GlobalListenersChanged,
         BackupEvent,
+        HistoryEvent,
         ScaleEvent,
         PurgeEvent {
 

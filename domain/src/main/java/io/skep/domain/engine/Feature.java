@@ -97,11 +97,17 @@ public enum Feature {
   /// `camunda.processInstance` has the business id.
   BUSINESS_ID_IN_EXPRESSIONS(3),
 
-// Logic version 4: life cycle of elements, and modification.
+  // Logic version 4: life cycle of elements, and modification.
 
-// Logic version 4: migration.
+  // Logic version 4: migration.
 
-// Logic version 4: history, backups and documents.
+  // Logic version 4: history, backups and documents.
+
+  /// Element instances and batch operations keep the time of their start, and process instances the
+  /// user who created them.
+  KNOWN_STARTS(4),
+  /// What the history forgets or takes over from a removed partition goes through the log.
+  HISTORY_BY_LOG(4),
 
 // Logic version 4: loops, variables, deployment and faults.
 ;

@@ -137,7 +137,7 @@ final class RecordContexts {
   void complete(ElementEvent event, List<Record> records) {
     long instanceKey =
         switch (event) {
-          case ElementActivating(Place place, _) when place.scopeKey() == 0 -> place.key();
+          case ElementActivating(Place place, _, _) when place.scopeKey() == 0 -> place.key();
           case ElementEvent.ProcessCalled called -> called.calledKey();
           case ElementEvent.DetailsGiven given -> given.key();
           default -> 0;

@@ -21,6 +21,7 @@ import io.skep.domain.engine.deployment.ResourceTable;
 import io.skep.domain.engine.deployment.StartSubscriptionTable;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.ElementInstanceTable;
+import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.incident.IncidentTable;
 import io.skep.domain.engine.instance.AwaitedResultTable;
@@ -222,7 +223,7 @@ public final class State {
         startSubscriptions.apply(e);
         distributions.apply(e);
       }
-      case DecisionEvent _ -> {}
+      case DecisionEvent _, HistoryEvent _ -> {}
       case MessageEvent e -> {
         messages.apply(e);
         messageSubscriptions.apply(e);

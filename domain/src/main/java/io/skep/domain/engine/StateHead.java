@@ -71,6 +71,7 @@ final class StateHead {
   private final List<ClusterVariable> clusterVariables;
   private final List<GlobalListener> listeners;
   private final long backupId;
+  private final long restoredId;
   private final Scale scale;
   private final long signalStarts;
   private final int format;
@@ -81,10 +82,11 @@ final class StateHead {
     clusterVariables = state.clusterVariables().all();
     listeners = state.globalListeners().all();
     backupId = state.backupMark().backupId();
+    restoredId = state.backupMark().restoredId();
     scale = state.scale().get();
     signalStarts = state.backlog().signalStarts();
     int logicVersion = state.logicVersion() == 0 ? Engine.LOGIC_VERSION : state.logicVersion();
-    format = logicVersion >= 4 ? WITH_LOGIC_4 : format();
+    format = logicVersion >= 4 || restoredId != 0 ? WITH_LOGIC_4 : format();
     out.writeInt(format).writeInt(logicVersion).writeInt(state.partitionId());
     out.writeLong(position).writeLong(nowMs).writeLong(state.lastKey());
     state.due().write(out);
@@ -124,6 +126,7 @@ final class StateHead {
     if (format >= WITH_BACKUP) out.writeLong(backupId);
     if (format >= WITH_SCALE) scale.write(out);
     if (format >= WITH_SIGNAL_STARTS) out.writeLong(signalStarts);
+    if (format >= WITH_LOGIC_4) out.writeLong(restoredId);
     return out.toBytes();
   }
 
@@ -159,6 +162,7 @@ final class StateHead {
     if (format >= WITH_BACKUP) state.backupMark().restore(in.readLong());
     if (format >= WITH_SCALE) state.scale().read(in);
     if (format >= WITH_SIGNAL_STARTS) state.backlog().restoreSignalStarts(in.readLong());
+    if (format >= WITH_LOGIC_4) state.backupMark().restoreRestoredId(in.readLong());
     if (!in.atEnd())
       throw new CorruptStateException("Expected the end of a state's head, but there is more");
   }

@@ -147,7 +147,8 @@ public final class Turn {
       outcome.records.add(new Record(position, cause, -1, nowMs, command, null, origin));
   }
 
-  long position() {
+  /// Of the last record.
+  public long position() {
     return position;
   }
 
@@ -200,6 +201,17 @@ public final class Turn {
   /// Epoch milliseconds, as stamped by the leader. Goes back only if a test moves the clock.
   public long nowMs() {
     return nowMs;
+  }
+
+  /// The time that the state keeps of what begins in this turn: [#machineMs], as in the history. 0
+  /// in entries from before [Feature#KNOWN_STARTS].
+  public long startTimeMs() {
+    return has(Feature.KNOWN_STARTS) ? machineMs : 0;
+  }
+
+  /// Has the next record get a position behind this one, unless it would anyway.
+  public void skipPositionsTo(long last) {
+    position = Math.max(position, last);
   }
 
   /// The time in so many milliseconds. Whoever asks for more than there is gets [Long#MAX_VALUE],

@@ -11,6 +11,7 @@ import io.skep.domain.engine.decision.DecisionEvent.DecisionEvaluated;
 import io.skep.domain.engine.deployment.DeploymentEvent;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.Place;
+import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
 import io.skep.domain.engine.job.JobEvent;
@@ -96,6 +97,7 @@ public record Changed(Entity entity, long processInstanceKey, String tenantId) {
           ClockEvent _,
           GlobalListenersChanged _,
           BackupEvent _,
+          HistoryEvent _,
           ScaleEvent _ ->
           null;
     };

@@ -12,6 +12,7 @@ import io.skep.domain.engine.batch.BatchItem;
 import io.skep.domain.engine.batch.BatchType;
 import io.skep.domain.engine.batch.BatchWork;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
+import io.skep.domain.engine.job.JobCommand;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -79,10 +80,10 @@ class AttributedCommandTest {
 
   @Test
   void shouldLeaveCommandsAsTheyAreOfWhichNobodyWantsToKnow() {
-    Command create = createCommand("order", "{}");
+    Command complete = new JobCommand.CompleteJob(5, EngineFixture.json("{}"));
     Command cancel = new CancelProcessInstance(5);
 
-    assertSame(create, AttributedCommand.of(create, "ada"));
+    assertSame(complete, AttributedCommand.of(complete, "ada"));
     assertSame(cancel, AttributedCommand.of(cancel, null));
     assertSame(cancel, AttributedCommand.of(cancel, ""));
   }

@@ -12,6 +12,7 @@ import io.skep.domain.engine.decision.DecisionEvent;
 import io.skep.domain.engine.deployment.DeploymentEvent;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.Place;
+import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
 import io.skep.domain.engine.job.JobEvent;
@@ -86,6 +87,7 @@ final class Trace {
           ClockEvent _,
           ClusterVariableEvent _,
           BackupEvent _,
+          HistoryEvent _,
           ScaleEvent _,
           BatchEvent _,
           GlobalListenersChanged _,
@@ -100,7 +102,7 @@ final class Trace {
 
   private static String line(ElementEvent event) {
     return switch (event) {
-      case ElementEvent.ElementActivating(Place place, _) -> of(place) + " ELEMENT_ACTIVATING";
+      case ElementEvent.ElementActivating(Place place, _, _) -> of(place) + " ELEMENT_ACTIVATING";
       case ElementEvent.ElementActivated(Place place) -> of(place) + " ELEMENT_ACTIVATED";
       case ElementEvent.ElementCompleting(Place place) -> of(place) + " ELEMENT_COMPLETING";
       case ElementEvent.ElementCompleted(Place place) -> of(place) + " ELEMENT_COMPLETED";

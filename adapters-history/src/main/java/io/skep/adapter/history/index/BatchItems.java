@@ -10,6 +10,7 @@ import io.skep.domain.engine.batch.BatchEvent.BatchItemEnded;
 import io.skep.domain.engine.batch.BatchItem;
 import io.skep.domain.engine.batch.BatchStatus;
 import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.engine.batch.RunningBatch;
 import io.skep.domain.search.Entity;
 import io.skep.domain.view.ActorType;
 import io.skep.domain.view.BatchOperationFields;
@@ -18,6 +19,7 @@ import io.skep.domain.view.BatchOperationItemState;
 import io.skep.domain.view.BatchOperationState;
 import io.skep.domain.view.BatchOperationType;
 import io.skep.domain.view.ProcessInstanceFields;
+import java.util.List;
 
 /// Batch operations and what they deal with. Each partition knows its own part of one.
 final class BatchItems {
@@ -33,6 +35,7 @@ final class BatchItems {
   void apply(BatchEvent event, long timeMs) {
     switch (event) {
       case BatchCreated created -> create(created, timeMs);
+      case BatchEvent.BatchFound(_, RunningBatch running) -> find(running);
       case BatchItemEnded ended -> end(ended, timeMs);
       case BatchChanged(long key, BatchStatus status, var left) -> {
         Row row =
@@ -59,7 +62,7 @@ final class BatchItems {
           .set(BatchOperationFields.ACTOR_ID, created.username());
     row.set(BatchOperationFields.BATCH_OPERATION_TYPE, type)
         .set(BatchOperationFields.STATE, BatchOperationState.ACTIVE)
-        .set(BatchOperationFields.START_DATE, timeMs)
+        .setTime(BatchOperationFields.START_DATE, timeMs)
         .set(BatchOperationFields.OPERATIONS_TOTAL_COUNT, created.items().size())
         // These would be failures of a partition as a whole; here only items fail.
         .set(BatchOperationFields.ERRORS, "[]")
@@ -74,6 +77,28 @@ final class BatchItems {
           .set(BatchOperationItemFields.STATE, BatchOperationItemState.ACTIVE)
           .set(BatchOperationItemFields.PROCESS_INSTANCE_KEY, each.processInstanceKey());
     }
+  }
+
+  /// Items that were dealt with are left out if some of them have failed and others have not.
+  private void find(RunningBatch running) {
+    long key = running.key();
+    boolean isMixed = running.done() > 0 && running.failed() > 0;
+    List<BatchItem> known = isMixed ? running.left() : running.items();
+    create(
+        new BatchCreated(key, running.work(), known, running.tenantIds(), running.username(), 0),
+        running.startedAtMs());
+    batch
+        .change(OPERATION, key)
+        .set(
+            BatchOperationFields.STATE,
+            running.isSuspended() ? BatchOperationState.SUSPENDED : BatchOperationState.ACTIVE)
+        .set(BatchOperationFields.OPERATIONS_TOTAL_COUNT, running.items().size())
+        .set(BatchOperationFields.OPERATIONS_FAILED_COUNT, running.failed())
+        .set(BatchOperationFields.OPERATIONS_COMPLETED_COUNT, running.done());
+    var state =
+        running.failed() > 0 ? BatchOperationItemState.FAILED : BatchOperationItemState.COMPLETED;
+    for (BatchItem each : known.subList(0, known.size() - running.left().size()))
+      batch.change(ITEM, id(key, each)).set(BatchOperationItemFields.STATE, state);
   }
 
   private void end(BatchItemEnded ended, long timeMs) {

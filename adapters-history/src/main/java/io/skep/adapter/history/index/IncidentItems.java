@@ -30,7 +30,7 @@ final class IncidentItems {
                 .set(IncidentFields.ERROR_TYPE, IncidentErrorType.of(created.type()))
                 .set(IncidentFields.ERROR_MESSAGE, created.message())
                 .set(IncidentFields.ERROR_HASH_CODE, created.message().hashCode())
-                .set(IncidentFields.CREATION_TIME, timeMs)
+                .setTime(IncidentFields.CREATION_TIME, timeMs)
                 .set(IncidentFields.STATE, IncidentState.ACTIVE)
                 .set(IncidentFields.ELEMENT_INSTANCE_KEY, created.elementInstanceKey())
                 .set(IncidentFields.PROCESS_INSTANCE_KEY, created.place().processInstanceKey());

@@ -14,6 +14,7 @@ import io.skep.domain.engine.condition.ConditionEvent;
 import io.skep.domain.engine.decision.DecisionEvent;
 import io.skep.domain.engine.deployment.DeploymentEvent;
 import io.skep.domain.engine.element.ElementEvent;
+import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
 import io.skep.domain.engine.job.JobEvent;
@@ -95,7 +96,7 @@ public final class Indexer {
   /// Takes the next event. One that cannot be indexed is logged and counted, see [#failedEvents]:
   /// it would fail again at each retry and on each replica, and stop the history for good.
   ///
-  /// @param timeMs of its turn, epoch milliseconds
+  /// @param timeMs of its turn, epoch milliseconds; [Row#UNKNOWN_TIME] if it comes from a survey
   /// @param number tells it from all others of any partition
   /// @throws RuntimeException if what was written before cannot be read; a retry may succeed
   public void apply(Event event, long timeMs, long number) {
@@ -165,6 +166,7 @@ public final class Indexer {
           ClockEvent _,
           GlobalListenersChanged _,
           BackupEvent _,
+          HistoryEvent _,
           ScaleEvent _ -> {}
     }
   }

@@ -30,7 +30,8 @@ final class Instances {
 
   void apply(ElementEvent event, long timeMs) {
     switch (event) {
-      case ElementEvent.ElementActivating(Place place, _) -> begin(place, timeMs);
+      case ElementEvent.ElementActivating(Place place, _, long atMs) ->
+          begin(place, atMs == 0 ? timeMs : atMs);
       case ElementEvent.ElementCompleted(Place place) -> end(place, true, timeMs);
       case ElementEvent.ElementTerminated(Place place) -> end(place, false, timeMs);
       case ElementEvent.ElementMigrated migrated -> move(migrated.place());
@@ -55,14 +56,14 @@ final class Instances {
       batch
           .begin(Entity.PROCESS_INSTANCE, place.key())
           .setPlace(places.of(place))
-          .set(ProcessInstanceFields.START_DATE, timeMs)
+          .setTime(ProcessInstanceFields.START_DATE, timeMs)
           .set(ProcessInstanceFields.STATE, ProcessInstanceState.ACTIVE);
       return;
     }
     batch
         .begin(Entity.ELEMENT_INSTANCE, place.key())
         .setPlace(places.of(place))
-        .set(ElementInstanceFields.START_DATE, timeMs)
+        .setTime(ElementInstanceFields.START_DATE, timeMs)
         .set(ElementInstanceFields.STATE, ElementInstanceState.ACTIVE)
         .set(ElementInstanceFields.PROCESS_INSTANCE_KEY, place.processInstanceKey())
         .set(ElementInstanceFields.ELEMENT_INSTANCE_SCOPE_KEY, place.scopeKey());
@@ -70,7 +71,8 @@ final class Instances {
 
   private void end(Place place, boolean isCompleted, long timeMs) {
     // It may end before the survey has come to it.
-    if (isSurveying && !stored.hasPlace(entityAt(place), place.key())) begin(place, timeMs);
+    if (isSurveying && !stored.hasPlace(entityAt(place), place.key()))
+      begin(place, Row.UNKNOWN_TIME);
     Row row = batch.change(entityAt(place), place.key());
     if (place.scopeKey() == 0) {
       row.set(ProcessInstanceFields.END_DATE, timeMs)

@@ -105,8 +105,8 @@ final class JobItems {
         .set(JobFields.KIND, ApiJobKind.of(origin.kind()))
         .set(JobFields.LISTENER_EVENT_TYPE, JobListenerEventType.of(origin.kind()))
         .set(JobFields.RETRIES, retries)
-        .set(JobFields.CREATION_TIME, timeMs)
-        .set(JobFields.LAST_UPDATE_TIME, timeMs)
+        .setTime(JobFields.CREATION_TIME, timeMs)
+        .setTime(JobFields.LAST_UPDATE_TIME, timeMs)
         .set(JobFields.HAS_FAILED_WITH_RETRIES_LEFT, false)
         .set(JobFields.ELEMENT_INSTANCE_KEY, origin.elementInstanceKey())
         .set(JobFields.PROCESS_INSTANCE_KEY, origin.place().processInstanceKey());
@@ -115,13 +115,13 @@ final class JobItems {
   }
 
   private Row changed(JobOrigin origin, long timeMs) {
-    return batch.change(Entity.JOB, origin.key()).set(JobFields.LAST_UPDATE_TIME, timeMs);
+    return batch.change(Entity.JOB, origin.key()).setTime(JobFields.LAST_UPDATE_TIME, timeMs);
   }
 
   private Row end(JobOrigin origin, JobState state, long timeMs) {
     // It may end before the survey has come to it. It had one retry at least.
     if (isSurveying && stored.number(Entity.JOB, origin.key(), JobFields.ELEMENT_INSTANCE_KEY) == 0)
-      begin(origin, 1, timeMs);
+      begin(origin, 1, Row.UNKNOWN_TIME);
     return changed(origin, timeMs).set(JobFields.STATE, state).set(JobFields.END_TIME, timeMs);
   }
 }

@@ -60,7 +60,7 @@ final class SubscriptionItems {
     batch
         .change(Entity.MESSAGE_SUBSCRIPTION, event.key())
         .set(MessageSubscriptionFields.MESSAGE_SUBSCRIPTION_STATE, state)
-        .set(MessageSubscriptionFields.LAST_UPDATED_DATE, timeMs);
+        .setTime(MessageSubscriptionFields.LAST_UPDATED_DATE, timeMs);
   }
 
   private long placeOf(ProcessSubscriptionEvent event) {

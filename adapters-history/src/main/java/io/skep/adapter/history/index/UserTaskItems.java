@@ -28,7 +28,7 @@ final class UserTaskItems {
   void apply(UserTaskEvent event, long timeMs) {
     Row row =
         event.step() == Step.CREATING
-            ? begin(event, timeMs)
+            ? begin(event, timeMs == Row.UNKNOWN_TIME ? event.createdAtMs() : timeMs)
             : batch.change(Entity.USER_TASK, event.key());
     UserTaskState state = UserTaskState.after(event.step());
     if (state != null) row.set(UserTaskFields.STATE, state);
@@ -42,7 +42,7 @@ final class UserTaskItems {
         batch
             .begin(Entity.USER_TASK, event.key())
             .setPlace(places.of(event.place()))
-            .set(UserTaskFields.CREATION_DATE, timeMs)
+            .setTime(UserTaskFields.CREATION_DATE, timeMs)
             .set(UserTaskFields.ELEMENT_INSTANCE_KEY, event.place().key())
             .set(UserTaskFields.PROCESS_INSTANCE_KEY, event.place().processInstanceKey());
     if (event.place().element() instanceof NativeUserTask task && !task.headers().isEmpty())

@@ -11,6 +11,9 @@ import java.util.List;
 /// What a batch is going to write of an item: all of a new one, or what has changed of one that is
 /// there.
 public final class Row {
+  /// In place of a time that is not known.
+  public static final long UNKNOWN_TIME = 0;
+
   private final Table table;
   private final long id;
   private final long[] numbers;
@@ -93,6 +96,11 @@ public final class Row {
 
   public Row set(TypedField<Long> field, long number) {
     return set(table.column(field), number);
+  }
+
+  /// Sets a time in epoch milliseconds, or takes it away if it is [#UNKNOWN_TIME].
+  public Row setTime(TypedField<Long> field, long timeMs) {
+    return timeMs == UNKNOWN_TIME ? clear(field) : set(field, timeMs);
   }
 
   public Row set(TypedField<Boolean> field, boolean flag) {

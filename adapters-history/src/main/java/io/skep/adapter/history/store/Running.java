@@ -31,6 +31,10 @@ public final class Running {
       }
       for (Entity entity : DEPLOYED) statement.execute("DELETE FROM " + Table.of(entity).name());
       statement.execute("DELETE FROM process_instance WHERE endDate IS NULL");
+      statement.execute(
+          "DELETE FROM batch_operation_item WHERE batchOperationKey IN"
+              + " (SELECT id FROM batch_operation WHERE endDate IS NULL)");
+      statement.execute("DELETE FROM batch_operation WHERE endDate IS NULL");
     }
   }
 }

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 public final class CopiedPartition implements PartitionCopy {
   private static final String DIRECTORY = "backup";
 
-  /// What others keep of the partition, which has no place among the log's files.
-  public static final String RECORDS = "records";
+  /// Holds what others keep of the partition, apart from the log's files.
+  private static final String ADDED = "added";
 
   /// What is applied may take a moment to be on the disk, and files get other names meanwhile.
   private static final long PATIENCE_NANOS = 20_000_000_000L;
@@ -50,7 +50,7 @@ public final class CopiedPartition implements PartitionCopy {
   /// @param index see [io.skep.port.out.PartitionLog#copy]
   /// @param segmentBytes how large files of the log get
   public static CopiedPartition make(
-      Path partition, UUID group, long index, int segmentBytes, Addition records)
+      Path partition, UUID group, long index, int segmentBytes, Addition others)
       throws IOException {
     long deadline = System.nanoTime() + PATIENCE_NANOS;
     while (true) {
@@ -58,11 +58,16 @@ public final class CopiedPartition implements PartitionCopy {
           new CopiedPartition(group, partition.resolve(DIRECTORY).resolve(Long.toString(index)));
       try {
         copy.fill(partition, index, segmentBytes);
-        copy.add(records);
+        copy.add(others);
         return copy;
       } catch (IOException | RuntimeException e) {
         copy.close();
-        if (e instanceof RuntimeException || System.nanoTime() - deadline >= 0) throw e;
+        if (e instanceof RuntimeException) throw e;
+        if (System.nanoTime() - deadline >= 0)
+          throw new IOException(
+              "Expected to copy the partition into '%s', but: %s"
+                  .formatted(copy.directory, e.getMessage()),
+              e);
         pause();
       }
     }
@@ -93,18 +98,23 @@ public final class CopiedPartition implements PartitionCopy {
     if (next > index) return;
     Path log = directory.resolve("current");
     term = LogCopy.make(partition.resolve("current"), log, next, index, segmentBytes);
-    addAll(log);
+    addAll(log, directory);
   }
 
-  private void add(Addition records) throws IOException {
-    Path kept = Files.createDirectory(directory.resolve(RECORDS));
-    records.copyInto(kept);
-    addAll(kept);
+  private void add(Addition others) throws IOException {
+    Path added = Files.createDirectory(directory.resolve(ADDED));
+    others.copyInto(added);
+    addAll(added, added);
   }
 
-  private void addAll(Path parent) throws IOException {
-    try (Stream<Path> copied = Files.list(parent)) {
-      for (Path each : copied.sorted().toList()) add(parent.getFileName() + "/", each);
+  /// Adds the files in and below a directory, under their names below `root`.
+  private void addAll(Path parent, Path root) throws IOException {
+    try (Stream<Path> copied = Files.walk(parent)) {
+      for (Path each : copied.filter(Files::isRegularFile).sorted().toList()) {
+        var name = new StringBuilder();
+        for (Path part : root.relativize(each.getParent())) name.append(part).append('/');
+        add(name.toString(), each);
+      }
     }
   }
 

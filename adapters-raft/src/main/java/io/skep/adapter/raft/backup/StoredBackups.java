@@ -163,9 +163,21 @@ public final class StoredBackups implements BackupStore {
         return;
       }
       String reason = failure.getMessage() == null ? failure.toString() : failure.getMessage();
-      write(backupId, part.failed(reason, clock.instant()));
+      writeFailed(backupId, part.failed(reason, clock.instant()));
     } catch (IOException | RuntimeException e) {
       failure.addSuppressed(e);
+    }
+  }
+
+  /// The store may be full: what the part has taken of it makes room for the reason.
+  private void writeFailed(long backupId, PartFile failed) throws IOException {
+    String name = partName(backupId, failed.partitionId());
+    objects.delete(name + "/");
+    try {
+      write(backupId, failed);
+    } catch (IOException _) {
+      objects.delete(name + ".json");
+      write(backupId, failed);
     }
   }
 
@@ -182,13 +194,24 @@ public final class StoredBackups implements BackupStore {
         boolean isThere = earlier.has(described) && objects.copy(earlier.name(described), name);
         if (!isThere) {
           check(file);
-          objects.upload(file.path(), name);
+          upload(file, name);
         }
         files.add(described.asNew(!isThere));
       }
       return begun.completed(copy.snapshot(), copy.group(), copy.term(), files, clock.instant());
     } finally {
       transfer.unlock();
+    }
+  }
+
+  private void upload(CopiedFile file, String name) throws IOException {
+    try {
+      objects.upload(file.path(), name);
+    } catch (IOException e) {
+      throw new IOException(
+          "Expected the store of backups to take %s, but: %s"
+              .formatted(objects.locate(name), e.getMessage()),
+          e);
     }
   }
 
@@ -269,7 +292,9 @@ public final class StoredBackups implements BackupStore {
         file.state() == Progress.IN_PROGRESS && updated.plus(SILENCE).isBefore(clock.instant());
     String failure = file.failureReason() == null ? "" : file.failureReason();
     if (isLost)
-      failure = "Broker %d has ended while it stored the partition".formatted(file.brokerId());
+      failure =
+          "Broker %d has ended while it stored the partition, or the store has taken nothing from it since %s: see its log"
+              .formatted(file.brokerId(), updated);
     return new Part(
         file.partitionId(),
         isLost ? Progress.FAILED : file.state(),

@@ -13,10 +13,13 @@ import io.skep.port.out.BackupStore.Progress;
 import io.skep.port.out.PartitionCopy;
 import io.skep.port.out.PartitionCopy.CopiedFile;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +48,37 @@ class StoredBackupsTest {
 
     // then
     assertEquals(Progress.FAILED, backups.find(1).parts().getFirst().progress());
+  }
+
+  @Test
+  void shouldNameTheStoreThatIsFull() throws Exception {
+    // given: it takes nothing once it has a part's file
+    Path store = directory.resolve("store");
+    var files = new DirectoryStore(store);
+    InvocationHandler full =
+        (_, method, arguments) -> {
+          boolean isWriting = Set.of("write", "upload").contains(method.getName());
+          if (method.getName().equals("upload")) method.invoke(files, arguments);
+          if (isWriting && Files.exists(store.resolve("1/partition-1/sm/state.1")))
+            throw new IOException("No space left on device");
+          return method.invoke(files, arguments);
+        };
+    Object objects =
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, full);
+    var settings = new BackupSettings(BackupSettings.Kind.FILESYSTEM, directory, null, 0, "1");
+    var backups = new StoredBackups(settings, () -> now, (ObjectStore) objects);
+    backups.begin(1, 1, null);
+    CopiedFile file = state("too much");
+
+    // when
+    assertThrows(IOException.class, () -> backups.store(1, 1, 0, 100, () -> copyOf(file)));
+
+    // then
+    Part part = backups.find(1).parts().getFirst();
+    assertEquals(Progress.FAILED, part.progress());
+    assertTrue(part.failure().contains("No space left"), part.failure());
+    assertTrue(part.failure().contains(store.toString()), part.failure());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.skep.domain.cluster.layout;
 
+import io.skep.domain.cluster.KeyLeap;
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.domain.cluster.layout.ChangeStep.Operation;
@@ -33,6 +34,18 @@ public record ClusterLayout(
   /// More records than a partition makes between the last look at its position and its deletion.
   private static final long BASE_MARGIN = 1_000_000_000;
 
+  /// From here on [#nextBase] says that keys leap. A component of its own would keep older gateways
+  /// from reading the layout.
+  private static final long LEAPING_BASE = 1L << 44;
+
+  /// That of a cluster that begins from a backup, and whose keys leap ahead.
+  ///
+  /// @param nextBase of the cluster that took the backup
+  public static ClusterLayout restored(
+      Founding founding, List<PartitionLayout> partitions, long nextBase) {
+    return first(founding, partitions, Math.max(nextBase, LEAPING_BASE));
+  }
+
   /// That of a cluster that begins empty.
   public static ClusterLayout first(int clusterSize, PartitionDistribution distribution) {
     var partitions =
@@ -59,6 +72,11 @@ public record ClusterLayout(
 
   public byte[] toBytes() {
     return RecordForm.of(ClusterLayout.class).toBytes(this);
+  }
+
+  /// Whether the cluster was restored by a version that has keys leap ahead, see [KeyLeap].
+  public boolean skipsKeys() {
+    return founding.backupId() != 0 && nextBase >= LEAPING_BASE;
   }
 
   /// The step under way, `null` if nothing changes.
@@ -142,7 +160,9 @@ public record ClusterLayout(
   /// @param nowMs epoch milliseconds
   public ClusterLayout begin(List<ChangeStep> steps, long nowMs) {
     var begun = new ClusterChange(version + 1, steps, 0, false, nowMs, nowMs);
-    return new ClusterLayout(version + 1, founding, brokers, partitions, nextBase, begun);
+    // The cluster that took the backup may have added the same partitions afterwards.
+    long base = skipsKeys() ? KeyLeap.behind(nextBase, nowMs) : nextBase;
+    return new ClusterLayout(version + 1, founding, brokers, partitions, base, begun);
   }
 
   /// After the step under way.

@@ -22,4 +22,19 @@ public sealed interface BackupCommand extends Command {
       return KIND;
     }
   }
+
+  /// Has keys and positions leap over all that the cluster may have used since it took a backup. It
+  /// is the first entry that a restored partition adds to its log, and changes nothing the second
+  /// time.
+  ///
+  /// @param backupId of the backup that the cluster was restored from
+  record SkipKeys(long backupId) implements BackupCommand {
+    /// It waits for no upgrade: only a cluster that this version has restored proposes it.
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
 }

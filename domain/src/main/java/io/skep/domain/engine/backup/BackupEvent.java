@@ -10,4 +10,9 @@ public sealed interface BackupEvent extends Event {
   /// @param key always -1
   /// @param backupId higher than that of the one before
   record BackupMarked(long key, long backupId) implements BackupEvent {}
+
+  /// Keys go on behind this one.
+  ///
+  /// @param backupId of the backup that the partition was restored from
+  record KeysSkipped(long key, long backupId) implements BackupEvent {}
 }

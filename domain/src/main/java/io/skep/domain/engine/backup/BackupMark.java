@@ -8,7 +8,9 @@ import io.skep.domain.engine.store.Journal;
 public final class BackupMark {
   private final Journal journal;
   private final Journal.Undoable marking = (id, _) -> backupId = id;
+  private final Journal.Undoable skipping = (id, _) -> restoredId = id;
   private long backupId;
+  private long restoredId;
 
   public BackupMark(Journal journal) {
     this.journal = journal;
@@ -19,11 +21,20 @@ public final class BackupMark {
     return backupId;
   }
 
+  /// The last backup after whose restore keys have leapt ahead, 0 if there was none.
+  public long restoredId() {
+    return restoredId;
+  }
+
   public void apply(BackupEvent event) {
     switch (event) {
       case BackupMarked(_, long marked) -> {
         journal.note(marking, backupId, null);
         backupId = marked;
+      }
+      case BackupEvent.KeysSkipped(_, long restored) -> {
+        journal.note(skipping, restoredId, null);
+        restoredId = restored;
       }
     }
   }
@@ -31,5 +42,10 @@ public final class BackupMark {
   /// Takes what was stored.
   public void restore(long stored) {
     backupId = stored;
+  }
+
+  /// Takes what was stored of [#restoredId].
+  public void restoreRestoredId(long stored) {
+    restoredId = stored;
   }
 }

@@ -1,5 +1,7 @@
 package io.skep.domain.engine.backup;
 
+import io.skep.domain.cluster.KeyLeap;
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
@@ -13,6 +15,7 @@ public final class Backups {
   public static void process(BackupCommand command, Turn turn) {
     switch (command) {
       case MarkBackup(long backupId) -> mark(backupId, turn);
+      case BackupCommand.SkipKeys(long backupId) -> skipKeys(backupId, turn);
     }
   }
 
@@ -27,5 +30,15 @@ public final class Backups {
     boolean isNew = backupId > last;
     if (isNew) turn.append(new BackupMarked(-1, backupId));
     turn.answer(new Answer.BackupMarked(Math.max(last, backupId), isNew));
+  }
+
+  private static void skipKeys(long backupId, Turn turn) {
+    if (backupId <= turn.state().backupMark().restoredId()) return;
+    long first = Routing.key(turn.state().partitionId(), 0);
+    long used = Math.max(turn.lastKey() - first, turn.position());
+    long counter = KeyLeap.behind(used, turn.machineMs());
+    // Rows of the history and documents of exporters are named after positions.
+    turn.skipPositionsTo(counter);
+    turn.append(new BackupEvent.KeysSkipped(first + counter, backupId));
   }
 }

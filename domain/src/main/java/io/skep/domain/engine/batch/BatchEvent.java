@@ -10,9 +10,19 @@ public sealed interface BatchEvent extends Event {
   ///
   /// @param tenantIds whose things it may deal with; empty for all tenants
   /// @param username who has asked for it, empty if that is not known
+  /// @param atMs see [io.skep.domain.engine.Turn#startTimeMs]
   record BatchCreated(
-      long key, BatchWork work, List<BatchItem> items, List<String> tenantIds, String username)
+      long key,
+      BatchWork work,
+      List<BatchItem> items,
+      List<String> tenantIds,
+      String username,
+      long atMs)
       implements BatchEvent {}
+
+  /// A batch is this far. Only a [survey][io.skep.domain.engine.EngineSurvey] tells it: the state
+  /// counts the items that have failed, and does not know which they are.
+  record BatchFound(long key, RunningBatch batch) implements BatchEvent {}
 
   /// An item was dealt with.
   ///

@@ -50,7 +50,9 @@ public final class BatchTable implements Journal.Undoable {
                   0,
                   false,
                   created.tenantIds(),
-                  created.username());
+                  created.username(),
+                  created.atMs());
+          case BatchEvent.BatchFound found -> found.batch();
           case BatchItemEnded ended -> before.counting(ended.done(), ended.failed());
           case BatchChanged(_, BatchStatus status, _) ->
               status.isFinal() ? null : before.suspended(status == BatchStatus.SUSPENDED);

@@ -45,7 +45,12 @@ public final class Batches {
       Sender sender = turn.sender();
       turn.append(
           new BatchCreated(
-              key, command.work(), command.items(), sender.tenantIds(), sender.username()));
+              key,
+              command.work(),
+              command.items(),
+              sender.tenantIds(),
+              sender.username(),
+              turn.startTimeMs()));
       if (command.items().isEmpty())
         turn.append(new BatchChanged(key, BatchStatus.COMPLETED, List.of()));
     }

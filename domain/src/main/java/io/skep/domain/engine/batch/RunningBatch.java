@@ -9,6 +9,7 @@ import java.util.List;
 /// @param failed how many items have failed
 /// @param tenantIds whose things it may deal with; empty for all tenants
 /// @param username who has asked for it, empty if that is not known
+/// @param startedAtMs epoch milliseconds, 0 if that is not known
 public record RunningBatch(
     long key,
     BatchWork work,
@@ -17,11 +18,12 @@ public record RunningBatch(
     int failed,
     boolean isSuspended,
     List<String> tenantIds,
-    String username) {
+    String username,
+    long startedAtMs) {
   static final RecordForm<RunningBatch> FORM = RecordForm.of(RunningBatch.class);
 
   /// Items that are still to be dealt with.
-  List<BatchItem> left() {
+  public List<BatchItem> left() {
     return items.subList(done + failed, items.size());
   }
 
@@ -31,10 +33,12 @@ public record RunningBatch(
   }
 
   RunningBatch counting(int done, int failed) {
-    return new RunningBatch(key, work, items, done, failed, isSuspended, tenantIds, username);
+    return new RunningBatch(
+        key, work, items, done, failed, isSuspended, tenantIds, username, startedAtMs);
   }
 
   RunningBatch suspended(boolean isSuspended) {
-    return new RunningBatch(key, work, items, done, failed, isSuspended, tenantIds, username);
+    return new RunningBatch(
+        key, work, items, done, failed, isSuspended, tenantIds, username, startedAtMs);
   }
 }

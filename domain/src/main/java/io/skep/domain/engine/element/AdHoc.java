@@ -170,7 +170,7 @@ public final class AdHoc {
     int inner = activity.node().scope();
     Element activation = self.definition().model().element(inner);
     Place place = Elements.placeIn(self, activation, turn);
-    turn.append(new ElementActivating(place, Cause.TOKEN));
+    turn.append(new ElementActivating(place, Cause.TOKEN, turn.startTimeMs()));
     Variables.setLocal(place.key(), place.processInstanceKey(), variables, turn);
     turn.append(new ElementActivated(place));
     turn.then(new ActivateElement(place.key(), activity.index(), ActivateElement.START));

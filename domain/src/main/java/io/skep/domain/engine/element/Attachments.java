@@ -52,6 +52,9 @@ final class Attachments implements Cloneable {
   /// What a process instance was given when it was created, `null` if that was nothing.
   InstanceDetails details;
 
+  /// The user who has created a process instance, `null` if that is not known.
+  String startedBy;
+
   /// What came with the event that this is, which has occurred while something else waited for it;
   /// `null` of nearly all. Only while somebody is told that it begins.
   JsonObject occurredWith;

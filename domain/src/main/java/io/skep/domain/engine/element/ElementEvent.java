@@ -22,7 +22,8 @@ public sealed interface ElementEvent extends Event {
   sealed interface Internal extends ElementEvent {}
 
   /// @param cause how it was entered
-  record ElementActivating(Place place, Cause cause) implements LifeEvent {}
+  /// @param atMs see [io.skep.domain.engine.Turn#startTimeMs]
+  record ElementActivating(Place place, Cause cause, long atMs) implements LifeEvent {}
 
   record ElementActivated(Place place) implements LifeEvent {}
 
@@ -115,6 +116,9 @@ public sealed interface ElementEvent extends Event {
 
   /// A process instance was created with more than variables.
   record DetailsGiven(long key, InstanceDetails details) implements ElementEvent {}
+
+  /// A process instance was created by a user or a client that has proved who it is.
+  record StarterNamed(long key, String username) implements Internal {}
 
   /// Somebody who listens to an element is about to be called.
   ///

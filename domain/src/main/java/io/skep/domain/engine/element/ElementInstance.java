@@ -28,6 +28,9 @@ public final class ElementInstance extends Row implements Stored {
   /// Tokens that have left an element of this scope and have not entered the next.
   int tokens;
 
+  /// See [#startedAtMs()].
+  long startedAtMs;
+
   /// Most have one part, a job, so there is room for it here. Place of its [PartKind] in the enum,
   /// from 1 on; 0 if there is none.
   private transient byte firstPartKind;
@@ -51,6 +54,9 @@ public final class ElementInstance extends Row implements Stored {
     become(fields.choice(1, state(), ElementState.ALL));
     tokens = fields.integer(2, tokens);
     attachments = attachments.fields(fields);
+    startedAtMs = fields.laterNumber(100, startedAtMs);
+    String starter = fields.text(101, attachments.startedBy);
+    if (starter != null && attachments.startedBy == null) attach().startedBy = starter;
   }
 
   /// What else it has, for reading.
@@ -238,6 +244,17 @@ public final class ElementInstance extends Row implements Stored {
   /// instance; 0 if nothing is around it.
   public long aroundKey() {
     return scopeKey() == 0 ? callerKey() : scopeKey();
+  }
+
+  /// When it was entered, epoch milliseconds by the leader's clock; 0 if that was before
+  /// [io.skep.domain.engine.Feature#KNOWN_STARTS].
+  public long startedAtMs() {
+    return startedAtMs;
+  }
+
+  /// The user who has created this process instance, `null` if that is not known.
+  public String startedBy() {
+    return attachments.startedBy;
   }
 
   /// What this process instance was given when it was created.

@@ -77,8 +77,9 @@ public final class ElementInstanceTable {
 
   public void apply(ElementEvent event) {
     switch (event) {
-      case ElementActivating(Place place, Cause cause) -> {
+      case ElementActivating(Place place, Cause cause, long atMs) -> {
         var entered = new ElementInstance(place);
+        entered.startedAtMs = atMs;
         rows.insert(place.key(), aggregates.ofInstance(place.processInstanceKey()), entered);
         if (place.scopeKey() == 0) counts.add(place.definition().key(), 1);
         else enterScope(entered, cause);
@@ -125,6 +126,8 @@ public final class ElementInstanceTable {
         root.attach().details = details;
         detailed.add(root);
       }
+      case ElementEvent.StarterNamed(long key, String username) ->
+          rows.edit(key).attach().startedBy = username;
       case ListenerReached(long key, int listener) -> rows.edit(key).attach().listener = listener;
       case InstanceSuspended(Place place) -> {
         rows.edit(place.key()).attach().held = HeldSteps.NONE;

@@ -114,7 +114,7 @@ public final class Elements {
       Scopes.enter(place, Cause.START, startEvent, variables, turn);
       return;
     }
-    turn.append(new ElementActivating(place, Cause.START));
+    turn.append(new ElementActivating(place, Cause.START, turn.startTimeMs()));
     turn.append(new ElementActivated(place));
     turn.then(new EnterEvent(key, startEvent, variables));
   }
@@ -131,7 +131,10 @@ public final class Elements {
     long key = turn.nextKey();
     int depth = turn.state().elements().get(caller.processInstanceKey()).callDepth() + 1;
     turn.append(
-        new ElementActivating(new Place(key, key, 0, called, called.model().root()), Cause.START));
+        new ElementActivating(
+            new Place(key, key, 0, called, called.model().root()),
+            Cause.START,
+            turn.startTimeMs()));
     turn.append(new ProcessCalled(caller.key(), key, depth));
     give(key, details, turn);
     Variables.setLocal(key, key, variables, turn);
@@ -140,7 +143,7 @@ public final class Elements {
 
   /// Makes a process instance that begins with its none start event.
   public static void enterProcess(Place place, InstanceDetails details, Turn turn) {
-    turn.append(new ElementActivating(place, Cause.START));
+    turn.append(new ElementActivating(place, Cause.START, turn.startTimeMs()));
     give(place.key(), details, turn);
     begin(turn.state().elements().get(place.key()), turn);
   }
@@ -151,7 +154,7 @@ public final class Elements {
 
   /// Makes an instance of an element and does the first step.
   public static void enter(Place place, Cause cause, Turn turn) {
-    turn.append(new ElementActivating(place, cause));
+    turn.append(new ElementActivating(place, cause, turn.startTimeMs()));
     begin(turn.state().elements().get(place.key()), turn);
   }
 

@@ -44,7 +44,7 @@ public final class Insertions {
       takeAlong(element, scope, turn);
     }
     Place place = Elements.placeIn(scope, element, turn);
-    turn.append(new ElementActivating(place, Cause.TOKEN));
+    turn.append(new ElementActivating(place, Cause.TOKEN, turn.startTimeMs()));
     Variables.setLocal(place.key(), place.processInstanceKey(), variables, turn);
     Elements.begin(turn.state().elements().get(place.key()), turn);
   }
@@ -85,7 +85,7 @@ public final class Insertions {
   /// @return its key
   public static long makeScope(long aroundKey, Element container, JsonObject variables, Turn turn) {
     Place place = Elements.placeIn(turn.state().elements().get(aroundKey), container, turn);
-    turn.append(new ElementActivating(place, Cause.START));
+    turn.append(new ElementActivating(place, Cause.START, turn.startTimeMs()));
     Variables.setLocal(place.key(), place.processInstanceKey(), variables, turn);
     holdOpen(place, turn);
     if (container instanceof AdHocSubProcess adHoc)
@@ -95,7 +95,7 @@ public final class Insertions {
 
   /// Makes a process instance for what is to live in it. As above.
   public static void makeProcess(Place place, InstanceDetails details, Turn turn) {
-    turn.append(new ElementActivating(place, Cause.START));
+    turn.append(new ElementActivating(place, Cause.START, turn.startTimeMs()));
     Elements.give(place.key(), details, turn);
     holdOpen(place, turn);
   }

@@ -102,7 +102,7 @@ public final class Loops {
       ElementInstance self, MultiInstance loop, int index, byte[] item, Turn turn) {
     Element inner = self.definition().model().element(loop.inner());
     Place place = Elements.placeIn(self, inner, turn);
-    turn.append(new ElementActivating(place, Cause.START));
+    turn.append(new ElementActivating(place, Cause.START, turn.startTimeMs()));
     int nextAt = self.attachments().loop.nextAt() + 1 + item.length;
     turn.append(new IterationStarted(self.key(), place.key(), index, nextAt));
     var variables = new JsonObject.Builder();

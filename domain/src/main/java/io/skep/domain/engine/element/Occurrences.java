@@ -41,7 +41,7 @@ final class Occurrences {
     Cause cause =
         event.type() == ElementType.START_EVENT ? Scopes.causeOfFirst(scope) : Cause.TOKEN;
     Place place = Elements.placeIn(scope, event, turn);
-    turn.append(new ElementActivating(place, cause));
+    turn.append(new ElementActivating(place, cause, turn.startTimeMs()));
     if (turn.has(Feature.START_LISTENERS_OF_EVENTS) && ExecutionListeners.hearStart(event)) {
       turn.append(new OccurrenceKept(place.key(), variables));
       Variables.setLocal(place.key(), place.processInstanceKey(), variables, turn);

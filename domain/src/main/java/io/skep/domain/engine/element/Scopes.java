@@ -30,7 +30,7 @@ public final class Scopes {
   /// @param startEvent index of the event
   /// @param variables what came with it
   static void enter(Place place, Cause cause, int startEvent, JsonObject variables, Turn turn) {
-    turn.append(new ElementActivating(place, cause));
+    turn.append(new ElementActivating(place, cause, turn.startTimeMs()));
     turn.append(new ScopeInterrupted(place.key(), startEvent, variables));
     // Unless it is mapped it goes up to the process in any case, and what the process waits for may
     // be found out from it.

@@ -1,12 +1,14 @@
 package io.skep.domain.engine.instance;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.deployment.ProcessTable;
 import io.skep.domain.engine.element.Container;
+import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.Elements;
 import io.skep.domain.engine.element.Insertions;
 import io.skep.domain.engine.element.InstanceDetails;
@@ -87,10 +89,18 @@ final class Creations {
     var place = new Place(key, key, 0, definition, root);
     if (elementIds.isEmpty()) {
       Elements.enterProcess(place, details, turn);
+      nameStarter(key, turn);
     } else {
       Insertions.makeProcess(place, details, turn);
+      nameStarter(key, turn);
       Modifications.begin(turn.state().elements().get(key), elementIds, turn);
     }
+  }
+
+  private static void nameStarter(long key, Turn turn) {
+    String username = turn.sender().username();
+    if (!username.isEmpty() && turn.has(Feature.KNOWN_STARTS))
+      turn.append(new ElementEvent.StarterNamed(key, username));
   }
 
   static Answer.InstanceCreated created(

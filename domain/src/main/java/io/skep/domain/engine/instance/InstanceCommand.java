@@ -33,9 +33,10 @@ public sealed interface InstanceCommand extends Command
       String tenantId)
       implements InstanceCommand {
     private static final CommandKind KIND =
-        CommandKind.to("PROCESS_INSTANCE_CREATION", "CREATE", _ -> new Any());
+        CommandKind.to("PROCESS_INSTANCE_CREATION", "CREATE", _ -> new Any()).byPeople();
     private static final CommandKind WITH_RESULT =
-        CommandKind.to("PROCESS_INSTANCE_CREATION", "CREATE_WITH_AWAITING_RESULT", _ -> new Any());
+        CommandKind.to("PROCESS_INSTANCE_CREATION", "CREATE_WITH_AWAITING_RESULT", _ -> new Any())
+            .byPeople();
 
     @Override
     public CommandKind kind() {
@@ -58,7 +59,8 @@ public sealed interface InstanceCommand extends Command
       boolean unique)
       implements InstanceCommand {
     private static final CommandKind KIND =
-        CommandKind.to("PROCESS_INSTANCE_CREATION", "CREATE", CreateWithDetails::destination);
+        CommandKind.to("PROCESS_INSTANCE_CREATION", "CREATE", CreateWithDetails::destination)
+            .byPeople();
 
     /// Those that have to be told apart meet on one partition.
     private static Destination destination(CreateWithDetails command) {

@@ -1,0 +1,43 @@
+package io.skep.domain.engine.history;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Turn;
+
+/// What a leader has the histories of all replicas do. The state stays as it is.
+public sealed interface HistoryCommand extends Command {
+  /// Drops what need not be kept any more.
+  record ExpireHistory(Expiry expiry) implements HistoryCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.HISTORY_BY_LOG);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Takes rows of a partition that is being removed. To repeat it changes nothing.
+  ///
+  /// @param rows in a form that the history knows
+  @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+  record AdoptHistory(byte[] rows) implements HistoryCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.HISTORY_BY_LOG);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// States the fact, for the history to act on.
+  static void process(HistoryCommand command, Turn turn) {
+    turn.append(
+        switch (command) {
+          case ExpireHistory(Expiry expiry) -> new HistoryEvent.HistoryExpired(-1, expiry);
+          case AdoptHistory(byte[] rows) -> new HistoryEvent.HistoryAdopted(-1, rows);
+        });
+  }
+}
