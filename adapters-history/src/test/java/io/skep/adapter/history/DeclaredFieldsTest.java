@@ -22,6 +22,7 @@ import io.skep.domain.engine.deployment.ResourceKind;
 import io.skep.domain.engine.element.InstanceDetails;
 import io.skep.domain.engine.element.task.Assignment;
 import io.skep.domain.engine.instance.InstanceCommand.CreateWithDetails;
+import io.skep.domain.engine.job.JobCommand.FailJob;
 import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.job.JobResult;
@@ -142,7 +143,7 @@ class DeclaredFieldsTest {
     engine.publish("payment", "a", "{\"count\":2}");
     engine.throwError(engine.activate("ship"), "LOST", "{}");
     engine.create("shipment");
-    engine.fail(engine.activate("ship"), 1, 0);
+    engine.process(new FailJob(engine.activate("ship").key(), 1, 0, "no van", json("{}")));
     for (Map<String, Object> task : fixture.all(Entity.USER_TASK))
       engine.process(
           new CompleteUserTask(
