@@ -99,6 +99,35 @@ public enum Feature {
 
   // Logic version 4: life cycle of elements, and modification.
 
+  /// A scope knows what it does once the elements that are terminated in it have ended, however
+  /// long that takes.
+  AWAITED_ENDINGS(4),
+
+  /// Boundary events of a scope occur while it waits for what is terminated in it.
+  BOUNDARY_EVENTS_WHILE_CLEARING(4),
+
+  /// An activity counts as completed when its end listeners have run. An incident of its result or
+  /// of a completion condition does not repeat its output mappings.
+  COUNTED_AFTER_LISTENERS(4),
+
+  /// A modification activates only in scopes that go on and have room for the element. Tokens stay
+  /// in their compensation handler or ad-hoc activation.
+  CHECKED_ACTIVATIONS(4),
+
+  /// An ad-hoc activation that hands its token to a join has no result, and tokens that wait at
+  /// joins do not hold the sub-process up.
+  AD_HOC_JOINS_WITHOUT_RESULT(4),
+
+  /// Parameters in `adHocSubProcessElements` are named by their whole path.
+  AD_HOC_PARAMETER_PATHS(4),
+
+  /// The job of an ad-hoc sub-process may throw an error.
+  AD_HOC_JOB_ERRORS(4),
+
+  /// An ad-hoc sub-process collects results of event sub-processes, and passes its output
+  /// collection on beside its output mappings. Variables of an activation stay in it.
+  AD_HOC_RESULTS(4),
+
   // Logic version 4: migration.
 
   // Logic version 4: history, backups and documents.

@@ -18,6 +18,7 @@ import io.skep.domain.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.Predicate;
 
 /// The run to completion of one command. What deciders see of the world, and what they may do in
 /// it.
@@ -279,6 +280,11 @@ public final class Turn {
   public void then(Command followUp) {
     followUps.add(followUp);
     if (recording) causes.add(source);
+  }
+
+  /// Whether the turn has a follow-up of some kind left to do.
+  public boolean hasFollowUp(Predicate<Command> kind) {
+    return followUps.stream().anyMatch(kind);
   }
 
   /// Tells the sender of the command.

@@ -60,6 +60,7 @@ public record AdHocDraft(
             result,
             completion,
             endsRest,
-            work);
+            work,
+            "[]".getBytes(UTF_8));
   }
 }

@@ -31,6 +31,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class ScriptedRun {
   private static final int MAX_COMMANDS = 50_000;
 
+  /// A resumption has steps of its own: without a bound, very short turns would never catch up.
+  private static final int MAX_SUSPENSIONS = 100;
+
   /// What happens beside the script, and must not change the outcome.
   enum Interference {
     /// Listeners that do nothing, and answer when nothing else can be done.
@@ -54,6 +57,7 @@ final class ScriptedRun {
   private final int maxFollowUps;
   private Engine engine;
   private int commands;
+  private int suspensions;
 
   ScriptedRun(long modelSeed, Set<Interference> interferences, SplittableRandom random) {
     this.interferences = interferences;
@@ -117,7 +121,7 @@ final class ScriptedRun {
     if (!has(Interference.SUSPENSION) || random.nextInt(3) > 0 || instances().isEmpty()) return;
     ElementInstance instance = oneOf(instances());
     if (instance.isSuspended()) process(new ResumeProcessInstance(instance.key()));
-    else if (instance.state() != ElementState.TERMINATING)
+    else if (instance.state() != ElementState.TERMINATING && suspensions++ < MAX_SUSPENSIONS)
       process(new SuspendProcessInstance(instance.key()));
   }
 

@@ -22,18 +22,27 @@ public final class AiParameters {
 
   private AiParameters() {}
 
+  /// How the parameter of `fromAi(toolCall.orderId)` is named.
+  public enum Naming {
+    /// `toolCall.orderId`. The AI Agent connector takes the prefix off, and fails without it.
+    WHOLE_PATH,
+    /// `orderId`, for log entries of logic versions 1 to 3.
+    LAST_PART
+  }
+
   /// One object for each call, with its `name` and what its further arguments say. In the order of
   /// the text.
   ///
   /// @param constants knows no variables
-  public static List<JsonObject> of(Expression expression, EvaluationContext constants) {
+  public static List<JsonObject> of(
+      Expression expression, EvaluationContext constants, Naming naming) {
     var found = new ArrayList<JsonObject>();
     SyntaxWalk.of(
         expression,
         node -> {
           if (!(node instanceof FunctionInvocation call) || !call.function().equals("fromAi"))
             return true;
-          var parameter = parameter(call.params(), constants);
+          var parameter = parameter(call.params(), constants, naming);
           if (parameter != null) found.add(parameter);
           return false;
         });
@@ -41,10 +50,12 @@ public final class AiParameters {
   }
 
   /// `null` if it has no name.
-  private static JsonObject parameter(FunctionParameters arguments, EvaluationContext constants) {
+  private static JsonObject parameter(
+      FunctionParameters arguments, EvaluationContext constants, Naming naming) {
     if (!(argument(arguments, 0) instanceof Ref value)) return null;
     var parameter = new JsonObject.Builder();
-    parameter.append("name", Json.quote(value.names().last()));
+    String name = naming == Naming.WHOLE_PATH ? value.names().mkString(".") : value.names().last();
+    parameter.append("name", Json.quote(name));
     for (int i = 1; i < NAMES.size(); i++)
       parameter.append(NAMES.get(i), constant(argument(arguments, i), constants));
     return parameter.build();

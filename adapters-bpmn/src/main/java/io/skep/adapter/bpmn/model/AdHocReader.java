@@ -11,6 +11,7 @@ import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeIoMapping;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeProperties;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeTaskDefinition;
 import io.skep.adapter.bpmn.feel.AiParameters;
+import io.skep.adapter.bpmn.feel.AiParameters.Naming;
 import io.skep.adapter.bpmn.feel.Feel;
 import io.skep.adapter.bpmn.feel.FeelSyntaxException;
 import io.skep.adapter.bpmn.model.ProcessOutline.Placed;
@@ -48,13 +49,14 @@ final class AdHocReader {
         node,
         inner,
         outline.handlersIn(node.index()),
-        activities(inner, outline),
+        activities(inner, outline, Naming.WHOLE_PATH),
         isBlank(first) ? null : expressions.feel(first, adHoc),
         collects ? results.strip() : "",
         collects ? expressions.feel(result, adHoc) : null,
         completion == null ? null : expressions.feel(completion.getTextContent(), completion),
         work == null && source.isCancelRemainingInstances(),
-        work);
+        work,
+        activities(inner, outline, Naming.LAST_PART));
   }
 
   /// `null` if no worker chooses the activities.
@@ -70,10 +72,10 @@ final class AdHocReader {
   }
 
   /// What can be begun, as JSON.
-  private static byte[] activities(int inner, ProcessOutline outline) {
+  private static byte[] activities(int inner, ProcessOutline outline, Naming naming) {
     return outline.nodesIn(inner).stream()
         .filter(placed -> isFirst(placed, outline))
-        .map(placed -> describe(placed.node()).toString())
+        .map(placed -> describe(placed.node(), naming).toString())
         .collect(Collectors.joining(",", "[", "]"))
         .getBytes(UTF_8);
   }
@@ -84,7 +86,7 @@ final class AdHocReader {
         && !outline.hasFlowsTo(placed);
   }
 
-  private static JsonObject describe(FlowNode node) {
+  private static JsonObject describe(FlowNode node, Naming naming) {
     var documentation =
         node.getDocumentations().stream().findFirst().map(ModelElementInstance::getTextContent);
     var properties = new LinkedHashMap<String, byte[]>();
@@ -95,7 +97,7 @@ final class AdHocReader {
     var parameters =
         Extensions.of(node, ZeebeIoMapping.class).stream()
             .flatMap(group -> group.getInputs().stream())
-            .flatMap(input -> parameters(input.getSource()).stream())
+            .flatMap(input -> parameters(input.getSource(), naming).stream())
             .map(JsonObject::toString)
             .collect(Collectors.joining(",", "[", "]"));
     return new JsonObject.Builder()
@@ -110,11 +112,11 @@ final class AdHocReader {
         .build();
   }
 
-  private static List<JsonObject> parameters(String source) {
+  private static List<JsonObject> parameters(String source, Naming naming) {
     if (source == null || !source.startsWith("=")) return List.of();
     try {
       Expression expression = Feel.parse(source.substring(1));
-      return AiParameters.of(expression, new NoVariables());
+      return AiParameters.of(expression, new NoVariables(), naming);
     } catch (FeelSyntaxException _) {
       // Told where the mappings are read.
       return List.of();

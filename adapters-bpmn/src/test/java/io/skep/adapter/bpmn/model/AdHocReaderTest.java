@@ -89,10 +89,13 @@ class AdHocReaderTest {
         """
         [{"elementId":"look","elementName":"Look up","documentation":"Looks \\"it\\" up",\
         "properties":{"kind":"read"},"parameters":[\
-        {"name":"orderId","description":"The order","type":"string","schema":null,"options":null},\
-        {"name":"count","description":null,"type":null,"schema":null,"options":{"required":false}}]},\
+        {"name":"toolCall.orderId","description":"The order","type":"string","schema":null,"options":null},\
+        {"name":"toolCall.count","description":null,"type":null,"schema":null,"options":{"required":false}}]},\
         {"elementId":"ask","elementName":null,"documentation":null,"properties":{},"parameters":[]}]""",
         new String(adHoc.activities(), UTF_8));
+    assertEquals(
+        new String(adHoc.activities(), UTF_8).replace("toolCall.", ""),
+        new String(adHoc.formerActivities(), UTF_8));
   }
 
   @Test

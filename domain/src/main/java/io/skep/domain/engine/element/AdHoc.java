@@ -14,7 +14,9 @@ import io.skep.domain.engine.element.ElementEvent.ElementActivated;
 import io.skep.domain.engine.element.ElementEvent.ElementActivating;
 import io.skep.domain.engine.element.ElementEvent.IterationEnding;
 import io.skep.domain.engine.element.ElementEvent.LoopStarted;
+import io.skep.domain.engine.element.container.AdHocActivation;
 import io.skep.domain.engine.element.container.AdHocSubProcess;
+import io.skep.domain.engine.element.container.EventSubProcess;
 import io.skep.domain.engine.element.event.BoundaryEvent;
 import io.skep.domain.engine.element.event.CompensationDefinition;
 import io.skep.domain.engine.element.event.Subscriptions;
@@ -44,7 +46,7 @@ public final class AdHoc {
 
   /// Enters the whole.
   public static void begin(ElementInstance self, AdHocSubProcess adHoc, Turn turn) {
-    setLocal(self, ACTIVITIES, adHoc.activities(), turn);
+    describeActivities(self, adHoc, turn);
     List<Element> first = first(self, adHoc, turn);
     if (first == null) return;
     Jobs.Offer offer = adHoc.work() == null ? null : Jobs.offer(self, adHoc.work(), turn);
@@ -57,8 +59,13 @@ public final class AdHoc {
 
   /// Makes a whole that does not begin with anything by itself.
   static void prepare(ElementInstance self, AdHocSubProcess adHoc, Turn turn) {
-    setLocal(self, ACTIVITIES, adHoc.activities(), turn);
+    describeActivities(self, adHoc, turn);
     count(self, adHoc, turn);
+  }
+
+  private static void describeActivities(ElementInstance self, AdHocSubProcess adHoc, Turn turn) {
+    boolean hasPaths = turn.has(Feature.AD_HOC_PARAMETER_PATHS);
+    setLocal(self, ACTIVITIES, hasPaths ? adHoc.activities() : adHoc.formerActivities(), turn);
   }
 
   private static void count(ElementInstance self, AdHocSubProcess adHoc, Turn turn) {
@@ -152,10 +159,17 @@ public final class AdHoc {
       }
       found.add(element);
     }
-    if (command.endsRest()) Scopes.terminateChildren(key, turn);
+    if (command.endsRest()) endRest(key, turn);
     for (int i = 0; i < found.size(); i++)
       Scopes.occur(key, found.get(i).index(), command.activities().get(i).variables(), turn);
     turn.answer(new Answer.Done(key));
+  }
+
+  /// Terminates what is active in it for other activities.
+  static void endRest(long key, Turn turn) {
+    if (turn.state().elements().get(key).hasChildren())
+      Endings.await(key, AfterEndings.CONTINUE, turn);
+    Scopes.terminateChildren(key, turn);
   }
 
   /// Whether an element begins in an [io.skep.domain.engine.element.container.AdHocActivation] of
@@ -176,6 +190,14 @@ public final class AdHoc {
     turn.then(new ActivateElement(place.key(), activity.index(), ActivateElement.START));
   }
 
+  /// Whether an instance adds a result to an ad-hoc sub-process around it when it completes.
+  static boolean hasResult(ElementInstance self, Turn turn) {
+    if (self.element() instanceof AdHocActivation) return true;
+    return self.element() instanceof EventSubProcess
+        && turn.has(Feature.AD_HOC_RESULTS)
+        && turn.state().elements().get(self.scopeKey()).element() instanceof AdHocSubProcess;
+  }
+
   /// Takes the result of an activity that is about to end, and sees whether all is done.
   ///
   /// @return whether all went well; else there is an incident
@@ -189,7 +211,8 @@ public final class AdHoc {
       results = JsonObject.of(List.of(adHoc.results()), List.of(list));
     }
     boolean ends = false;
-    if (adHoc.completion() != null) {
+    boolean isDone = whole.attachments().loop.ends() && turn.has(Feature.AD_HOC_RESULTS);
+    if (adHoc.completion() != null && !isDone) {
       // It is about the whole, so it does not see what only one activity knows.
       Boolean holds = Extraction.condition(self, whole.key(), adHoc.completion(), results, turn);
       if (holds == null) return false;
@@ -218,32 +241,36 @@ public final class AdHoc {
   /// Something in it has ended.
   static void left(ElementInstance whole, AdHocSubProcess adHoc, Turn turn) {
     boolean ends = whole.attachments().loop.ends();
-    if (ends && adHoc.endsRest())
-      Scopes.interrupt(whole.key(), adHoc.inner(), Turn.nothing(), turn);
+    if (ends && (adHoc.endsRest() || AdHocJoins.waitInVain(whole, turn)))
+      Endings.interrupt(whole.key(), adHoc.inner(), Turn.nothing(), turn);
     else if (adHoc.work() != null && !ends) AdHocJobs.ask(whole, adHoc, turn);
     else if (whole.isEmpty() && (ends || adHoc.completion() == null)) complete(whole, adHoc, turn);
   }
 
-  /// All in it has ended because of an event, or because it is done.
-  ///
-  /// @param event index of the event sub-process with which it goes on, or [AdHocSubProcess#inner]
-  static void cleared(
-      ElementInstance whole, AdHocSubProcess adHoc, int event, JsonObject variables, Turn turn) {
-    if (event == adHoc.inner()) {
-      complete(whole, adHoc, turn);
-      return;
-    }
+  /// Something in it has stopped without a result. If nothing else moves in it, it completes or its
+  /// worker is asked, unless that has a job already.
+  static void goOnIfIdle(ElementInstance whole, Turn turn) {
+    if (!whole.isActive() || whole.isInterrupted() || Elements.isDoomed(whole, turn)) return;
+    if (!whole.isEmpty() && !AdHocJoins.waitInVain(whole, turn)) return;
+    if (whole.part(PartKind.JOB) == 0) left(whole, (AdHocSubProcess) whole.element(), turn);
+  }
+
+  /// An event sub-process has ended all else in it, and is the last that runs.
+  static void takeOver(ElementInstance whole, int handler, JsonObject variables, Turn turn) {
     long asked = whole.part(PartKind.JOB);
     if (asked != 0) Jobs.cancel(asked, turn);
     turn.append(new IterationEnding(whole.key(), true));
-    Scopes.occur(whole.key(), event, variables, turn);
+    Scopes.occur(whole.key(), handler, variables, turn);
   }
 
-  private static void complete(ElementInstance whole, AdHocSubProcess adHoc, Turn turn) {
-    JsonObject results =
-        adHoc.results().isEmpty()
-            ? Turn.nothing()
-            : Variables.local(whole.key(), List.of(adHoc.results()), turn);
-    turn.then(new CompleteElement(whole.key(), results));
+  static void complete(ElementInstance whole, AdHocSubProcess adHoc, Turn turn) {
+    turn.then(new CompleteElement(whole.key(), results(whole, adHoc, turn)));
+  }
+
+  /// Its output collection as a variable, or nothing if it has none.
+  static JsonObject results(ElementInstance whole, AdHocSubProcess adHoc, Turn turn) {
+    return adHoc.results().isEmpty()
+        ? Turn.nothing()
+        : Variables.local(whole.key(), List.of(adHoc.results()), turn);
   }
 }

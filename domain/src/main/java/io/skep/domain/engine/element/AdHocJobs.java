@@ -47,11 +47,11 @@ public final class AdHocJobs {
     var adHoc = (AdHocSubProcess) whole.element();
     if (result.done()) {
       turn.append(new IterationEnding(key, true));
-      if (result.endsRest()) Scopes.interrupt(key, adHoc.inner(), Turn.nothing(), turn);
+      if (result.endsRest()) Endings.interrupt(key, adHoc.inner(), Turn.nothing(), turn);
       else AdHoc.left(turn.state().elements().get(key), adHoc, turn);
       return;
     }
-    if (result.endsRest()) Scopes.terminateChildren(key, turn);
+    if (result.endsRest()) AdHoc.endRest(key, turn);
     for (Activity activity : result.activities())
       Scopes.occur(
           key, AdHoc.find(whole, activity.elementId()).index(), activity.variables(), turn);

@@ -1,7 +1,12 @@
 package io.skep.domain.engine.element;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.compensation.Compensations;
+import io.skep.domain.engine.element.ElementEvent.ElementCompleted;
+import io.skep.domain.engine.element.ElementEvent.ElementCompleting;
 import io.skep.domain.engine.element.ElementEvent.TokensSpent;
+import io.skep.domain.engine.element.container.AdHocActivation;
 import io.skep.domain.engine.element.gateway.ParallelGateway;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,8 +34,48 @@ final class AdHocJoins {
       if (givers == null) continue;
       givers.forEach((key, given) -> turn.append(new TokensSpent(key, given)));
       Elements.join(turn.state().elements().get(activation.key()), join, turn);
-      for (long key : givers.keySet()) if (key != activation.key()) Scopes.left(key, turn);
+      for (long key : givers.keySet()) if (key != activation.key()) handOver(key, turn);
       return true;
+    }
+    if (waitInVain(whole, turn)) AdHoc.goOnIfIdle(whole, turn);
+    return false;
+  }
+
+  /// An activation has given a token to another one, whose result stands for both.
+  private static void handOver(long giverKey, Turn turn) {
+    ElementInstance giver = turn.state().elements().get(giverKey);
+    if (!giver.isEmpty() || !turn.has(Feature.AD_HOC_JOINS_WITHOUT_RESULT)) {
+      Scopes.left(giverKey, turn);
+      return;
+    }
+    turn.append(new ElementCompleting(giver.place()));
+    Compensations.remember(giver, turn);
+    Terminations.endParts(giverKey, turn);
+    turn.append(new ElementCompleted(giver.place()));
+  }
+
+  /// Whether all that is left in an ad-hoc sub-process are tokens at joins, which only further
+  /// activities can release.
+  static boolean waitInVain(ElementInstance whole, Turn turn) {
+    if (!turn.has(Feature.AD_HOC_JOINS_WITHOUT_RESULT)) return false;
+    if (!whole.hasChildren() || !whole.hasNoTokens()) return false;
+    for (long key = whole.firstChild(); key != 0; ) {
+      ElementInstance child = turn.state().elements().get(key);
+      if (!(child.element() instanceof AdHocActivation) || !waits(child)) return false;
+      if (canJoin(child, whole, turn)) return false;
+      key = child.nextSibling();
+    }
+    return true;
+  }
+
+  /// Whether a join at which its tokens wait may be about to go on.
+  private static boolean canJoin(ElementInstance activation, ElementInstance whole, Turn turn) {
+    ProcessModel model = activation.definition().model();
+    long[] waiting = activation.attachments().countedTokens;
+    for (int i = 0; i < waiting.length; i += 2) {
+      Element join = model.element(model.flows().get((int) waiting[i]).target());
+      if (!(join instanceof ParallelGateway) || givers(join, activation, whole, turn) != null)
+        return true;
     }
     return false;
   }
@@ -41,6 +86,7 @@ final class AdHocJoins {
         && !activation.hasNoTokens()
         && !activation.hasChildren()
         && !activation.isInterrupted()
+        && !activation.isEmptied()
         && activation.hasOnlyCountedTokens();
   }
 

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.element;
 
 import io.skep.domain.engine.store.Fields;
+import io.skep.domain.engine.store.Numbered;
 import io.skep.domain.engine.store.RecordForm;
 import io.skep.domain.engine.store.StateReader;
 import io.skep.domain.json.JsonObject;
@@ -69,6 +70,13 @@ final class Attachments implements Cloneable {
   /// The incident that tells it, 0 if there is none.
   long stoppedBy;
 
+  /// What this scope does once the elements that are terminated in it have ended, unless it is
+  /// interrupted: then [#endedBy] says it.
+  AfterEndings afterEndings = AfterEndings.UNKNOWN;
+
+  /// Whether this activity has applied its outputs and does not count as completed yet.
+  boolean isUncounted;
+
   /// Its parts but for the first, in the order in which they came.
   private long[] partKeys = NO_KEYS;
 
@@ -98,6 +106,8 @@ final class Attachments implements Cloneable {
     byte[] kept = stopped == null ? null : stopped.toBytes();
     byte[] keptRead = fields.bytes(17, kept);
     long incident = keptRead == null ? 0 : fields.number(18, stoppedBy);
+    int then = fields.laterInteger(19, afterEndings.number());
+    boolean uncounted = fields.laterInteger(20, isUncounted ? 1 : 0) != 0;
     boolean isSame = tokens == countedTokens && event == endedBy && variables == endedWith;
     isSame =
         isSame
@@ -108,6 +118,8 @@ final class Attachments implements Cloneable {
             && keptRead == kept
             && brought == occurredWith
             && (progress.length == 0) == (loop == null)
+            && then == afterEndings.number()
+            && uncounted == isUncounted
             && item == iteration;
     if (isSame && called == calledKey && caller == callerKey && depth == callDepth) return this;
     var read = new Attachments();
@@ -117,6 +129,8 @@ final class Attachments implements Cloneable {
     if (doneRead.length > 0) read.effort = Effort.of(doneRead);
     if (keptRead != null) read.stopped = HeldSteps.of(keptRead);
     read.stoppedBy = incident;
+    read.afterEndings = Numbered.of(then, AfterEndings.ALL);
+    read.isUncounted = uncounted;
     read.occurredWith = brought;
     read.calledKey = called;
     read.callerKey = caller;
@@ -184,6 +198,7 @@ final class Attachments implements Cloneable {
   void goOn() {
     endedBy = -1;
     endedWith = null;
+    afterEndings = AfterEndings.UNKNOWN;
   }
 
   /// How many tokens wait at parallel joins.

@@ -43,7 +43,8 @@ public sealed interface ElementCommand extends Command {
   /// Enters an element that no flow leads to, for which a token was made.
   ///
   /// @param variables of its own
-  /// @param steps how many other steps each branch makes before, so that what ends has ended
+  /// @param steps 0 or [#AFTER_TERMINATIONS]. In logic versions 1 to 3 how many other steps each
+  ///   branch makes before
   record EnterElement(long scopeKey, int element, JsonObject variables, int steps)
       implements ElementCommand {
     private static final CommandKind KIND =
@@ -53,6 +54,10 @@ public sealed interface ElementCommand extends Command {
     public CommandKind kind() {
       return KIND;
     }
+
+    /// The element is entered once all that is terminated in its process instance has ended or
+    /// waits for a listener.
+    public static final int AFTER_TERMINATIONS = -1;
   }
 
   /// Leaves an element whose work is done.
@@ -72,6 +77,16 @@ public sealed interface ElementCommand extends Command {
   record TerminateElement(long elementInstanceKey) implements ElementCommand {
     private static final CommandKind KIND =
         CommandKind.step("PROCESS_INSTANCE", "TERMINATE_ELEMENT");
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Terminates a scope in which a modification has left nothing, if it waits for a listener.
+  record TerminateEmptied(long elementInstanceKey) implements ElementCommand {
+    private static final CommandKind KIND = CommandKind.step();
 
     @Override
     public CommandKind kind() {

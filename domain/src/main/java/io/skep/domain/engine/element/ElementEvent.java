@@ -83,6 +83,15 @@ public sealed interface ElementEvent extends Event {
   /// @param key of the scope
   record ScopeCleared(long key) implements Internal {}
 
+  /// Elements in a scope are terminated, and the scope knows what follows.
+  ///
+  /// @param key of the scope
+  record EndingsAwaited(long key, AfterEndings then) implements Internal {}
+
+  /// The output mappings of an activity have run. It counts as completed later: after its end
+  /// listeners, or after an incident.
+  record CountDeferred(long key) implements Internal {}
+
   /// A token is on its way to the first element of a scope, or to an event sub-process in it.
   ///
   /// @param key of the scope

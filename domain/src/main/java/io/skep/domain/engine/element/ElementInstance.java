@@ -3,6 +3,8 @@ package io.skep.domain.engine.element;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.ProcessDefinition;
+import io.skep.domain.engine.element.container.AdHocActivation;
+import io.skep.domain.engine.element.container.MultiInstance;
 import io.skep.domain.engine.store.Fields;
 import io.skep.domain.engine.store.Row;
 import io.skep.domain.engine.store.Stored;
@@ -224,6 +226,31 @@ public final class ElementInstance extends Row implements Stored {
   public boolean isInterrupted() {
     return attachments.endedBy >= 0
         && definition().model().element(attachments.endedBy).node().scope() == element().index();
+  }
+
+  /// What this scope does once the elements that are terminated in it have ended.
+  public AfterEndings afterEndings() {
+    if (!isInterrupted()) return attachments.afterEndings;
+    Element by = definition().model().element(attachments.endedBy);
+    // A completion condition names the element in which the activities run.
+    boolean isDone =
+        by.endsScope() || by instanceof AdHocActivation || element() instanceof MultiInstance;
+    return isDone ? AfterEndings.COMPLETE : AfterEndings.ENTER_EVENT;
+  }
+
+  /// Whether a modification has left nothing in this scope, so that its termination comes next.
+  boolean isEmptied() {
+    return attachments.afterEndings == AfterEndings.TERMINATE && isActive();
+  }
+
+  /// Whether it is being terminated, or a modification has left nothing in it.
+  public boolean isTerminating() {
+    return state == ElementState.TERMINATING.ordinal() || isEmptied();
+  }
+
+  /// Whether this activity has applied its outputs and does not count as completed yet.
+  boolean isUncounted() {
+    return attachments.isUncounted;
   }
 
   public JsonObject endedWith() {

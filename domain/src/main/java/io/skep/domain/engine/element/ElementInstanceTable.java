@@ -118,6 +118,9 @@ public final class ElementInstanceTable {
       case TokenDropped(long key) -> rows.edit(key).tokens--;
       case TokenMade(long key) -> rows.edit(key).tokens++;
       case ScopeCleared(long key) -> rows.edit(key).attach().goOn();
+      case EndingsAwaited(long key, AfterEndings then) ->
+          rows.edit(key).attach().afterEndings = then;
+      case CountDeferred(long key) -> rows.edit(key).attach().isUncounted = true;
       case ElementMigrated migrated -> migrate(migrated);
       case OccurrenceKept(long key, JsonObject variables) ->
           rows.edit(key).attach().occurredWith = variables;

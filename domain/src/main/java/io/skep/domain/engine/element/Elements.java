@@ -2,7 +2,6 @@ package io.skep.domain.engine.element;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.compensation.Compensations;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.ElementCommand.*;
 import io.skep.domain.engine.element.ElementEvent.*;
@@ -18,7 +17,6 @@ import io.skep.domain.engine.incident.IncidentType;
 import io.skep.domain.engine.incident.Incidents;
 import io.skep.domain.engine.instance.Calls;
 import io.skep.domain.engine.instance.Instances;
-import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.message.Messages;
 import io.skep.domain.engine.usertask.TaskListeners;
 import io.skep.domain.engine.variable.Sizes;
@@ -28,8 +26,8 @@ import io.skep.domain.expression.ValueType;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
-/// The life that all elements share: entering, leaving, being ended, scopes, tokens and flows. What
-/// is special to an element is in its own file.
+/// The life that all elements share: entering, leaving, scopes, tokens and flows. How they end is
+/// in [Completions] and [Terminations]; what is special to an element is in its own file.
 ///
 /// A step that fails leaves an incident and the element where it is; [ResumeElement] repeats the
 /// step. So a step must have found out all that can fail before it states its first fact.
@@ -54,8 +52,10 @@ public final class Elements {
         if (turn.has(Feature.JOINS_AFTER_INSERTION))
           InclusiveJoin.lookAgain(enter.scopeKey(), turn);
       }
-      case CompleteElement(long key, JsonObject variables) -> complete(key, variables, turn);
-      case TerminateElement(long key) -> terminate(key, turn);
+      case CompleteElement(long key, JsonObject variables) ->
+          Completions.complete(key, variables, turn);
+      case TerminateElement(long key) -> Terminations.terminate(key, turn);
+      case TerminateEmptied step -> Terminations.terminateEmptied(step, turn);
       case ResumeElement(long key) -> resume(key, turn);
       case ContinueListeners(long key, JsonObject variables) ->
           ExecutionListeners.goOn(key, variables, turn);
@@ -181,35 +181,6 @@ public final class Elements {
     turn.append(new ElementActivated(self.place()));
   }
 
-  private static void complete(long key, JsonObject variables, Turn turn) {
-    ElementInstance self = turn.state().elements().get(key);
-    if (self == null || !self.isActive() || !self.isEmpty() || isDoomed(self, turn)) return;
-    turn.append(new ElementCompleting(self.place()));
-    finish(self, variables, turn);
-  }
-
-  private static void finish(ElementInstance self, JsonObject variables, Turn turn) {
-    Node node = self.element().node();
-    boolean isIteration = Loops.isIteration(self);
-    if (node.outputs() == null) {
-      Variables.merge(self.key(), variables, turn);
-    } else {
-      Variables.setLocal(self.key(), self.processInstanceKey(), variables, turn);
-      JsonObject outputs = evaluateMapping(node.outputs(), self, turn);
-      if (outputs == null) return;
-      // What one of several gives may be meant for its result, which is a variable of its own.
-      boolean isOwn = isIteration || self.scopeKey() == 0;
-      Variables.merge(isOwn ? self.key() : self.scopeKey(), outputs, turn);
-    }
-    if (isIteration && !Loops.collect(self, turn)) return;
-    if (self.element() instanceof AdHocActivation && !AdHoc.collect(self, turn)) return;
-    Compensations.remember(self, turn);
-    endParts(self.key(), turn);
-    boolean waits =
-        !node.listeners().isEmpty() && ExecutionListeners.call(self, JobKind.END_LISTENER, 0, turn);
-    if (!waits) leave(self, turn);
-  }
-
   /// Ends an instance whose step is done, and takes its outgoing flows.
   static void leave(ElementInstance self, Turn turn) {
     if (self.scopeKey() == 0) {
@@ -230,7 +201,7 @@ public final class Elements {
       return;
     }
     if (self.element().endsScope()) {
-      Scopes.interrupt(self.scopeKey(), self.element().index(), Turn.nothing(), turn);
+      Endings.interrupt(self.scopeKey(), self.element().index(), Turn.nothing(), turn);
       return;
     }
     List<Flow> outgoing = self.element().node().outgoing();
@@ -249,7 +220,7 @@ public final class Elements {
     turn.append(new ElementCompleted(self.place()));
     // Somebody may have ended the call activity, which waits for this to end.
     boolean isEnding = turn.state().elements().get(callerKey).state() == ElementState.TERMINATING;
-    if (isEnding) terminated(callerKey, turn);
+    if (isEnding) Terminations.terminated(callerKey, turn);
     else turn.then(new CompleteElement(callerKey, result));
   }
 
@@ -285,103 +256,15 @@ public final class Elements {
     turn.append(new ElementCompleted(self.place()));
   }
 
-  private static void terminate(long key, Turn turn) {
-    ElementInstance self = turn.state().elements().get(key);
-    if (self == null) return;
-    if (self.state() == ElementState.TERMINATING) {
-      // All who listen to the end of a task for people have been asked.
-      if (self.element() instanceof NativeUserTask && self.partCount() == 0) terminated(key, turn);
-      return;
-    }
-    turn.append(new ElementTerminating(self.place()));
-    if (!endParts(key, turn)) return;
-    if (self.hasChildren()) Scopes.terminateChildren(key, turn);
-    else if (self.calledKey() != 0) turn.then(new TerminateElement(self.calledKey()));
-    else terminated(key, turn);
-  }
-
-  /// Ends all that belongs to an instance, kind by kind. To end one may end others.
-  ///
-  /// @return whether all has ended; else somebody is asked first, and then it is terminated again
-  private static boolean endParts(long key, Turn turn) {
-    ElementInstance self = turn.state().elements().get(key);
-    while (self.partCount() > 0) {
-      int next = 0;
-      for (int i = 1; i < self.partCount(); i++)
-        if (self.partKind(i).compareTo(self.partKind(next)) < 0) next = i;
-      PartKind kind = self.partKind(next);
-      kind.end(self.partKey(next), self, turn);
-      self = turn.state().elements().get(key);
-      if (kind == PartKind.USER_TASK && self.part(kind) != 0) return false;
-    }
-    return true;
-  }
-
-  /// Nothing lives in an instance any more that has to end.
-  private static void terminated(long key, Turn turn) {
-    ElementInstance self = turn.state().elements().get(key);
-    if (!waitsForCancelListeners(self, turn)) endTerminated(self, turn);
-  }
-
-  private static boolean waitsForCancelListeners(ElementInstance self, Turn turn) {
-    return self.scopeKey() == 0
-        && !self.element().node().listeners().isEmpty()
-        && ExecutionListeners.call(self, JobKind.CANCEL_LISTENER, 0, turn);
-  }
-
-  /// Ends an instance for good, and all around it that have only waited for that. In a loop, for
-  /// there may be more of them than a thread's stack has room for.
-  static void endTerminated(ElementInstance self, Turn turn) {
-    for (long next = endOne(self, turn); next != 0; ) {
-      ElementInstance around = turn.state().elements().get(next);
-      next = waitsForCancelListeners(around, turn) ? 0 : endOne(around, turn);
-    }
-  }
-
-  /// @return the instance around it if that is to end now, else 0
-  private static long endOne(ElementInstance self, Turn turn) {
-    long key = self.key();
-    if (self.scopeKey() == 0) {
-      Instances.abandonResult(key, turn);
-      Messages.release(key, turn);
-    }
-    if (self.callerKey() != 0) turn.append(new CalledProcessEnded(self.callerKey()));
-    turn.append(new ElementTerminated(self.place()));
-    if (self.aroundKey() == 0) return 0;
-    ElementInstance around = turn.state().elements().get(self.aroundKey());
-    if (around.state() == ElementState.TERMINATING) return around.hasChildren() ? 0 : around.key();
-    // A call activity that did not wait for this has yet to end all else.
-    if (self.scopeKey() == 0) turn.then(new TerminateElement(around.key()));
-    else goOnWithout(self, around, turn);
-    return 0;
-  }
-
-  /// Something was terminated in a scope that lives on.
-  private static void goOnWithout(ElementInstance ended, ElementInstance scope, Turn turn) {
-    if (EarlyEnds.follow(ended, turn)) return;
-    if (ended.endedBy() >= 0) {
-      turn.then(new EnterEvent(scope.key(), ended.endedBy(), ended.endedWith()));
-      return;
-    }
-    boolean isCleared = scope.isInterrupted();
-    if (!isCleared && scope.element() instanceof MultiInstance) Loops.lose(ended, turn);
-    Scopes.goOn(scope.key(), turn);
-    // Only somebody who modifies an instance ends the last in a scope without anything instead.
-    // An ad-hoc sub-process waits for somebody to choose what is next.
-    boolean isLeft = scope.isActive() && scope.isEmpty() && !isCleared;
-    if (isLeft && !(scope.element() instanceof AdHocSubProcess))
-      turn.then(new TerminateElement(scope.key()));
-    else InclusiveJoin.lookAgain(scope.key(), turn);
-  }
-
   /// Whether it is about to be terminated: an event has interrupted it, or its scope is being
   /// terminated or cleared. Then its own termination comes, perhaps in a later turn if there are
   /// many, and until then it must not leave: the scope ends with the last child that is terminated.
   static boolean isDoomed(ElementInstance self, Turn turn) {
     if (self.endedBy() >= 0 && !self.element().isLeftByEvents()) return true;
+    if (self.isEmptied()) return true;
     if (self.scopeKey() == 0) return false;
     ElementInstance scope = turn.state().elements().get(self.scopeKey());
-    return scope.state() == ElementState.TERMINATING || scope.isInterrupted();
+    return scope.isTerminating() || scope.isInterrupted();
   }
 
   private static void resume(long key, Turn turn) {
@@ -402,7 +285,7 @@ public final class Elements {
       self = turn.state().elements().get(key);
     }
     if (self.state() == ElementState.ACTIVATING) resumeBeginning(self, turn);
-    else if (self.state() == ElementState.COMPLETING) resumeEnd(self, turn);
+    else if (self.state() == ElementState.COMPLETING) Completions.resume(self, turn);
     else if (self.element() instanceof MultiInstance) Loops.goOn(key, turn);
     else if (self.element() instanceof AdHocSubProcess adHoc) AdHocJobs.resume(self, adHoc, turn);
     else if (self.element() instanceof NativeUserTask && self.isActive())
@@ -416,13 +299,7 @@ public final class Elements {
     else begin(self, turn);
   }
 
-  /// What comes before the listeners has been done if one of them was reached.
-  private static void resumeEnd(ElementInstance self, Turn turn) {
-    if (!ExecutionListeners.haveHeardEnd(self)) finish(self, Turn.nothing(), turn);
-    else if (!ExecutionListeners.call(self, JobKind.END_LISTENER, 0, turn)) leave(self, turn);
-  }
-
-  private static JsonObject evaluateMapping(
+  static JsonObject evaluateMapping(
       io.skep.domain.expression.Expression mapping, ElementInstance self, Turn turn) {
     Evaluation evaluation = turn.evaluate(mapping, self.key());
     if (evaluation instanceof Evaluation.Value value && value.type() == ValueType.OBJECT) {

@@ -15,9 +15,17 @@ final class ExecutionListeners {
 
   /// Whether somebody listens to the beginning of an element.
   static boolean hearStart(Element element) {
+    return hear(element, JobKind.START_LISTENER);
+  }
+
+  /// Whether somebody listens to the end of an element.
+  static boolean hearEnd(Element element) {
+    return hear(element, JobKind.END_LISTENER);
+  }
+
+  private static boolean hear(Element element, JobKind kind) {
     var listeners = element.node().listeners();
-    for (int i = 0; i < listeners.size(); i++)
-      if (listeners.get(i).kind() == JobKind.START_LISTENER) return true;
+    for (int i = 0; i < listeners.size(); i++) if (listeners.get(i).kind() == kind) return true;
     return false;
   }
 
@@ -77,15 +85,14 @@ final class ExecutionListeners {
         Elements.arrive(turn.state().elements().get(key), turn);
       }
       case COMPLETING -> {
-        // The element's own variables go with it.
-        long scopeKey = self.scopeKey() == 0 ? key : self.scopeKey();
-        Variables.merge(scopeKey, variables, turn);
-        if (!call(self, JobKind.END_LISTENER, next, turn)) Elements.leave(self, turn);
+        Completions.takeFromListener(self, variables, turn);
+        if (!call(self, JobKind.END_LISTENER, next, turn)) Completions.afterListeners(self, turn);
       }
       case TERMINATING -> {
         if (!isCancelPending(self)) return;
         Variables.merge(key, variables, turn);
-        if (!call(self, JobKind.CANCEL_LISTENER, next, turn)) Elements.endTerminated(self, turn);
+        if (!call(self, JobKind.CANCEL_LISTENER, next, turn))
+          Terminations.endTerminated(self, turn);
       }
       // What its listener has said comes too late.
       case ACTIVATED -> {}

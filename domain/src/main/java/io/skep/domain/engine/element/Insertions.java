@@ -27,7 +27,16 @@ public final class Insertions {
               command.scopeKey(), command.element(), command.variables(), command.steps() - 1));
       return;
     }
-    enter(command.scopeKey(), command.element(), command.variables(), turn);
+    if (comesAfterTerminations(command, turn)) turn.then(command);
+    else enter(command.scopeKey(), command.element(), command.variables(), turn);
+  }
+
+  /// Zeebe's order of records: what a modification terminates comes before what it activates. A
+  /// listener is not waited for, since its worker may be what the modification is to get around.
+  private static boolean comesAfterTerminations(EnterElement command, Turn turn) {
+    if (command.steps() != EnterElement.AFTER_TERMINATIONS) return false;
+    ElementInstance scope = turn.state().elements().get(command.scopeKey());
+    return scope != null && Terminations.areQueuedIn(scope, turn);
   }
 
   private static void enter(long scopeKey, int index, JsonObject variables, Turn turn) {

@@ -65,14 +65,14 @@ public final class Loops {
   static void left(ElementInstance whole, Turn turn) {
     Loop state = whole.attachments().loop;
     if (state.ends())
-      Scopes.interrupt(
+      Endings.interrupt(
           whole.key(), ((MultiInstance) whole.element()).inner(), Turn.nothing(), turn);
     else if (state.items() == null) goOn(whole.key(), turn);
   }
 
   /// An activity was terminated by itself, and the others go on.
   static void lose(ElementInstance ended, Turn turn) {
-    if (!turn.has(Feature.TERMINATED_ITERATIONS) || ExecutionListeners.haveHeardEnd(ended)) return;
+    if (!turn.has(Feature.TERMINATED_ITERATIONS) || Completions.isCounted(ended)) return;
     // A whole that a modification has made counts nothing.
     if (turn.state().elements().get(ended.scopeKey()).attachments().loop != null)
       turn.append(new IterationTerminated(ended.scopeKey()));

@@ -7,7 +7,6 @@ import io.skep.domain.engine.element.ElementCommand.EnterEvent;
 import io.skep.domain.engine.element.ElementCommand.TerminateElement;
 import io.skep.domain.engine.element.ElementEvent.Cause;
 import io.skep.domain.engine.element.ElementEvent.ElementActivating;
-import io.skep.domain.engine.element.ElementEvent.ScopeCleared;
 import io.skep.domain.engine.element.ElementEvent.ScopeInterrupted;
 import io.skep.domain.engine.element.ElementEvent.TokenDropped;
 import io.skep.domain.engine.element.ElementEvent.TokenMade;
@@ -20,8 +19,7 @@ import io.skep.domain.engine.element.event.Subscriptions;
 import io.skep.domain.engine.variable.Variables;
 import io.skep.domain.json.JsonObject;
 
-/// How scopes begin, and how an event in them ends everything else in them: the scope itself lives
-/// on, and goes on as the event says once nothing lives in it and nothing is on its way in it.
+/// How scopes begin, how tokens come into them, and what follows when one ends there.
 public final class Scopes {
   private Scopes() {}
 
@@ -45,7 +43,7 @@ public final class Scopes {
     if (!Subscriptions.open(self, turn)) return;
     Elements.activated(self, turn);
     if (self.isInterrupted()) {
-      goOn(self.key(), turn);
+      Endings.goOnIfCleared(self.key(), turn);
       return;
     }
     var container = (Container) self.element();
@@ -66,19 +64,8 @@ public final class Scopes {
     return isCounted(scope.element()) ? Cause.TOKEN : Cause.START;
   }
 
-  /// Ends everything in a scope.
-  ///
-  /// @param event as in [ScopeInterrupted]
-  /// @param variables what came with it
-  public static void interrupt(long scopeKey, int event, JsonObject variables, Turn turn) {
-    turn.append(new ScopeInterrupted(scopeKey, event, variables));
-    endHandlers(scopeKey, turn);
-    terminateChildren(scopeKey, turn);
-    goOn(scopeKey, turn);
-  }
-
   /// Stops waiting for the events of all event sub-processes in a scope.
-  private static void endHandlers(long scopeKey, Turn turn) {
+  static void endHandlers(long scopeKey, Turn turn) {
     ElementInstance scope = turn.state().elements().get(scopeKey);
     // From the last to the first, so that those left keep their places.
     for (int i = scope.partCount() - 1; i >= 0; i--) {
@@ -101,30 +88,21 @@ public final class Scopes {
   /// A token arrives in a scope that is interrupted, and goes no further.
   static void dropToken(long scopeKey, Turn turn) {
     turn.append(new TokenDropped(scopeKey));
-    goOn(scopeKey, turn);
+    Endings.goOnIfCleared(scopeKey, turn);
   }
 
-  /// Something in a scope has ended. If that is interrupted, this may have been the last.
-  static void goOn(long scopeKey, Turn turn) {
-    ElementInstance scope = turn.state().elements().get(scopeKey);
-    if (!scope.isInterrupted() || !scope.isEmpty()) return;
-    int event = scope.interruptedBy();
-    JsonObject variables = scope.endedWith();
-    turn.append(new ScopeCleared(scopeKey));
-    if (scope.element() instanceof MultiInstance loop) Loops.complete(scope, loop, turn);
-    else if (scope.element() instanceof AdHocSubProcess adHoc)
-      AdHoc.cleared(scope, adHoc, event, variables, turn);
-    else if (scope.definition().model().element(event).endsScope())
-      turn.then(new CompleteElement(scopeKey, Turn.nothing()));
+  /// Enters the event for which a scope was cleared.
+  static void enterCleared(ElementInstance scope, int event, JsonObject variables, Turn turn) {
     // Where nothing can come before the start event there is no token for it.
-    else if (scope.definition().model().element(event).type() == ElementType.START_EVENT
-        && !isCounted(scope.element())) turn.then(new EnterEvent(scopeKey, event, variables));
-    else occur(scopeKey, event, variables, turn);
+    if (scope.definition().model().element(event).type() == ElementType.START_EVENT
+        && !isCounted(scope.element())) turn.then(new EnterEvent(scope.key(), event, variables));
+    else occur(scope.key(), event, variables, turn);
   }
 
   /// Something in a scope has ended and nothing follows it.
   static void left(long scopeKey, Turn turn) {
     ElementInstance scope = turn.state().elements().get(scopeKey);
+    Endings.noteArrival(scope, turn);
     if (scope.element() instanceof MultiInstance) Loops.left(scope, turn);
     else if (scope.element() instanceof AdHocSubProcess adHoc) AdHoc.left(scope, adHoc, turn);
     else if (scope.isEmpty()) turn.then(new CompleteElement(scopeKey, Turn.nothing()));

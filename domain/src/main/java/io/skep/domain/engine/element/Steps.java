@@ -13,6 +13,7 @@ import io.skep.domain.engine.element.ElementCommand.EnterElement;
 import io.skep.domain.engine.element.ElementCommand.EnterEvent;
 import io.skep.domain.engine.element.ElementCommand.ResumeElement;
 import io.skep.domain.engine.element.ElementCommand.TerminateElement;
+import io.skep.domain.engine.element.ElementCommand.TerminateEmptied;
 import io.skep.domain.engine.usertask.TaskListenerCommand.ContinueTask;
 
 /// Whose steps follow-ups are.
@@ -40,6 +41,7 @@ public final class Steps {
       case EnterElement enter -> enter.scopeKey();
       case CompleteElement(long key, _) -> key;
       case TerminateElement(long key) -> key;
+      case TerminateEmptied(long key) -> key;
       case ResumeElement(long key) -> key;
       case ContinueListeners(long key, _) -> key;
       case ContinueLoop(long key) -> key;

@@ -22,6 +22,7 @@ import io.skep.domain.engine.instance.ModificationCommand.ScopeVariables;
 import io.skep.domain.engine.variable.Variables;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,21 +34,27 @@ final class Modifications {
   static void modify(ModifyProcessInstance command, Turn turn) {
     ElementInstance root =
         turn.sender().visible(turn.state().elements().get(command.processInstanceKey()));
-    if (root == null || root.scopeKey() != 0 || !root.isActive()) {
+    if (root == null
+        || root.scopeKey() != 0
+        || (!root.isActive() && !turn.has(Feature.CHECKED_ACTIVATIONS))) {
       turn.reject(
           Reason.NOT_FOUND,
           "Expected to modify process instance but no process instance found with key '%d'"
               .formatted(command.processInstanceKey()));
       return;
     }
+    if (root.isTerminating()) {
+      reject(Reason.INVALID_STATE, root, "it is being terminated", turn);
+      return;
+    }
     Moves resolved = Moves.resolve(command, root, turn);
     if (resolved.problem() == null) modify(resolved.command(), root, turn);
-    else reject(root, resolved.problem(), turn);
+    else reject(Reason.INVALID_ARGUMENT, root, resolved.problem(), turn);
   }
 
-  private static void reject(ElementInstance root, String problem, Turn turn) {
+  private static void reject(Reason reason, ElementInstance root, String problem, Turn turn) {
     turn.reject(
-        Reason.INVALID_ARGUMENT,
+        reason,
         "Expected to modify instance of process '%s' but %s"
             .formatted(root.definition().bpmnProcessId(), problem));
   }
@@ -56,13 +63,57 @@ final class Modifications {
     var ending = new LinkedHashSet<Long>(command.terminations());
     String problem = problemOf(command, root, ending, turn);
     if (problem != null) {
-      reject(root, problem, turn);
+      reject(Reason.INVALID_ARGUMENT, root, problem, turn);
+      return;
+    }
+    String obstacle = obstacleTo(command, root, ending, turn);
+    if (obstacle != null) {
+      reject(Reason.INVALID_STATE, root, obstacle, turn);
       return;
     }
     // The elements themselves come after those that end: what is made here keeps their scopes.
+    List<EnterElement> entered = prepare(command, root, ending, turn);
+    if (turn.has(Feature.AWAITED_ENDINGS)) {
+      ElementInstance now = turn.state().elements().get(root.key());
+      new ModifiedScopes(now, ending, scopesAround(entered, turn), turn).terminate();
+    } else {
+      for (long key : ending) turn.then(new TerminateElement(key));
+    }
+    entered.forEach(turn::then);
+    if (turn.has(Feature.REPAIR_RECORDS))
+      turn.append(new InstanceEvent.InstanceModified(root.key(), command));
+    turn.answer(new Answer.Done(root.key()));
+  }
+
+  /// `null` if there is none.
+  private static String obstacleTo(
+      ModifyProcessInstance command, ElementInstance root, Set<Long> ending, Turn turn) {
+    if (!turn.has(Feature.CHECKED_ACTIVATIONS)) return null;
+    for (Activation activation : command.activations()) {
+      String obstacle =
+          Obstacles.toActivationIn(scopesOf(activation, root, ending, turn).around(), turn);
+      if (obstacle != null) return obstacle;
+    }
+    return null;
+  }
+
+  private static Set<Long> scopesAround(List<EnterElement> entered, Turn turn) {
+    var keys = new HashSet<Long>();
+    for (EnterElement enter : entered) {
+      long key = enter.scopeKey();
+      while (key != 0 && keys.add(key)) key = turn.state().elements().get(key).scopeKey();
+    }
+    return keys;
+  }
+
+  /// Makes the scopes and tokens of all activations.
+  ///
+  /// @return what enters the elements
+  private static List<EnterElement> prepare(
+      ModifyProcessInstance command, ElementInstance root, Set<Long> ending, Turn turn) {
     var entered = new ArrayList<EnterElement>();
-    int steps = 0;
-    for (long key : ending) steps = Math.max(steps, depth(turn.state().elements().get(key), turn));
+    int steps = ending.isEmpty() ? 0 : EnterElement.AFTER_TERMINATIONS;
+    if (!turn.has(Feature.AWAITED_ENDINGS)) steps = FormerModifications.steps(ending, turn);
     // What is made for one may leave it open where another belongs, which was clear before.
     var before = new ArrayList<FlowScopes>();
     for (Activation activation : command.activations())
@@ -80,11 +131,7 @@ final class Modifications {
         turn.append(new TokenDropped(enter.scopeKey()));
       else entered.add(enter);
     }
-    for (long key : ending) turn.then(new TerminateElement(key));
-    entered.forEach(turn::then);
-    if (turn.has(Feature.REPAIR_RECORDS))
-      turn.append(new InstanceEvent.InstanceModified(root.key(), command));
-    turn.answer(new Answer.Done(root.key()));
+    return entered;
   }
 
   /// Whether a token is put on a join together with another: they become one there.
@@ -96,14 +143,6 @@ final class Modifications {
             .anyMatch(
                 other ->
                     other.scopeKey() == enter.scopeKey() && other.element() == enter.element());
-  }
-
-  /// How many instances lie in each other below one.
-  private static int depth(ElementInstance instance, Turn turn) {
-    int depth = 0;
-    for (ElementInstance child : Children.of(instance, turn))
-      depth = Math.max(depth, 1 + depth(child, turn));
-    return depth;
   }
 
   private static String problemOf(
@@ -133,21 +172,18 @@ final class Modifications {
   /// Whether the process instance goes on: something of it is left, or begins in what is left.
   private static boolean stays(
       ModifyProcessInstance command, ElementInstance root, Set<Long> ending, Turn turn) {
-    if (!endsWith(root, ending, turn)) return true;
-    for (Activation activation : command.activations()) {
-      ElementInstance at = scopesOf(activation, root, ending, turn).around();
-      while (at != null && !ending.contains(at.key())) at = scopeOf(at, turn);
-      if (at == null) return true;
-    }
-    return false;
+    if (turn.has(Feature.AWAITED_ENDINGS))
+      return !command.activations().isEmpty()
+          || !new ModifiedScopes(root, ending, Set.of(), turn).endsInstance();
+    return FormerModifications.stays(command, root, ending, turn);
   }
 
   /// The instance around one, `null` around the process itself.
-  private static ElementInstance scopeOf(ElementInstance instance, Turn turn) {
+  static ElementInstance scopeOf(ElementInstance instance, Turn turn) {
     return turn.state().elements().get(instance.scopeKey());
   }
 
-  private static FlowScopes scopesOf(
+  static FlowScopes scopesOf(
       Activation activation, ElementInstance root, Set<Long> ending, Turn turn) {
     Element element = find(root.definition().model(), activation.elementId());
     // Logic version 1 looked at the process instance as it was before the command.
@@ -243,13 +279,6 @@ final class Modifications {
           all.append(given.variables().name(i), given.variables(), i);
     }
     return all.build();
-  }
-
-  /// Whether nothing is left of a scope once some instances have ended.
-  private static boolean endsWith(ElementInstance scope, Set<Long> ending, Turn turn) {
-    if (ending.contains(scope.key())) return true;
-    if (!scope.hasChildren() || !scope.hasNoTokens()) return false;
-    return Children.of(scope, turn).stream().allMatch(child -> endsWith(child, ending, turn));
   }
 
   /// Why an instance cannot begin at an element, `null` if it can.

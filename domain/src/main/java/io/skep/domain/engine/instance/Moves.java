@@ -1,9 +1,13 @@
 package io.skep.domain.engine.instance;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.Element;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.ProcessModel;
+import io.skep.domain.engine.element.container.AdHocActivation;
+import io.skep.domain.engine.element.event.CompensationThrowEvent;
+import io.skep.domain.engine.element.event.Subscriptions;
 import io.skep.domain.engine.instance.ModificationCommand.Activation;
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.Move;
@@ -31,6 +35,16 @@ record Moves(ModifyProcessInstance command, String problem) {
       if (sources.isEmpty())
         return refused(
             "move", move.sourceKey() > 0 ? Long.toString(move.sourceKey()) : move.sourceId());
+      // The token of an element that is terminated is gone, or on its way to a boundary event.
+      if (turn.has(Feature.CHECKED_ACTIVATIONS)) {
+        ElementInstance first = sources.getFirst();
+        sources = sources.stream().filter(each -> hasToken(each, turn)).toList();
+        if (sources.isEmpty())
+          return new Moves(
+              null,
+              "it contains one or more move instructions for an element that is being terminated already: instance '%d' of '%s'"
+                  .formatted(first.key(), first.element().id()));
+      }
       for (ElementInstance source : sources) {
         terminations.add(source.key());
         activations.add(
@@ -39,6 +53,12 @@ record Moves(ModifyProcessInstance command, String problem) {
     }
     return new Moves(
         new ModifyProcessInstance(command.processInstanceKey(), activations, terminations), null);
+  }
+
+  private static boolean hasToken(ElementInstance source, Turn turn) {
+    return !source.isTerminating()
+        && source.endedBy() < 0
+        && Subscriptions.goesOn(turn.state().elements().get(source.scopeKey()), turn);
   }
 
   private static Moves refused(String instruction, String source) {
@@ -68,10 +88,28 @@ record Moves(ModifyProcessInstance command, String problem) {
 
   private static long ancestorKey(Move move, ElementInstance source, Turn turn) {
     return switch (move.ancestry()) {
-      case GIVEN -> move.ancestorKey();
+      case GIVEN ->
+          move.ancestorKey() <= 0 && turn.has(Feature.CHECKED_ACTIVATIONS)
+              ? withinOwnRun(move.targetId(), source, turn)
+              : move.ancestorKey();
       case SOURCE_PARENT -> source.scopeKey();
       case INFERRED -> common(move.targetId(), source, turn);
     };
+  }
+
+  /// A token that is moved within an ad-hoc activation or a compensation handler stays in that
+  /// instance, which has its variables and waits for it.
+  ///
+  /// @return 0 if it is not moved within one
+  private static long withinOwnRun(String targetId, ElementInstance source, Turn turn) {
+    long common = common(targetId, source, turn);
+    for (ElementInstance at = turn.state().elements().get(common);
+        at != null;
+        at = turn.state().elements().get(at.scopeKey())) {
+      if (at.element() instanceof AdHocActivation || at.element() instanceof CompensationThrowEvent)
+        return common;
+    }
+    return 0;
   }
 
   /// The innermost instance around the source that can be around the target, too.

@@ -6,6 +6,7 @@ import static io.skep.domain.engine.Rejection.Reason.NOT_FOUND;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.AdHocCommand.ContinueAdHoc;
 import io.skep.domain.engine.element.AdHocJobs;
@@ -219,7 +220,11 @@ public final class Jobs {
   private static void throwError(ThrowError command, Turn turn) {
     Job job = findWorkable(command.jobKey(), "throw an error for", turn);
     if (job == null) return;
-    if (job.origin().kind() != JobKind.BPMN_ELEMENT) {
+    JobKind kind = job.origin().kind();
+    boolean mayThrow =
+        kind == JobKind.BPMN_ELEMENT
+            || (kind == JobKind.AD_HOC_SUB_PROCESS && turn.has(Feature.AD_HOC_JOB_ERRORS));
+    if (!mayThrow) {
       turn.reject(
           INVALID_STATE,
           "Cannot throw BPMN error from %s job with key '%d', type '%s' and processInstanceKey '%d'"

@@ -5,6 +5,7 @@ import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementInstance;
+import io.skep.domain.engine.element.container.AdHocActivation;
 import io.skep.domain.engine.usertask.UserTasks;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import io.skep.domain.engine.variable.VariableEvent.*;
@@ -94,6 +95,10 @@ public final class Variables {
                 scope.key(at), scopeKey, instance.processInstanceKey(), variables, member));
         return;
       }
+      // A tool that hands back what it was given must not pass that on to other tool calls.
+      if (at >= 0
+          && instance.element() instanceof AdHocActivation
+          && turn.has(Feature.AD_HOC_RESULTS)) return;
       scopeKey = instance.scopeKey();
     }
   }

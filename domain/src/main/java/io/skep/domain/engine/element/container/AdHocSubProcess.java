@@ -21,6 +21,8 @@ import java.util.List;
 ///   nothing is active any more
 /// @param endsRest whether what is still active ends when it is done, rather than being waited for
 /// @param work offers the choice of what is next to a worker, `null` if that is not its work
+/// @param formerActivities as `activities`, in logic versions 1 to 3: parameters are named by the
+///   last part of their path
 public record AdHocSubProcess(
     Node node,
     int inner,
@@ -31,7 +33,8 @@ public record AdHocSubProcess(
     Expression result,
     Expression completion,
     boolean endsRest,
-    Listener work)
+    Listener work,
+    byte[] formerActivities)
     implements Container {
 
   @Override

@@ -88,14 +88,12 @@ public record Catcher(ElementInstance thrower, ElementInstance holder, int event
   /// @param below through which the search came here, `null` if it begins here
   private static List<Integer> eventsOf(ElementInstance at, ElementInstance below, Turn turn) {
     List<Integer> onItsEdge = at.element().node().boundaryEvents();
-    if (below == null
-        || (below.element() instanceof EventSubProcess
-            && !turn.has(Feature.HANDLERS_CATCH_FROM_HANDLERS))
+    Element from = below == null ? null : below.element();
+    if ((from instanceof EventSubProcess && !turn.has(Feature.HANDLERS_CATCH_FROM_HANDLERS))
         || !(at.element() instanceof Container scope)
         || scope.handlers().isEmpty()) return onItsEdge;
     var events = new ArrayList<Integer>(scope.handlers());
-    if (below.element() instanceof EventSubProcess own)
-      events.removeIf(start -> start == own.startEvent());
+    if (from instanceof EventSubProcess own) events.removeIf(start -> start == own.startEvent());
     events.addAll(onItsEdge);
     return events;
   }

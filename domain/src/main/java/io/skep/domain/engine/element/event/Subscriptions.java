@@ -1,5 +1,6 @@
 package io.skep.domain.engine.element.event;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.condition.ConditionSubscription;
 import io.skep.domain.engine.condition.Conditions;
@@ -11,7 +12,7 @@ import io.skep.domain.engine.element.ElementCommand.TerminateElement;
 import io.skep.domain.engine.element.ElementEvent.EventTriggered;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.ElementInstanceTable;
-import io.skep.domain.engine.element.ElementState;
+import io.skep.domain.engine.element.Endings;
 import io.skep.domain.engine.element.Extraction;
 import io.skep.domain.engine.element.ProcessModel;
 import io.skep.domain.engine.element.Scopes;
@@ -195,7 +196,12 @@ public final class Subscriptions {
     if (turn.state().elements().suspended().has(holder.processInstanceKey())) return false;
     // A scope that is about to be left has no room for anything new.
     boolean isOfHandler = holder.definition().model().element(event) instanceof HandlerStartEvent;
-    return (holder.isActive() || !isOfHandler) && goesOn(holder, turn);
+    if (isOfHandler) return holder.isActive() && goesOn(holder, turn);
+    // A scope that is cleared lives on, and so do the events on its edge.
+    if (holder.isInterrupted() && turn.has(Feature.BOUNDARY_EVENTS_WHILE_CLEARING))
+      return !holder.isTerminating()
+          && goesOn(turn.state().elements().get(holder.aroundKey()), turn);
+    return goesOn(holder, turn);
   }
 
   /// Whether neither an instance nor anything around it has been ended and is only waiting to be
@@ -204,8 +210,7 @@ public final class Subscriptions {
     for (ElementInstance at = holder;
         at != null;
         at = turn.state().elements().get(at.aroundKey())) {
-      if (at.state() == ElementState.TERMINATING || at.endedBy() >= 0 || at.isInterrupted())
-        return false;
+      if (at.isTerminating() || at.endedBy() >= 0 || at.isInterrupted()) return false;
     }
     return true;
   }
@@ -222,7 +227,7 @@ public final class Subscriptions {
       turn.then(new CompleteElement(holder.key(), Turn.nothing()));
     } else if (holder.definition().model().element(event) instanceof HandlerStartEvent start) {
       int handler = start.node().scope();
-      if (start.interrupting()) Scopes.interrupt(holder.key(), handler, variables, turn);
+      if (start.interrupting()) Endings.interrupt(holder.key(), handler, variables, turn);
       else Scopes.occur(holder.key(), handler, variables, turn);
     } else {
       var boundary = (BoundaryEvent) holder.definition().model().element(event);
