@@ -176,6 +176,13 @@
       </dependency>
       <dependency>
         <groupId>io.skep</groupId>
+        <artifactId>gateway</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
         <artifactId>adapters-grpc</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -28,6 +28,16 @@
       <type>test-jar</type>
     </dependency>
     <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>gateway</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>gateway</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
     </dependency>

@@ -2,6 +2,7 @@ package io.skep.gateway;
 
 import dagger.Binds;
 import dagger.Module;
+import io.skep.gateway.query.QueryModule;
 import io.skep.port.in.Batches;
 import io.skep.port.in.ChangeWatch;
 import io.skep.port.in.ClusterChanges;
@@ -12,13 +13,11 @@ import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.JobStreaming;
 import io.skep.port.in.ProcessTestSettings;
-import io.skep.port.in.Reading;
-import io.skep.port.in.ResourceHistory;
 import io.skep.port.in.TopologyQuery;
 
 /// What a gateway offers. Needs [GatewaySettings], [ProcessTestSettings] and the ports
 /// BrokerClient, Membership, Scheduler, Clock and GatewayMetrics.
-@Module(includes = LeaderCallsModule.class)
+@Module(includes = {LeaderCallsModule.class, QueryModule.class})
 public interface GatewayUseCasesModule {
 
   @Binds
@@ -32,12 +31,6 @@ public interface GatewayUseCasesModule {
 
   @Binds
   Batches batches(BatchesUseCase useCase);
-
-  @Binds
-  ResourceHistory resourceHistory(ResourceHistoryUseCase useCase);
-
-  @Binds
-  Reading reading(ReadingUseCase useCase);
 
   @Binds
   ChangeWatch changes(ChangeWatchUseCase useCase);

@@ -12,7 +12,7 @@ import java.util.List;
 
 /// Where commands wait for the topology to change.
 @Singleton
-final class TopologyWatch {
+public final class TopologyWatch {
   private final Membership membership;
   private final Scheduler scheduler;
 
@@ -20,7 +20,7 @@ final class TopologyWatch {
   private final LinkedHashSet<Waiting> waiting = new LinkedHashSet<>();
 
   @Inject
-  TopologyWatch(Membership membership, Scheduler scheduler) {
+  public TopologyWatch(Membership membership, Scheduler scheduler) {
     this.membership = membership;
     this.scheduler = scheduler;
     membership.onChange(_ -> wakeAll());
@@ -30,7 +30,7 @@ final class TopologyWatch {
   /// over.
   ///
   /// @param atMostMs 0 or more
-  void await(Topology seen, long atMostMs, Runnable task) {
+  public void await(Topology seen, long atMostMs, Runnable task) {
     var one = new Waiting(task);
     synchronized (waiting) {
       waiting.add(one);

@@ -21,20 +21,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// A gateway that sends commands, and brokers that answer when the test says so.
-final class CommandGatewayFixture {
+public final class CommandGatewayFixture {
   static final Command CANCEL = new CancelProcessInstance(Routing.key(2, 7));
   static final Command CREATE =
       new CreateProcessInstance("order", -1, 0, JsonObject.empty(), null, "<default>");
   static final Answer DONE = new Done(1);
 
-  final SimulatedTime time = new SimulatedTime();
-  final FakeBrokers brokers = new FakeBrokers();
+  public final SimulatedTime time = new SimulatedTime();
+  public final FakeBrokers brokers = new FakeBrokers();
   final List<Reply> replies = new ArrayList<>();
 
   /// Of the gateway made last.
   LeaderCallsUseCase leaders;
 
-  CommandGateway gateway(FakeMembership membership) {
+  public CommandGateway gateway(FakeMembership membership) {
     leaders = new LeaderCallsUseCase(brokers, membership, time);
     return new CommandGatewayUseCase(
         leaders, membership, new TopologyWatch(membership, time), time, GatewaySettings.defaults());

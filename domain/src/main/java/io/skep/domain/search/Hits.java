@@ -1,5 +1,6 @@
 package io.skep.domain.search;
 
+import java.util.Comparator;
 import java.util.List;
 
 /// What a search has found.
@@ -15,5 +16,24 @@ public record Hits(List<Hit> hits, long total, boolean isTotalOpen, boolean isCu
   /// With all that the page has room for.
   public Hits(List<Hit> hits, long total, boolean isTotalOpen) {
     this(hits, total, isTotalOpen, false);
+  }
+
+  /// One page of rows that are all at hand.
+  public static Hits pageOf(List<Hit> rows, List<Order> orders, Page page) {
+    var order = new HitOrder(orders);
+    List<Hit> within =
+        rows.stream()
+            .filter(hit -> isWithin(page, Cursor.of(hit, orders), order))
+            .sorted(Comparator.comparing(hit -> Cursor.of(hit, orders), order))
+            .toList();
+    int from = page.after() != null ? 0 : Math.min(page.from(), within.size());
+    if (page.before() != null) from = Math.max(0, within.size() - page.limit());
+    int to = (int) Math.min(within.size(), (long) from + page.limit());
+    return new Hits(within.subList(from, to), rows.size(), false);
+  }
+
+  private static boolean isWithin(Page page, Cursor place, HitOrder order) {
+    return (page.after() == null || order.compare(place, page.after()) > 0)
+        && (page.before() == null || order.compare(place, page.before()) < 0);
   }
 }

@@ -42,7 +42,7 @@ public sealed class TypedField<T> extends Field permits ChoiceField {
     return compare(Operator.EQUAL, value);
   }
 
-  /// The field has one of these values, of which there is at least one.
+  /// The field has one of these values. It never holds for none.
   public Condition in(Collection<? extends T> values) {
     return new Condition.Compare(this, Operator.IN, values.stream().map(this::untyped).toList());
   }

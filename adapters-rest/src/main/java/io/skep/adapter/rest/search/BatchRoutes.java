@@ -1,6 +1,7 @@
 package io.skep.adapter.rest.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
@@ -14,33 +15,24 @@ import io.skep.domain.engine.instance.ModificationCommand.Mapping;
 import io.skep.domain.engine.instance.ModificationCommand.Move;
 import io.skep.domain.search.Condition;
 import io.skep.domain.search.Entity;
-import io.skep.domain.search.Operator;
+import io.skep.port.in.BatchSelection;
 import io.skep.port.in.Batches;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /// Does something to all process instances that a filter finds, in the background.
 final class BatchRoutes implements RouteTable.Source {
-  private static final Entity INSTANCE = Entity.PROCESS_INSTANCE;
-  private static final Entity INCIDENT = Entity.INCIDENT;
-
-  private static final Condition ENDED =
-      Condition.compare(INSTANCE.field("state"), Operator.IN, "COMPLETED", "TERMINATED");
-  private static final Condition OUTERMOST =
-      Condition.compare(INSTANCE.field("parentProcessInstanceKey"), Operator.EXISTS, false);
-
-  private final Lookups lookups;
+  private final BatchSelection selection;
   private final Batches batches;
   private final BatchStart start;
 
   @Inject
-  BatchRoutes(Lookups lookups, Batches batches) {
-    this.lookups = lookups;
+  BatchRoutes(BatchSelection selection, Batches batches, BatchStart start) {
+    this.selection = selection;
     this.batches = batches;
-    start = new BatchStart(lookups, batches);
+    this.start = start;
   }
 
   @Override
@@ -49,14 +41,14 @@ final class BatchRoutes implements RouteTable.Source {
     String one = "/v2/batch-operations/{key}/";
     table
         .requiring(Permission.OPERATE)
-        .post(many + "cancellation", ReadCall.of(this::cancel))
-        .post(many + "incident-resolution", ReadCall.of(this::resolve))
+        .post(many + "cancellation", many(BatchType.CANCEL_PROCESS_INSTANCE))
+        .post(many + "incident-resolution", many(BatchType.RESOLVE_INCIDENT))
         .post(many + "{key}/incident-resolution", ReadCall.of(this::resolveOfOne))
         .post(many + "migration", ReadCall.of(this::migrate))
         .post(many + "modification", ReadCall.of(this::modify))
-        .post(many + "suspension", ReadCall.of(this::suspend))
-        .post(many + "resumption", ReadCall.of(this::resume))
-        .post(many + "deletion", ReadCall.of(this::delete))
+        .post(many + "suspension", many(BatchType.SUSPEND_PROCESS_INSTANCE))
+        .post(many + "resumption", many(BatchType.RESUME_PROCESS_INSTANCE))
+        .post(many + "deletion", many(BatchType.DELETE_PROCESS_INSTANCE))
         .post(one + "cancellation", ReadCall.of(request -> change(request, BatchStatus.CANCELED)))
         .post(one + "suspension", ReadCall.of(request -> change(request, BatchStatus.SUSPENDED)))
         .post(one + "resumption", ReadCall.of(request -> change(request, BatchStatus.ACTIVE)));
@@ -70,34 +62,9 @@ final class BatchRoutes implements RouteTable.Source {
 
   // ---- what is done
 
-  private CompletionStage<Response> cancel(Request request) {
-    // What they have called ends with them.
-    Condition filter = filter(request);
-    return toInstances(
-        request,
-        BatchWork.of(BatchType.CANCEL_PROCESS_INSTANCE),
-        Condition.all(Lookup.RUNNING, OUTERMOST, filter));
-  }
-
-  private CompletionStage<Response> suspend(Request request) {
-    return toInstances(
-        request,
-        BatchWork.of(BatchType.SUSPEND_PROCESS_INSTANCE),
-        Condition.all(Condition.equal(INSTANCE, "state", "ACTIVE"), filter(request)));
-  }
-
-  private CompletionStage<Response> resume(Request request) {
-    return toInstances(
-        request,
-        BatchWork.of(BatchType.RESUME_PROCESS_INSTANCE),
-        Condition.all(Condition.equal(INSTANCE, "state", "SUSPENDED"), filter(request)));
-  }
-
-  private CompletionStage<Response> delete(Request request) {
-    return toInstances(
-        request,
-        BatchWork.of(BatchType.DELETE_PROCESS_INSTANCE),
-        Condition.all(ENDED, filter(request)));
+  /// For work that needs no more than its type.
+  private Handler many(BatchType type) {
+    return ReadCall.of(request -> start.run(request, BatchWork.of(type), filter(request)));
   }
 
   private CompletionStage<Response> migrate(Request request) {
@@ -114,10 +81,10 @@ final class BatchRoutes implements RouteTable.Source {
       throw Unreadable.property(
           "migrationPlan.targetProcessDefinitionKey", "a key, which is a whole number", target);
     }
-    return toInstances(
+    return start.run(
         request,
         new BatchWork(BatchType.MIGRATE_PROCESS_INSTANCE, targetKey, mappings, List.of()),
-        Condition.all(Lookup.RUNNING, filter));
+        filter);
   }
 
   private CompletionStage<Response> modify(Request request) {
@@ -128,53 +95,22 @@ final class BatchRoutes implements RouteTable.Source {
       String target = text(each, "targetElementId");
       moves.add(new Move(source, -1, target, Ancestry.INFERRED, -1, List.of()));
     }
-    return toInstances(
-        request,
-        new BatchWork(BatchType.MODIFY_PROCESS_INSTANCE, 0, List.of(), moves),
-        Condition.all(Lookup.RUNNING, filter));
-  }
-
-  private CompletionStage<Response> resolve(Request request) {
-    Condition instances = Condition.all(Lookup.RUNNING, filter(request));
-    return toIncidents(
-        request,
-        new Condition.Related(
-            INSTANCE, INSTANCE.key(), INCIDENT.field("processInstanceKey"), instances));
+    return start.run(
+        request, new BatchWork(BatchType.MODIFY_PROCESS_INSTANCE, 0, List.of(), moves), filter);
   }
 
   private CompletionStage<Response> resolveOfOne(Request request) {
-    long key = request.key("key");
-    JsonNode body = ReadCall.body(request);
-    if (body != null && !body.isNull())
-      SearchReader.checkNames(body, Set.of("operationReference"), "");
-    Lookup lookup = lookups.of(request);
-    return lookup
-        .one(INSTANCE, "process instance", key)
+    BatchStart.refuseAllButReference(request);
+    return selection
+        .incidentsOf(request.tenants(), request.key("key"))
         .thenCompose(
-            _ -> lookup.family(INSTANCE, INSTANCE.field("parentProcessInstanceKey"), List.of(key)))
-        .thenCompose(
-            instances ->
-                toIncidents(request, Lookup.in(INCIDENT.field("processInstanceKey"), instances)));
-  }
-
-  private CompletionStage<Response> toInstances(
-      Request request, BatchWork work, Condition condition) {
-    return start.run(request, work, INSTANCE, condition, INSTANCE.key());
-  }
-
-  private CompletionStage<Response> toIncidents(Request request, Condition condition) {
-    return start.run(
-        request,
-        BatchWork.of(BatchType.RESOLVE_INCIDENT),
-        INCIDENT,
-        Condition.all(Condition.equal(INCIDENT, "state", "ACTIVE"), condition),
-        INCIDENT.field("processInstanceKey"));
+            items -> start.begin(request, BatchWork.of(BatchType.RESOLVE_INCIDENT), items));
   }
 
   // ---- the request
 
   private static Condition filter(Request request, String... others) {
-    return FilterReader.selection(INSTANCE, ReadCall.body(request), others);
+    return FilterReader.selection(Entity.PROCESS_INSTANCE, ReadCall.body(request), others);
   }
 
   private static JsonNode needed(JsonNode object, String name) {

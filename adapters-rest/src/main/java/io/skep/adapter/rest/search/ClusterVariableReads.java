@@ -1,5 +1,10 @@
 package io.skep.adapter.rest.search;
 
+import static io.skep.domain.view.ClusterVariableFields.NAME;
+import static io.skep.domain.view.ClusterVariableFields.SCOPE;
+import static io.skep.domain.view.ClusterVariableFields.TENANT_ID;
+import static io.skep.domain.view.ClusterVariableFields.VALUE;
+
 import io.skep.adapter.rest.http.JsonWriter;
 import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Request;
@@ -7,19 +12,23 @@ import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.search.Condition;
 import io.skep.domain.search.Entity;
+import io.skep.domain.search.Field;
 import io.skep.domain.search.Hit;
+import io.skep.domain.view.ClusterVariableScope;
+import io.skep.port.in.Queries;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /// One cluster variable by its name.
 final class ClusterVariableReads implements RouteTable.Source {
   private static final Entity VARIABLE = Entity.CLUSTER_VARIABLE;
 
-  private final Lookups lookups;
+  private final Queries queries;
 
   @Inject
-  ClusterVariableReads(Lookups lookups) {
-    this.lookups = lookups;
+  ClusterVariableReads(Queries queries) {
+    this.queries = queries;
   }
 
   @Override
@@ -29,21 +38,16 @@ final class ClusterVariableReads implements RouteTable.Source {
         .requiring(Permission.LOOK)
         .get(
             path + "global/{name}",
-            ReadCall.of(request -> one(request, Condition.equal(VARIABLE, "scope", "GLOBAL"))))
+            ReadCall.of(request -> one(request, SCOPE.equalTo(ClusterVariableScope.GLOBAL))))
         .get(
             path + "tenants/{tenantId}/{name}",
-            ReadCall.of(
-                request ->
-                    one(
-                        request,
-                        Condition.equal(VARIABLE, "tenantId", request.parameter("tenantId")))));
+            ReadCall.of(request -> one(request, TENANT_ID.equalTo(request.parameter("tenantId")))));
   }
 
   private CompletionStage<Response> one(Request request, Condition scope) {
     String name = request.parameter("name");
-    return lookups
-        .of(request)
-        .all(VARIABLE, Condition.all(scope, Condition.equal(VARIABLE, "name", name)), true)
+    return queries
+        .all(request.tenants(), VARIABLE, Condition.all(scope, NAME.equalTo(name)), true)
         .thenApply(
             found -> {
               if (found.isEmpty()) throw ReadCall.notFound("cluster variable", name);
@@ -53,8 +57,8 @@ final class ClusterVariableReads implements RouteTable.Source {
 
   private static Response response(Hit variable) {
     var out = new JsonWriter().open();
-    for (String field : new String[] {"name", "value", "scope", "tenantId"})
-      out.textOrNull(field, (String) variable.value(VARIABLE.field(field)));
+    for (Field field : List.of(NAME, VALUE, SCOPE, TENANT_ID))
+      out.textOrNull(field.name(), (String) variable.value(field));
     return Response.json(out.close());
   }
 }

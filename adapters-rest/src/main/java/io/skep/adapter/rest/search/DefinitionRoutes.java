@@ -9,6 +9,13 @@ import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.search.Condition;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Hit;
+import io.skep.domain.view.DecisionDefinitionFields;
+import io.skep.domain.view.DecisionRequirementsFields;
+import io.skep.domain.view.FormFields;
+import io.skep.domain.view.ProcessDefinitionFields;
+import io.skep.domain.view.ResourceFields;
+import io.skep.domain.view.UserTaskFields;
+import io.skep.port.in.Queries;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,11 +27,11 @@ final class DefinitionRoutes implements RouteTable.Source {
   private static final Entity DECISION = Entity.DECISION_DEFINITION;
   private static final Entity REQUIREMENTS = Entity.DECISION_REQUIREMENTS;
 
-  private final Lookups lookups;
+  private final Queries queries;
 
   @Inject
-  DefinitionRoutes(Lookups lookups) {
-    this.lookups = lookups;
+  DefinitionRoutes(Queries queries) {
+    this.queries = queries;
   }
 
   @Override
@@ -40,53 +47,49 @@ final class DefinitionRoutes implements RouteTable.Source {
   }
 
   private CompletionStage<Response> processXml(Request request) {
-    return process(request).thenApply(found -> xml(PROCESS, found));
+    return process(request).thenApply(found -> xml(ProcessDefinitionFields.XML.of(found)));
   }
 
   private CompletionStage<Hit> process(Request request) {
-    return lookups.of(request).one(PROCESS, "process definition", request.key("key"));
+    return queries.one(request.tenants(), PROCESS, request.key("key"));
   }
 
   private CompletionStage<Response> decisionXml(Request request) {
-    return lookups
-        .of(request)
-        .one(DECISION, "decision definition", request.key("key"))
+    return queries
+        .one(request.tenants(), DECISION, request.key("key"))
         .thenCompose(
             decision ->
-                requirements(request, decision.value(DECISION.field("decisionRequirementsKey"))));
+                requirements(
+                    request, DecisionDefinitionFields.DECISION_REQUIREMENTS_KEY.of(decision)));
   }
 
   private CompletionStage<Response> requirementsXml(Request request) {
     return requirements(request, request.key("key"));
   }
 
-  private CompletionStage<Response> requirements(Request request, Object key) {
-    return lookups
-        .of(request)
-        .one(REQUIREMENTS, "decision requirements graph", key)
-        .thenApply(found -> xml(REQUIREMENTS, found));
+  private CompletionStage<Response> requirements(Request request, long key) {
+    return queries
+        .one(request.tenants(), REQUIREMENTS, key)
+        .thenApply(found -> xml(DecisionRequirementsFields.XML.of(found)));
   }
 
-  private static Response xml(Entity entity, Hit found) {
+  private static Response xml(String text) {
     // Clients take no other type of XML.
-    return file("text/xml", found.value(entity.field("xml")));
+    return file("text/xml", text);
   }
 
   /// Browsers run scripts that stand in it, unless told not to.
-  private static Response file(String contentType, Object text) {
-    return new Response(200, contentType, ((String) text).getBytes(UTF_8))
+  private static Response file(String contentType, String text) {
+    return new Response(200, contentType, text.getBytes(UTF_8))
         .with("content-security-policy", "default-src 'none'; sandbox")
         .with("x-content-type-options", "nosniff");
   }
 
   /// Clients take a text of this type as it is.
   private CompletionStage<Response> resourceContent(Request request) {
-    return lookups
-        .of(request)
-        .one(Entity.RESOURCE, "resource", request.key("key"))
-        .thenApply(
-            found ->
-                file("text/plain;charset=UTF-8", found.value(Entity.RESOURCE.field("content"))));
+    return queries
+        .one(request.tenants(), Entity.RESOURCE, request.key("key"))
+        .thenApply(found -> file("text/plain;charset=UTF-8", ResourceFields.CONTENT.of(found)));
   }
 
   /// The newest version counts, whichever there was when the process was deployed.
@@ -94,35 +97,32 @@ final class DefinitionRoutes implements RouteTable.Source {
     return process(request)
         .thenCompose(
             process -> {
-              Object formId = process.value(PROCESS.field("startFormId"));
+              String formId = ProcessDefinitionFields.START_FORM_ID.of(process);
               if (formId == null) return CompletableFuture.completedFuture(Response.done());
               return form(
                   request,
                   Condition.all(
-                      Condition.equal(
-                          Entity.FORM, "tenantId", process.value(PROCESS.field("tenantId"))),
-                      Condition.equal(Entity.FORM, "formId", formId),
-                      Condition.equal(Entity.FORM, "isLatestVersion", true)));
+                      FormFields.TENANT_ID.equalTo(ProcessDefinitionFields.TENANT_ID.of(process)),
+                      FormFields.FORM_ID.equalTo(formId),
+                      FormFields.IS_LATEST_VERSION.equalTo(true)));
             });
   }
 
   private CompletionStage<Response> taskForm(Request request) {
-    return lookups
-        .of(request)
-        .one(Entity.USER_TASK, "user task", request.key("key"))
+    return queries
+        .one(request.tenants(), Entity.USER_TASK, request.key("key"))
         .thenCompose(
             task -> {
-              Object formKey = task.value(Entity.USER_TASK.field("formKey"));
+              Long formKey = UserTaskFields.FORM_KEY.of(task);
               return formKey == null
                   ? CompletableFuture.completedFuture(Response.done())
-                  : form(request, Condition.equal(Entity.FORM, "formKey", formKey));
+                  : form(request, FormFields.FORM_KEY.equalTo(formKey));
             });
   }
 
   private CompletionStage<Response> form(Request request, Condition condition) {
-    return lookups
-        .of(request)
-        .all(Entity.FORM, condition, true)
+    return queries
+        .all(request.tenants(), Entity.FORM, condition, true)
         .thenApply(
             (List<Hit> forms) ->
                 forms.isEmpty()

@@ -10,6 +10,9 @@ import io.skep.domain.search.Entity;
 import io.skep.domain.search.Field;
 import io.skep.domain.search.Hit;
 import io.skep.domain.search.Use;
+import io.skep.domain.view.JobFields;
+import io.skep.domain.view.UserTaskFields;
+import io.skep.domain.view.VariableFields;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -86,7 +89,7 @@ final class FilterReader {
         conditions.add(property(name, each.getValue(), here));
       }
     }
-    related.forEach((relation, said) -> conditions.add(relation.to(entity, said)));
+    related.forEach((relation, said) -> conditions.add(relation.with(said)));
     conditions.removeIf(Condition.ALWAYS::equals);
     if (isSelection) refuseLoneEmptyList(filter, at);
     return conditions.isEmpty() ? Condition.ALWAYS : new Condition.All(conditions);
@@ -122,15 +125,15 @@ final class FilterReader {
     switch (name) {
       case "variables" -> {
         if (entity == Entity.PROCESS_INSTANCE)
-          return variables(said, at, "processInstanceKey", "processInstanceKey");
+          return variables(said, at, VariableFields.PROCESS_INSTANCE_KEY, entity.key());
       }
       case "processInstanceVariables" -> {
         if (entity == Entity.USER_TASK)
-          return variables(said, at, "scopeKey", "processInstanceKey");
+          return variables(said, at, VariableFields.SCOPE_KEY, UserTaskFields.PROCESS_INSTANCE_KEY);
       }
       case "localVariables" -> {
         if (entity == Entity.USER_TASK)
-          return variables(said, at, "scopeKey", "elementInstanceKey");
+          return variables(said, at, VariableFields.SCOPE_KEY, UserTaskFields.ELEMENT_INSTANCE_KEY);
       }
       case "hasRetriesLeft" -> {
         if (entity == Entity.PROCESS_INSTANCE) return hasRetriesLeft(said, at);
@@ -152,17 +155,13 @@ final class FilterReader {
   private Condition hasRetriesLeft(JsonNode said, String at) {
     if (said.isNull()) return Condition.ALWAYS;
     var failed =
-        new Relation(
-                Entity.JOB,
-                "processInstanceKey",
-                "processInstanceKey",
-                Condition.equal(Entity.JOB, "hasFailedWithRetriesLeft", true))
-            .to(entity, List.of());
+        Relation.ofInstance(Entity.JOB, JobFields.HAS_FAILED_WITH_RETRIES_LEFT.equalTo(true))
+            .with(List.of());
     return ValueReader.flag(said, at) ? failed : new Condition.Unrelated(failed);
   }
 
   /// Each of these has to hold: a name, and perhaps what its value is compared with.
-  private Condition variables(JsonNode said, String at, String theirs, String ours) {
+  private Condition variables(JsonNode said, String at, Field theirs, Field ours) {
     if (said.isNull()) return Condition.ALWAYS;
     if (!said.isArray())
       throw Unreadable.property(at, "an array of {\"name\":..,\"value\":..}", said);
@@ -180,15 +179,15 @@ final class FilterReader {
       if (!each.getKey().equals("name") && !each.getKey().equals("value"))
         throw Unreadable.property(at + "." + each.getKey(), "a name and a value", each.getValue());
     }
-    Condition name = Condition.equal(Entity.VARIABLE, "name", said.get("name").textValue());
-    if (!said.has("value")) return relation.to(entity, List.of(name));
+    Condition name = VariableFields.NAME.equalTo(said.get("name").textValue());
+    if (!said.has("value")) return relation.with(List.of(name));
     JsonNode value = said.get("value");
-    Condition compared = compare(Entity.VARIABLE.field("value"), true, value, at + ".value");
+    Condition compared = compare(VariableFields.VALUE, true, value, at + ".value");
     if (!value.path("$exists").equals(BooleanNode.FALSE))
-      return relation.to(entity, List.of(name, compared));
+      return relation.with(List.of(name, compared));
     // As with any field that has no value, negations hold beside it and other operators do not.
     return new ConditionCheck(_ -> List.of()).holds(compared, ABSENT_VARIABLE)
-        ? new Condition.Unrelated(relation.to(entity, List.of(name)))
+        ? new Condition.Unrelated(relation.with(List.of(name)))
         : new Condition.Any(List.of());
   }
 }

@@ -4,8 +4,9 @@ import io.skep.domain.search.Condition;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
-import io.skep.port.in.Reading;
+import io.skep.port.in.Queries;
 import io.skep.port.in.ReadingException;
+import io.skep.port.in.TenantScope;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -17,23 +18,21 @@ import java.util.concurrent.TimeUnit;
 /// Who uses the REST API will want to search, also for what ends before the first search: so the
 /// brokers are asked for something with the first request, and keep their history from then on.
 public final class FirstSearch {
-  private static final long PATIENCE_MS = 10_000;
-
   /// A gateway may be there long before its brokers are. After these each search still begins a
   /// history that is not there.
   static final int MOST_TRIES = 300;
 
-  private final Reading reading;
+  private final Queries queries;
   private final Executor later;
 
   @Inject
-  FirstSearch(Reading reading) {
-    this(reading, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
+  FirstSearch(Queries queries) {
+    this(queries, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
   }
 
   /// @param later runs the next try after a pause
-  FirstSearch(Reading reading, Executor later) {
-    this.reading = reading;
+  FirstSearch(Queries queries, Executor later) {
+    this.queries = queries;
     this.later = later;
   }
 
@@ -43,10 +42,10 @@ public final class FirstSearch {
   }
 
   private void send(int tries) {
-    reading
+    queries
         .search(
-            new Search(Entity.PROCESS_INSTANCE, Condition.ALWAYS, List.of(), Page.first(1), false),
-            PATIENCE_MS)
+            TenantScope.OFF,
+            new Search(Entity.PROCESS_INSTANCE, Condition.ALWAYS, List.of(), Page.first(1), false))
         .whenComplete(
             (_, failure) -> {
               if (tries > 1 && isRefused(failure)) later.execute(() -> send(tries - 1));

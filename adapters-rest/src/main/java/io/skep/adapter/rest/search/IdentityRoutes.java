@@ -1,6 +1,6 @@
 package io.skep.adapter.rest.search;
 
-import static io.skep.adapter.rest.search.RowPage.column;
+import static io.skep.adapter.rest.search.Columns.column;
 
 import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Problem;
@@ -14,8 +14,10 @@ import io.skep.domain.search.Field;
 import io.skep.domain.search.FieldType;
 import io.skep.domain.search.Hit;
 import io.skep.domain.search.Tally;
+import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
+import io.skep.port.in.Queries;
 import io.skep.port.in.Role;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -35,12 +37,12 @@ final class IdentityRoutes implements RouteTable.Source {
   private static final Entity PROCESS = Entity.PROCESS_DEFINITION;
   private static final Field EMAIL = column(2, "email", FieldType.TEXT);
 
-  private final Lookups lookups;
+  private final Queries queries;
   private final Access access;
 
   @Inject
-  IdentityRoutes(Lookups lookups, Access access) {
-    this.lookups = lookups;
+  IdentityRoutes(Queries queries, Access access) {
+    this.queries = queries;
     this.access = access;
   }
 
@@ -121,9 +123,9 @@ final class IdentityRoutes implements RouteTable.Source {
     var ids = new TreeSet<>(request.tenants().tenantIds());
     if (!ids.isEmpty()) return CompletableFuture.completedFuture(tenants(ids));
     ids.add(Tenants.DEFAULT);
-    return lookups
-        .of(request)
-        .count(new Tally(PROCESS, Condition.ALWAYS, List.of(PROCESS.field("tenantId")), null))
+    List<Field> by = List.of(ProcessDefinitionFields.TENANT_ID);
+    return queries
+        .count(request.tenants(), new Tally(PROCESS, Condition.ALWAYS, by, null))
         .thenApply(
             groups -> {
               for (Tally.Group group : groups) ids.add((String) group.values().getFirst());

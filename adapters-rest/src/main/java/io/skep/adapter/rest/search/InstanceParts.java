@@ -1,5 +1,6 @@
 package io.skep.adapter.rest.search;
 
+import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.JsonWriter;
 import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Request;
@@ -7,149 +8,91 @@ import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.search.Condition;
 import io.skep.domain.search.Entity;
-import io.skep.domain.search.Field;
 import io.skep.domain.search.Hit;
 import io.skep.domain.search.Search;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.SequenceFlowFields;
+import io.skep.port.in.InstanceTrees;
+import io.skep.port.in.Queries;
+import io.skep.port.in.TenantScope;
 import jakarta.inject.Inject;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 
-/// What belongs to one process instance: flows taken, those who called it, incidents.
+/// What belongs to one process instance, element or user task: flows taken, callers, incidents,
+/// variables.
 final class InstanceParts implements RouteTable.Source {
-  private static final Entity INSTANCE = Entity.PROCESS_INSTANCE;
-  private static final Entity ELEMENT = Entity.ELEMENT_INSTANCE;
-  private static final Field PARENT = INSTANCE.field("parentProcessInstanceKey");
-
-  private final Lookups lookups;
+  private final Queries queries;
+  private final InstanceTrees trees;
 
   @Inject
-  InstanceParts(Lookups lookups) {
-    this.lookups = lookups;
+  InstanceParts(Queries queries, InstanceTrees trees) {
+    this.queries = queries;
+    this.trees = trees;
   }
 
   @Override
   public void addTo(RouteTable table) {
-    String path = "/v2/process-instances/{key}";
+    String instance = "/v2/process-instances/{key}";
+    String task = "/v2/user-tasks/{key}";
     table
         .requiring(Permission.LOOK)
-        .get(path + "/sequence-flows", ReadCall.of(this::flows))
-        .get(path + "/call-hierarchy", ReadCall.of(this::callers))
-        .post(path + "/incidents/search", ReadCall.of(this::incidents))
+        .get(instance + "/sequence-flows", ReadCall.of(this::flows))
+        .get(instance + "/call-hierarchy", ReadCall.of(this::callers))
+        .post(instance + "/incidents/search", among(Entity.INCIDENT, trees::incidentsOfInstance))
         .post(
-            "/v2/element-instances/{key}/incidents/search", ReadCall.of(this::incidentsOfElement));
-  }
-
-  private CompletionStage<Hit> instance(Lookup lookup, Object key) {
-    return lookup.one(INSTANCE, "process instance", key);
+            "/v2/element-instances/{key}/incidents/search",
+            among(Entity.INCIDENT, trees::incidentsOfElement))
+        .post(task + "/variables/search", among(Entity.VARIABLE, trees::variablesOfTask))
+        .post(
+            task + "/effective-variables/search",
+            among(Entity.VARIABLE, trees::effectiveVariablesOfTask));
   }
 
   private CompletionStage<Response> flows(Request request) {
     long key = request.key("key");
-    Lookup lookup = lookups.of(request);
-    return instance(lookup, key)
-        .thenCompose(
-            _ ->
-                lookup.all(
-                    Entity.SEQUENCE_FLOW,
-                    Condition.equal(Entity.SEQUENCE_FLOW, "processInstanceKey", key),
-                    false))
+    Condition its = SequenceFlowFields.PROCESS_INSTANCE_KEY.equalTo(key);
+    return queries
+        .one(request.tenants(), Entity.PROCESS_INSTANCE, key)
+        .thenCompose(_ -> queries.all(request.tenants(), Entity.SEQUENCE_FLOW, its, false))
         .thenApply(flows -> Response.json(PageWriter.items(Entity.SEQUENCE_FLOW, flows)));
   }
 
-  // ---- callers
-
   private CompletionStage<Response> callers(Request request) {
-    Lookup lookup = lookups.of(request);
-    return instance(lookup, request.key("key"))
-        .thenCompose(instance -> callers(lookup, instance, new ArrayList<>()))
+    return trees
+        .callHierarchy(request.tenants(), request.key("key"))
         .thenApply(InstanceParts::hierarchy);
-  }
-
-  /// The outermost caller first, the instance itself last.
-  private CompletionStage<List<Hit>> callers(Lookup lookup, Hit instance, List<Hit> found) {
-    found.addFirst(instance);
-    Object parent = instance.value(PARENT);
-    if (parent == null) return CompletableFuture.completedFuture(found);
-    return lookup
-        .all(INSTANCE, Condition.equal(INSTANCE, "processInstanceKey", parent), false)
-        // It may have ended so long ago that it is not kept any more.
-        .thenCompose(
-            parents ->
-                parents.isEmpty()
-                    ? CompletableFuture.completedFuture(found)
-                    : callers(lookup, parents.getFirst(), found));
   }
 
   private static Response hierarchy(List<Hit> instances) {
     var out = new JsonWriter().openArray();
     for (Hit instance : instances) {
-      String name = (String) instance.value(INSTANCE.field("processDefinitionName"));
-      String id = (String) instance.value(INSTANCE.field("processDefinitionId"));
+      String name = ProcessInstanceFields.PROCESS_DEFINITION_NAME.of(instance);
+      String id = ProcessInstanceFields.PROCESS_DEFINITION_ID.of(instance);
       out.open()
-          .key("processInstanceKey", (long) instance.value(INSTANCE.key()))
-          .key(
-              "processDefinitionKey", (long) instance.value(INSTANCE.field("processDefinitionKey")))
+          .key("processInstanceKey", ProcessInstanceFields.PROCESS_INSTANCE_KEY.of(instance))
+          .key("processDefinitionKey", ProcessInstanceFields.PROCESS_DEFINITION_KEY.of(instance))
           .text("processDefinitionName", name == null ? id : name)
           .close();
     }
     return Response.json(out.closeArray());
   }
 
-  // ---- incidents
-
-  /// Those of called instances included.
-  private CompletionStage<Response> incidents(Request request) {
-    long key = request.key("key");
-    // Read first: what is wrong with the request is told whether there is such an instance or not.
-    SearchReader.read(Entity.INCIDENT, ReadCall.body(request), false);
-    Lookup lookup = lookups.of(request);
-    return instance(lookup, key)
-        .thenCompose(_ -> lookup.family(INSTANCE, PARENT, List.of(key)))
-        .thenCompose(
-            instances ->
-                incidents(
-                    request, Lookup.in(Entity.INCIDENT.field("processInstanceKey"), instances)));
-  }
-
-  /// Those of what is in the element, and of instances called there, included.
-  private CompletionStage<Response> incidentsOfElement(Request request) {
-    long key = request.key("key");
-    SearchReader.read(Entity.INCIDENT, ReadCall.body(request), false);
-    Lookup lookup = lookups.of(request);
-    return lookup
-        .one(ELEMENT, "element instance", key)
-        .thenCompose(
-            _ -> lookup.family(ELEMENT, ELEMENT.field("elementInstanceScopeKey"), List.of(key)))
-        .thenCompose(
-            elements ->
-                lookup
-                    .all(
-                        INSTANCE,
-                        Lookup.in(INSTANCE.field("parentElementInstanceKey"), elements),
-                        false)
-                    .thenCompose(
-                        called ->
-                            lookup.family(INSTANCE, PARENT, Lookup.keys(called, INSTANCE.key())))
-                    .thenCompose(
-                        instances ->
-                            incidents(
-                                request,
-                                new Condition.Any(
-                                    List.of(
-                                        Lookup.in(
-                                            Entity.INCIDENT.field("elementInstanceKey"), elements),
-                                        Lookup.in(
-                                            Entity.INCIDENT.field("processInstanceKey"),
-                                            instances))))));
-  }
-
-  private CompletionStage<Response> incidents(Request request, Condition among) {
-    Search search = SearchReader.read(Entity.INCIDENT, ReadCall.body(request), among, false);
-    return lookups
-        .of(request)
-        .search(search)
-        .thenApply(hits -> Response.json(PageWriter.page(search, hits)));
+  /// A search among the items that belong to the key in the path.
+  private Handler among(
+      Entity entity, BiFunction<TenantScope, Long, CompletionStage<Condition>> ofKey) {
+    return ReadCall.of(
+        request -> {
+          long key = request.key("key");
+          // Read first: what is wrong with the request is told whether the key is known or not.
+          Search search =
+              SearchReader.read(entity, ReadCall.body(request), ReadCall.wantsWhole(request));
+          return ofKey
+              .apply(request.tenants(), key)
+              .thenApply(its -> search.with(Condition.all(its, search.condition())))
+              .thenCompose(narrowed -> queries.search(request.tenants(), narrowed))
+              .thenApply(hits -> PageWriter.response(search, hits));
+        });
   }
 }

@@ -7,6 +7,7 @@ import io.skep.domain.search.Entity;
 import io.skep.domain.search.Field;
 import io.skep.domain.search.Hit;
 import io.skep.domain.search.Use;
+import io.skep.domain.view.ElementInstanceFields;
 import java.util.List;
 
 /// Writes items as the API has them: every field is there, keys are texts, times are ISO 8601.
@@ -39,8 +40,8 @@ final class ItemWriter {
     for (Field field : fields) {
       Object value = hit.value(field);
       // Clients expect a name; an element without one goes by its id.
-      if (value == null && field.name().equals("elementName"))
-        value = hit.value(Entity.ELEMENT_INSTANCE.field("elementId"));
+      if (value == null && field.equals(ElementInstanceFields.ELEMENT_NAME))
+        value = ElementInstanceFields.ELEMENT_ID.of(hit);
       if (field.name().equals("isTruncated") && hasLongText(hit)) value = false;
       if (value == null) writeAbsent(field, out);
       else write(field, value, out);

@@ -13,7 +13,7 @@ import java.util.Set;
 
 /// A few things that are known without the history, which are searched as those there are.
 ///
-/// @param columns see [RowPage#column]; the first tells the rows apart
+/// @param columns see [Columns#column]; the first tells the rows apart
 record Listing(List<Field> columns, List<Hit> rows) {
 
   /// A page of those that a filter finds.
@@ -24,7 +24,7 @@ record Listing(List<Field> columns, List<Hit> rows) {
     Condition filter = body == null ? Condition.ALWAYS : filter(body.path("filter"));
     var check = new ConditionCheck(_ -> List.of());
     List<Hit> found = rows.stream().filter(row -> check.holds(filter, row)).toList();
-    return Response.json(RowPage.of(columns, found, body).write(columns));
+    return Columns.page(columns, found, body);
   }
 
   private Condition filter(JsonNode filter) {

@@ -1,6 +1,7 @@
 package io.skep.adapter.rest.search;
 
 import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Response;
 import io.skep.domain.search.Cursor;
 import io.skep.domain.search.CursorText;
 import io.skep.domain.search.Entity;
@@ -17,6 +18,13 @@ public final class PageWriter {
   /// A page with its items, the number of all hits, and the cursors to go on from.
   public static byte[] page(Search search, Hits hits) {
     return page(ItemWriter.of(search.entity(), false), search.orders(), hits);
+  }
+
+  /// The same as an answer. Strict clients refuse further properties in a page, so a header says if
+  /// it has ended early because of its size.
+  static Response response(Search search, Hits hits) {
+    Response page = Response.json(page(search, hits));
+    return hits.isCut() ? page.with("skep-page-cut", "true") : page;
   }
 
   static byte[] page(ItemWriter items, List<Order> orders, Hits hits) {

@@ -10,6 +10,7 @@ import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
 import io.skep.domain.engine.Rejection;
+import io.skep.port.in.QueryRejectedException;
 import io.skep.port.in.ReadingException;
 import io.skep.port.out.Reply;
 import java.io.IOException;
@@ -37,6 +38,7 @@ final class ReadCall {
 
   private static RuntimeException problem(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof QueryRejectedException rejected) return problemOf(rejected);
     if (!(cause instanceof ReadingException refused))
       return cause instanceof RuntimeException told ? told : new IllegalStateException(cause);
     return switch (refused.reply()) {
@@ -72,6 +74,14 @@ final class ReadCall {
   }
 
   static Problem notFound(String what, Object key) {
-    return Problem.notFound("Expected a %s with key '%s', but there is none".formatted(what, key));
+    return problemOf(QueryRejectedException.notFound(what, key));
+  }
+
+  private static Problem problemOf(QueryRejectedException rejected) {
+    return switch (rejected.reason()) {
+      case NOT_FOUND -> Problem.notFound(rejected.getMessage());
+      case INVALID_STATE -> new Problem(409, "INVALID_STATE", rejected.getMessage());
+      default -> Problem.invalid(rejected.getMessage());
+    };
   }
 }

@@ -3,6 +3,11 @@ package io.skep.adapter.rest.search;
 import io.skep.domain.search.Condition;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Field;
+import io.skep.domain.view.BatchOperationItemFields;
+import io.skep.domain.view.ElementInstanceFields;
+import io.skep.domain.view.IncidentFields;
+import io.skep.domain.view.IncidentState;
+import io.skep.domain.view.ProcessInstanceFields;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,51 +22,44 @@ record RelatedFilter(String name, Relation relation, Field theirs) {
   /// @param entity of the other item
   /// @param theirs its key that has the value of `ours`
   /// @param base what else holds of it
-  record Relation(Entity entity, String theirs, String ours, Condition base) {
+  record Relation(Entity entity, Field theirs, Field ours, Condition base) {
 
-    Condition.Related to(Entity entity, List<Condition> conditions) {
+    /// Between a process instance and its items of an entity.
+    static Relation ofInstance(Entity entity, Condition base) {
+      return new Relation(
+          entity, entity.processInstanceField(), ProcessInstanceFields.PROCESS_INSTANCE_KEY, base);
+    }
+
+    /// There is such an item of which these hold.
+    Condition.Related with(List<Condition> conditions) {
       var all = new ArrayList<>(conditions);
       if (!base.equals(Condition.ALWAYS)) all.add(base);
-      return new Condition.Related(
-          this.entity,
-          this.entity.field(theirs),
-          entity.field(ours),
-          new Condition.All(List.copyOf(all)));
+      return new Condition.Related(entity, theirs, ours, new Condition.All(List.copyOf(all)));
     }
   }
 
   private static final Relation ELEMENT =
-      new Relation(
-          Entity.ELEMENT_INSTANCE, "processInstanceKey", "processInstanceKey", Condition.ALWAYS);
+      Relation.ofInstance(Entity.ELEMENT_INSTANCE, Condition.ALWAYS);
 
   private static final Relation INCIDENT =
-      new Relation(
-          Entity.INCIDENT,
-          "processInstanceKey",
-          "processInstanceKey",
-          Condition.equal(Entity.INCIDENT, "state", "ACTIVE"));
+      Relation.ofInstance(Entity.INCIDENT, IncidentFields.STATE.equalTo(IncidentState.ACTIVE));
 
   private static final Relation BATCH_ITEM =
-      new Relation(
-          Entity.BATCH_OPERATION_ITEM,
-          "processInstanceKey",
-          "processInstanceKey",
-          Condition.ALWAYS);
+      Relation.ofInstance(Entity.BATCH_OPERATION_ITEM, Condition.ALWAYS);
 
   private static final List<RelatedFilter> OF_PROCESS_INSTANCES =
       List.of(
-          filter("elementId", ELEMENT, "elementId"),
-          filter("elementInstanceState", ELEMENT, "state"),
-          filter("hasElementInstanceIncident", ELEMENT, "hasIncident"),
-          filter("errorMessage", INCIDENT, "errorMessage"),
-          filter("incidentErrorHashCode", INCIDENT, "errorHashCode"),
-          filter("batchOperationKey", BATCH_ITEM, "batchOperationKey"),
+          new RelatedFilter("elementId", ELEMENT, ElementInstanceFields.ELEMENT_ID),
+          new RelatedFilter("elementInstanceState", ELEMENT, ElementInstanceFields.STATE),
+          new RelatedFilter(
+              "hasElementInstanceIncident", ELEMENT, ElementInstanceFields.HAS_INCIDENT),
+          new RelatedFilter("errorMessage", INCIDENT, IncidentFields.ERROR_MESSAGE),
+          new RelatedFilter("incidentErrorHashCode", INCIDENT, IncidentFields.ERROR_HASH_CODE),
+          new RelatedFilter(
+              "batchOperationKey", BATCH_ITEM, BatchOperationItemFields.BATCH_OPERATION_KEY),
           // Its name until 8.8.
-          filter("batchOperationId", BATCH_ITEM, "batchOperationKey"));
-
-  private static RelatedFilter filter(String name, Relation relation, String theirs) {
-    return new RelatedFilter(name, relation, relation.entity.field(theirs));
-  }
+          new RelatedFilter(
+              "batchOperationId", BATCH_ITEM, BatchOperationItemFields.BATCH_OPERATION_KEY));
 
   /// The property of this name, or `null` if there is none.
   static RelatedFilter find(Entity entity, String name) {

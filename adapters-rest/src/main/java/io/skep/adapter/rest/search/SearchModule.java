@@ -26,14 +26,6 @@ public interface SearchModule {
 
   @Binds
   @IntoSet
-  RouteTable.Source tasks(TaskRoutes routes);
-
-  @Binds
-  @IntoSet
-  RouteTable.Source batchReads(BatchReads routes);
-
-  @Binds
-  @IntoSet
   RouteTable.Source batches(BatchRoutes routes);
 
   @Binds
@@ -42,15 +34,11 @@ public interface SearchModule {
 
   @Binds
   @IntoSet
-  RouteTable.Source definitionCounts(DefinitionCounts routes);
+  RouteTable.Source instanceCounts(InstanceCounts routes);
 
   @Binds
   @IntoSet
   RouteTable.Source clusterVariables(ClusterVariableReads reads);
-
-  @Binds
-  @IntoSet
-  RouteTable.Source incidentCounts(IncidentCounts routes);
 
   @Binds
   @IntoSet
@@ -59,10 +47,6 @@ public interface SearchModule {
   @Binds
   @IntoSet
   RouteTable.Source jobCounts(JobCounts routes);
-
-  @Binds
-  @IntoSet
-  RouteTable.Source subscriptionCounts(SubscriptionCounts routes);
 
   @Binds
   @IntoSet

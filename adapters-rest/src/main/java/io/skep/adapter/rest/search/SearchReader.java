@@ -30,20 +30,12 @@ public final class SearchReader {
   /// @param whole whether to give long values whole
   /// @throws Problem if it is no search of this entity
   public static Search read(Entity entity, JsonNode body, boolean whole) {
-    return read(entity, body, Condition.ALWAYS, whole);
-  }
-
-  /// A search among some.
-  ///
-  /// @param among what holds of them
-  public static Search read(Entity entity, JsonNode body, Condition among, boolean whole) {
     if (body == null || body.isNull() || body.isMissingNode())
-      return new Search(entity, among, List.of(), Page.first(Page.DEFAULT_LIMIT), whole);
+      return new Search(entity, Condition.ALWAYS, List.of(), Page.first(Page.DEFAULT_LIMIT), whole);
     checkNames(body, Set.of("filter", "sort", "page"), "");
     Condition filter = new FilterReader(entity).read(body.path("filter"), "filter");
     List<Order> orders = orders(entity.fields(), body.path("sort"));
-    Condition condition = among.equals(Condition.ALWAYS) ? filter : Condition.all(among, filter);
-    return new Search(entity, condition, orders, page(body.path("page"), orders), whole);
+    return new Search(entity, filter, orders, page(body.path("page"), orders), whole);
   }
 
   /// The condition that a filter sets.

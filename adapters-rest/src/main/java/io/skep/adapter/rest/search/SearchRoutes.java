@@ -7,6 +7,7 @@ import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.FieldType;
 import io.skep.domain.search.Search;
+import io.skep.port.in.Queries;
 import jakarta.inject.Inject;
 import java.util.EnumSet;
 import java.util.Set;
@@ -15,10 +16,9 @@ import java.util.concurrent.CompletionStage;
 /// The search and the look at one by its key, the same for all entities.
 final class SearchRoutes implements RouteTable.Source {
 
-  /// Those that are a part of other answers only, or have calls of their own.
+  /// Those that are a part of other answers only.
   private static final Set<Entity> NOT_SEARCHED =
-      EnumSet.of(
-          Entity.FORM, Entity.SEQUENCE_FLOW, Entity.BATCH_OPERATION, Entity.EVENT_SUBSCRIPTION);
+      EnumSet.of(Entity.FORM, Entity.SEQUENCE_FLOW, Entity.EVENT_SUBSCRIPTION);
 
   /// Those that the API has no look at one for.
   private static final Set<Entity> SEARCHED_ONLY =
@@ -30,11 +30,11 @@ final class SearchRoutes implements RouteTable.Source {
           Entity.CLUSTER_VARIABLE,
           Entity.WAIT_STATE);
 
-  private final Lookups lookups;
+  private final Queries queries;
 
   @Inject
-  SearchRoutes(Lookups lookups) {
-    this.lookups = lookups;
+  SearchRoutes(Queries queries) {
+    this.queries = queries;
   }
 
   @Override
@@ -54,20 +54,16 @@ final class SearchRoutes implements RouteTable.Source {
 
   private CompletionStage<Response> search(Entity entity, Request request) {
     Search search = SearchReader.read(entity, ReadCall.body(request), ReadCall.wantsWhole(request));
-    return lookups
-        .of(request)
-        .search(search)
-        .thenApply(hits -> Response.json(PageWriter.page(search, hits)));
+    return queries
+        .search(request.tenants(), search)
+        .thenApply(hits -> PageWriter.response(search, hits));
   }
 
   private CompletionStage<Response> get(Entity entity, Request request) {
     boolean isNumber = entity.key().type() == FieldType.KEY;
     Object key = isNumber ? (Object) request.key("key") : request.parameter("key");
-    String path = entity.path();
-    String what = path.substring(0, path.length() - 1).replace('-', ' ');
-    return lookups
-        .of(request)
-        .one(entity, what, key)
+    return queries
+        .one(request.tenants(), entity, key)
         .thenApply(hit -> Response.json(PageWriter.item(entity, hit)));
   }
 }

@@ -2,7 +2,6 @@ package io.skep.adapter.rest.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.rest.http.IsoTime;
-import io.skep.adapter.rest.http.Problem;
 import io.skep.domain.search.Field;
 import io.skep.domain.search.FieldType;
 import java.time.DateTimeException;
@@ -56,7 +55,7 @@ final class ValueReader {
     throw Unreadable.property(at, "a whole number", value);
   }
 
-  private static Long date(JsonNode value, String at) {
+  static Long date(JsonNode value, String at) {
     String expected = "a time such as 2026-12-20T11:12:13.456Z";
     try {
       return IsoTime.parse(text(value, expected, at));

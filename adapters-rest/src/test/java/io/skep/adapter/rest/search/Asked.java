@@ -9,15 +9,11 @@ import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.ResponseStream;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.search.Entity;
-import io.skep.domain.search.Hit;
-import io.skep.domain.search.Hits;
-import io.skep.domain.search.Search;
-import io.skep.domain.search.Tally;
+import io.skep.gateway.query.QueryFixture;
 import io.skep.port.in.Caller;
-import io.skep.port.in.Reading;
 import io.skep.port.in.TenantScope;
-import io.skep.port.out.MemoryHistory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -25,34 +21,38 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 
-/// Asks calls of the API without HTTP, over a history in memory.
+/// Asks calls of the API without HTTP, over three partitions with a history in memory.
 final class Asked {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  final MemoryHistory history = new MemoryHistory();
+  /// Keys from here on are of the second of the three partitions.
+  static final long K = Routing.key(2, 0);
+
+  final QueryFixture cluster = new QueryFixture();
   final RouteTable table = new RouteTable();
-  final Lookups lookups = new Lookups(new OfMemory(history));
   final List<RecordedBatches.Begun> batches = new ArrayList<>();
   private TenantScope tenants = TenantScope.OFF;
 
   Asked() {
+    var recorded = new RecordedBatches(batches);
+    var start = new BatchStart(cluster.selection, recorded);
     for (RouteTable.Source source :
         List.of(
-            new SearchRoutes(lookups),
-            new DefinitionRoutes(lookups),
-            new InstanceParts(lookups),
-            new TaskRoutes(lookups),
-            new BatchRoutes(lookups, new RecordedBatches(batches)),
-            new DeletionRoutes(lookups, new RecordedBatches(batches)),
-            new ElementCounts(lookups),
-            new DefinitionCounts(lookups),
-            new IncidentCounts(lookups),
-            new JobCounts(lookups),
-            new SubscriptionCounts(lookups),
-            new UsageCounts(lookups))) source.addTo(table);
+            new SearchRoutes(cluster.queries),
+            new DefinitionRoutes(cluster.queries),
+            new InstanceParts(cluster.queries, cluster.trees),
+            new BatchRoutes(cluster.selection, recorded, start),
+            new DeletionRoutes(cluster.selection, start),
+            new ElementCounts(cluster.instances),
+            new InstanceCounts(cluster.instances),
+            new JobCounts(cluster.jobs),
+            new UsageCounts(cluster.usage))) source.addTo(table);
+  }
+
+  /// A key of which those with the next two numbers are on the other partitions.
+  static long spread(long number) {
+    return Routing.key(1 + (int) (number % QueryFixture.PARTITIONS), number);
   }
 
   /// From now on as somebody who may use these tenants.
@@ -61,13 +61,9 @@ final class Asked {
     return this;
   }
 
-  /// Adds an item under its key.
+  /// Adds an item under its key, on the partition of that.
   Asked with(Entity entity, long id, Object... namesAndValues) {
-    var values = new HashMap<String, Object>();
-    if (entity.key().type().has(id)) values.put(entity.key().name(), id);
-    for (int i = 0; i < namesAndValues.length; i += 2)
-      values.put((String) namesAndValues[i], namesAndValues[i + 1]);
-    history.put(1, entity, id, values);
+    cluster.with(entity, id, namesAndValues);
     return this;
   }
 
@@ -153,23 +149,5 @@ final class Asked {
 
     @Override
     public void onStop(Runnable action) {}
-  }
-
-  private record OfMemory(MemoryHistory history) implements Reading {
-    @Override
-    public CompletionStage<Hits> search(Search search, long patienceMs) {
-      return history.search(1, 0, search);
-    }
-
-    @Override
-    public CompletionStage<Optional<Hit>> get(Entity entity, Object key, long patienceMs) {
-      return search(Search.one(entity, key), patienceMs)
-          .thenApply(hits -> hits.hits().stream().findFirst());
-    }
-
-    @Override
-    public CompletionStage<List<Tally.Group>> count(Tally tally, long patienceMs) {
-      return history.count(1, 0, tally);
-    }
   }
 }

@@ -1,5 +1,6 @@
 package io.skep.adapter.rest.search;
 
+import static io.skep.adapter.rest.search.Asked.spread;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -18,11 +19,11 @@ class CountsTest {
   private final Asked api = new Asked();
 
   private void giveJobs() {
-    api.with(Entity.JOB, 1, job("pay", "CREATED", 1_000, "", "worker", ""))
-        .with(Entity.JOB, 2, job("pay", "COMPLETED", 2_000, "ada", "endTime", 3_000L))
-        .with(Entity.JOB, 3, job("pay", "FAILED", 3_000, "bob", "errorMessage", "no money"))
-        .with(Entity.JOB, 4, job("ship", "COMPLETED", 4_000, "ada", "endTime", LATER))
-        .with(Entity.JOB, 5, job("ship", "CREATED", LATER, "", "worker", ""));
+    api.with(Entity.JOB, spread(1), job("pay", "CREATED", 1_000, "", "worker", ""))
+        .with(Entity.JOB, spread(2), job("pay", "COMPLETED", 2_000, "ada", "endTime", 3_000L))
+        .with(Entity.JOB, spread(3), job("pay", "FAILED", 3_000, "bob", "errorMessage", "no money"))
+        .with(Entity.JOB, spread(4), job("ship", "COMPLETED", 4_000, "ada", "endTime", LATER))
+        .with(Entity.JOB, spread(5), job("ship", "CREATED", LATER, "", "worker", ""));
   }
 
   private static Object[] job(
@@ -116,7 +117,7 @@ class CountsTest {
     for (long key = 1; key <= 4; key++) {
       api.with(
           Entity.MESSAGE_SUBSCRIPTION,
-          key,
+          spread(key / 2) + 10 * key,
           "processDefinitionId",
           "order",
           "processDefinitionKey",
@@ -124,7 +125,7 @@ class CountsTest {
           "tenantId",
           "<default>",
           "processInstanceKey",
-          key / 2,
+          spread(key / 2),
           "messageSubscriptionState",
           key == 4 ? "CORRELATED" : "CREATED");
     }
@@ -141,19 +142,35 @@ class CountsTest {
   @Test
   void shouldCountUsageByTenant() {
     // given
-    api.with(Entity.PROCESS_INSTANCE, 1, "startDate", 1_000L, "tenantId", "blue")
-        .with(Entity.PROCESS_INSTANCE, 2, "startDate", 1_000L, "tenantId", "red")
+    api.with(Entity.PROCESS_INSTANCE, spread(1), "startDate", 1_000L, "tenantId", "blue")
+        .with(Entity.PROCESS_INSTANCE, spread(2), "startDate", 1_000L, "tenantId", "red")
         .with(
             Entity.PROCESS_INSTANCE,
-            3,
+            spread(3),
             "startDate",
             1_000L,
             "tenantId",
             "red",
             "parentProcessInstanceKey",
             2L)
-        .with(Entity.USER_TASK, 4, "creationDate", 1_000L, "tenantId", "red", "assignee", "ada")
-        .with(Entity.USER_TASK, 5, "creationDate", 1_000L, "tenantId", "blue", "assignee", "ada");
+        .with(
+            Entity.USER_TASK,
+            spread(4),
+            "creationDate",
+            1_000L,
+            "tenantId",
+            "red",
+            "assignee",
+            "ada")
+        .with(
+            Entity.USER_TASK,
+            spread(5),
+            "creationDate",
+            1_000L,
+            "tenantId",
+            "blue",
+            "assignee",
+            "ada");
     String usage =
         "GET /v2/system/usage-metrics?startTime=1970-01-01T00:00:00Z&endTime=1970-01-02T00:00:00Z";
 

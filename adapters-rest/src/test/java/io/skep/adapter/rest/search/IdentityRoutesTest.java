@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.http.TestClient;
+import io.skep.domain.engine.element.Listener;
 import io.skep.domain.search.Entity;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
@@ -25,7 +26,7 @@ class IdentityRoutesTest {
 
   private String ask(String call, String body) {
     var table = new RouteTable();
-    new IdentityRoutes(api.lookups, new Known()).addTo(table);
+    new IdentityRoutes(api.cluster.queries, new Known()).addTo(table);
     return TestClient.send(table, call, body.replace('\'', '"')).answer();
   }
 

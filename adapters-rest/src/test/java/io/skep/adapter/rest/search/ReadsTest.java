@@ -1,5 +1,7 @@
 package io.skep.adapter.rest.search;
 
+import static io.skep.adapter.rest.search.Asked.K;
+import static io.skep.adapter.rest.search.Asked.spread;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -23,29 +25,35 @@ class ReadsTest {
 
   private final Asked api = new Asked();
 
+  /// Keys are given by what they are more than [Asked#K].
   private static String texts(JsonNode items, String field) {
     return items
         .valueStream()
-        .map(each -> each.path(field).asText())
+        .map(each -> each.path(field))
+        .map(value -> field.endsWith("Key") ? "" + (value.asLong() - K) : value.asText())
         .collect(Collectors.joining(","));
   }
 
   @Test
   void shouldGiveOneByItsKey() {
     // given
-    api.with(Entity.VARIABLE, 7, "name", "a", "value", "x".repeat(10_000));
+    api.with(Entity.VARIABLE, K + 7, "name", "a", "value", "x".repeat(10_000));
 
     // then
-    assertEquals(10_000, api.json("GET /v2/variables/7").get("value").textValue().length());
-    var problem = assertThrows(Problem.class, () -> api.json("GET /v2/variables/8"));
+    assertEquals(
+        10_000,
+        api.json("GET /v2/variables/%d".formatted(K + 7)).get("value").textValue().length());
+    var problem =
+        assertThrows(Problem.class, () -> api.json("GET /v2/variables/%d".formatted(K + 8)));
     assertEquals(404, problem.status());
-    assertEquals("Expected a variable with key '8', but there is none", problem.detail());
+    assertEquals(
+        "Expected a variable with key '%d', but there is none".formatted(K + 8), problem.detail());
   }
 
   @Test
   void shouldCutLongValuesUnlessToldOtherwise() {
     // given
-    api.with(Entity.VARIABLE, 7, "name", "a", "value", "x".repeat(10_000), "isTruncated", true);
+    api.with(Entity.VARIABLE, K + 7, "name", "a", "value", "x".repeat(10_000), "isTruncated", true);
 
     // then
     JsonNode cut = api.json("POST /v2/variables/search").at("/items/0");
@@ -102,68 +110,76 @@ class ReadsTest {
     // given
     api.with(Entity.PROCESS_DEFINITION, 1, "startFormId", "f", "tenantId", "t")
         .with(Entity.PROCESS_DEFINITION, 2)
-        .with(Entity.USER_TASK, 3, "formKey", 5L)
+        .with(Entity.USER_TASK, K + 3, "formKey", 5L)
         .with(Entity.FORM, 5, "formId", "f", "version", 1L, "schema", "{}")
         .with(Entity.FORM, 6, "formId", "f", "tenantId", "t", "isLatestVersion", true);
 
     // then
     assertEquals("6", api.json("GET /v2/process-definitions/1/form").get("formKey").textValue());
-    assertEquals("{}", api.json("GET /v2/user-tasks/3/form").get("schema").textValue());
+    assertEquals(
+        "{}", api.json("GET /v2/user-tasks/%d/form".formatted(K + 3)).get("schema").textValue());
     assertEquals(204, api.response("GET /v2/process-definitions/2/form", "").status());
   }
 
   @Test
   void shouldFindIncidentsOfCalledInstances() {
     // given
-    api.with(INSTANCE, 1)
-        .with(INSTANCE, 2, "parentProcessInstanceKey", 1L)
-        .with(INSTANCE, 3, "parentProcessInstanceKey", 2L, "parentElementInstanceKey", 22L)
-        .with(INSTANCE, 4)
-        .with(ELEMENT, 21, "elementInstanceScopeKey", 2L)
-        .with(ELEMENT, 22, "elementInstanceScopeKey", 21L)
-        .with(INCIDENT, 11, "processInstanceKey", 1L)
-        .with(INCIDENT, 13, "processInstanceKey", 3L, "errorType", "CONDITION_ERROR")
-        .with(INCIDENT, 14, "processInstanceKey", 4L);
+    api.with(INSTANCE, K + 1)
+        .with(INSTANCE, K + 2, "parentProcessInstanceKey", K + 1)
+        .with(
+            INSTANCE, K + 3, "parentProcessInstanceKey", K + 2, "parentElementInstanceKey", K + 22)
+        .with(INSTANCE, K + 4)
+        .with(ELEMENT, K + 21, "elementInstanceScopeKey", K + 2)
+        .with(ELEMENT, K + 22, "elementInstanceScopeKey", K + 21)
+        .with(INCIDENT, K + 11, "processInstanceKey", K + 1)
+        .with(INCIDENT, K + 13, "processInstanceKey", K + 3, "errorType", "CONDITION_ERROR")
+        .with(INCIDENT, K + 14, "processInstanceKey", K + 4);
 
     // then
     String path = "POST /v2/process-instances/%d/incidents/search";
-    assertEquals("11,13", texts(api.json(path.formatted(1)).get("items"), "incidentKey"));
+    assertEquals("11,13", texts(api.json(path.formatted(K + 1)).get("items"), "incidentKey"));
     assertEquals(
         "13",
         texts(
-            api.json(path.formatted(1), "{'filter':{'errorType':'CONDITION_ERROR'}}").get("items"),
+            api.json(path.formatted(K + 1), "{'filter':{'errorType':'CONDITION_ERROR'}}")
+                .get("items"),
             "incidentKey"));
     assertEquals(
         "13",
         texts(
-            api.json("POST /v2/element-instances/21/incidents/search").get("items"),
+            api.json("POST /v2/element-instances/%d/incidents/search".formatted(K + 21))
+                .get("items"),
             "incidentKey"));
   }
 
   @Test
   void shouldNameTheCallersFromTheOutermostOn() {
     // given
-    api.with(INSTANCE, 1, "processDefinitionKey", 9L, "processDefinitionName", "Outer")
-        .with(INSTANCE, 2, "processDefinitionKey", 9L, "parentProcessInstanceKey", 1L);
+    api.with(INSTANCE, K + 1, "processDefinitionKey", 9L, "processDefinitionName", "Outer")
+        .with(INSTANCE, K + 2, "processDefinitionKey", 9L, "parentProcessInstanceKey", K + 1);
 
     // then
     assertEquals(
-        "1,2", texts(api.json("GET /v2/process-instances/2/call-hierarchy"), "processInstanceKey"));
+        "1,2",
+        texts(
+            api.json("GET /v2/process-instances/%d/call-hierarchy".formatted(K + 2)),
+            "processInstanceKey"));
   }
 
   @Test
   void shouldCountWhatBecameOfElements() {
     // given
-    api.with(INSTANCE, 1, "state", "ACTIVE")
-        .with(INSTANCE, 2, "state", "COMPLETED")
-        .with(ELEMENT, 11, element(1, "ACTIVE", false))
-        .with(ELEMENT, 12, element(1, "ACTIVE", true))
-        .with(ELEMENT, 13, element(1, "TERMINATED", false))
-        .with(ELEMENT, 14, element(2, "COMPLETED", false));
+    api.with(INSTANCE, K + 1, "state", "ACTIVE")
+        .with(INSTANCE, K + 2, "state", "COMPLETED")
+        .with(ELEMENT, K + 11, element(1, "ACTIVE", false))
+        .with(ELEMENT, K + 12, element(1, "ACTIVE", true))
+        .with(ELEMENT, K + 13, element(1, "TERMINATED", false))
+        .with(ELEMENT, K + 14, element(2, "COMPLETED", false));
 
     // then
     JsonNode ofInstance =
-        api.json("GET /v2/process-instances/1/statistics/element-instances").at("/items/0");
+        api.json("GET /v2/process-instances/%d/statistics/element-instances".formatted(K + 1))
+            .at("/items/0");
     assertEquals(
         "{\"elementId\":\"pay\",\"active\":1,\"canceled\":1,\"incidents\":1,\"completed\":0}",
         ofInstance.toString());
@@ -181,7 +197,7 @@ class ReadsTest {
       "elementId",
       "pay",
       "processInstanceKey",
-      instance,
+      K + instance,
       "processDefinitionKey",
       9L,
       "state",
@@ -197,7 +213,7 @@ class ReadsTest {
     for (long key = 1; key <= 4; key++) {
       api.with(
           INSTANCE,
-          key,
+          spread(key),
           "state",
           "ACTIVE",
           "processDefinitionId",
@@ -237,21 +253,23 @@ class ReadsTest {
   @Test
   void shouldCountInstancesByTheirError() {
     // given
-    api.with(Entity.PROCESS_DEFINITION, 9, "processDefinitionId", "order");
+    api.with(Entity.PROCESS_DEFINITION, 9, "name", "Order");
     for (long key = 1; key <= 3; key++) {
       api.with(
           INCIDENT,
-          key,
+          spread(Math.min(key, 2)) + 10 * key,
           "state",
           "ACTIVE",
           "errorMessage",
           "no money",
+          "processDefinitionId",
+          "order",
           "errorHashCode",
           5L,
           "processDefinitionKey",
           9L,
           "processInstanceKey",
-          Math.min(key, 2));
+          spread(Math.min(key, 2)));
     }
     String path = "POST /v2/incidents/statistics/process-instances-by-";
 
@@ -262,20 +280,22 @@ class ReadsTest {
     JsonNode ofDefinition =
         api.json(path + "definition", "{'filter':{'errorHashCode':5}}").at("/items/0");
     assertEquals("order", ofDefinition.get("processDefinitionId").textValue());
+    assertEquals("Order", ofDefinition.get("processDefinitionName").textValue());
     assertEquals(2, ofDefinition.get("activeInstancesWithErrorCount").intValue());
   }
 
   @Test
   void shouldGiveATaskWhatItSees() {
     // given
-    api.with(Entity.USER_TASK, 5, "elementInstanceKey", 3L, "processInstanceKey", 1L)
-        .with(ELEMENT, 3, "elementInstanceScopeKey", 2L)
-        .with(ELEMENT, 2, "elementInstanceScopeKey", 1L);
+    api.with(Entity.USER_TASK, K + 5, "elementInstanceKey", K + 3, "processInstanceKey", K + 1)
+        .with(ELEMENT, K + 3, "elementInstanceScopeKey", K + 2)
+        .with(ELEMENT, K + 2, "elementInstanceScopeKey", K + 1);
     for (long scope : List.of(1L, 2L, 3L, 4L))
-      api.with(Entity.VARIABLE, 10 + scope, "scopeKey", scope, "name", scope == 1 ? "b" : "a");
+      api.with(
+          Entity.VARIABLE, K + 10 + scope, "scopeKey", K + scope, "name", scope == 1 ? "b" : "a");
 
     // then
-    String path = "POST /v2/user-tasks/5/";
+    String path = "POST /v2/user-tasks/%d/".formatted(K + 5);
     assertEquals(
         "11,12,13", texts(api.json(path + "variables/search").get("items"), "variableKey"));
     assertEquals(
@@ -285,5 +305,30 @@ class ReadsTest {
         texts(
             api.json(path + "effective-variables/search", "{'filter':{'name':'a'}}").get("items"),
             "variableKey"));
+  }
+
+  @Test
+  void shouldNotFindAHiddenVariableByItsValue() {
+    // given
+    api.with(Entity.USER_TASK, K + 5, "elementInstanceKey", K + 3, "processInstanceKey", K + 1)
+        .with(Entity.VARIABLE, K + 11, "scopeKey", K + 1, "name", "a", "value", "1")
+        .with(Entity.VARIABLE, K + 13, "scopeKey", K + 3, "name", "a", "value", "2");
+    String call = "POST /v2/user-tasks/%d/effective-variables/search".formatted(K + 5);
+
+    // then
+    assertEquals("", texts(api.json(call, "{'filter':{'value':'1'}}").get("items"), "variableKey"));
+  }
+
+  @Test
+  void shouldSayThatAPageHasEndedEarlyByItsSize() {
+    // given
+    String large = "x".repeat(9 << 20);
+    for (int i = 1; i <= 5; i++) api.with(Entity.VARIABLE, K + i, "name", "a", "value", large);
+    String search = "POST /v2/variables/search";
+
+    // then
+    assertEquals(
+        "true", api.response(search + "?truncateValues=false", "").headers().get("skep-page-cut"));
+    assertFalse(api.response(search, "").headers().containsKey("skep-page-cut"));
   }
 }

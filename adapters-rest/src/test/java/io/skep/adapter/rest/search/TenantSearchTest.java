@@ -16,8 +16,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TenantSearchTest {
-  private static final long OURS = 1;
-  private static final long THEIRS = 2;
+  private static final long OURS = Asked.spread(1);
+  private static final long THEIRS = Asked.spread(2);
 
   private final Asked asked = new Asked();
 

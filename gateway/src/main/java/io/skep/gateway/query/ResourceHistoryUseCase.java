@@ -1,4 +1,4 @@
-package io.skep.gateway;
+package io.skep.gateway.query;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -7,17 +7,16 @@ import io.skep.domain.engine.batch.BatchItem;
 import io.skep.domain.engine.batch.BatchType;
 import io.skep.domain.engine.batch.BatchWork;
 import io.skep.domain.search.Condition;
-import io.skep.domain.search.Cursor;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Hit;
-import io.skep.domain.search.Hits;
-import io.skep.domain.search.Operator;
 import io.skep.domain.search.Page;
-import io.skep.domain.search.Search;
+import io.skep.domain.view.DecisionInstanceFields;
+import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.port.in.Batches;
-import io.skep.port.in.Reading;
+import io.skep.port.in.Queries;
 import io.skep.port.in.ReadingException;
 import io.skep.port.in.ResourceHistory;
+import io.skep.port.in.TenantScope;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -29,14 +28,13 @@ import java.util.concurrent.CompletionStage;
 final class ResourceHistoryUseCase implements ResourceHistory {
   private static final Entity INSTANCE = Entity.PROCESS_INSTANCE;
   private static final Entity DECISION = Entity.DECISION_INSTANCE;
-  private static final long CONFIGURED_TIMEOUT = Long.MAX_VALUE;
 
-  private final Reading reading;
+  private final Queries queries;
   private final Batches batches;
 
   @Inject
-  ResourceHistoryUseCase(Reading reading, Batches batches) {
-    this.reading = reading;
+  ResourceHistoryUseCase(Queries queries, Batches batches) {
+    this.queries = queries;
     this.batches = batches;
   }
 
@@ -45,18 +43,18 @@ final class ResourceHistoryUseCase implements ResourceHistory {
       long resourceKey, long operationReference, List<String> tenantIds, String username) {
     Condition ended =
         Condition.all(
-            Condition.equal(INSTANCE, "processDefinitionKey", resourceKey),
-            Condition.compare(INSTANCE.field("state"), Operator.IN, "COMPLETED", "TERMINATED"));
-    Condition evaluated = Condition.equal(DECISION, "decisionRequirementsKey", resourceKey);
+            ProcessInstanceFields.PROCESS_DEFINITION_KEY.equalTo(resourceKey),
+            ProcessInstanceFields.STATE.in(Instances.ENDED_STATES));
+    Condition evaluated = DecisionInstanceFields.DECISION_REQUIREMENTS_KEY.equalTo(resourceKey);
     var caller = new Caller(operationReference, tenantIds, username);
     return new Sweep(INSTANCE, ended, BatchType.DELETE_PROCESS_INSTANCE, caller)
-        .page(null)
+        .run()
         .thenCompose(
             begun ->
                 begun.isPresent()
                     ? completedFuture(begun)
                     : new Sweep(DECISION, evaluated, BatchType.DELETE_DECISION_INSTANCE, caller)
-                        .page(null))
+                        .run())
         .exceptionally(failure -> failed(resourceKey, failure));
   }
 
@@ -90,24 +88,18 @@ final class ResourceHistoryUseCase implements ResourceHistory {
       this.caller = caller;
     }
 
-    CompletionStage<Optional<Deletion>> page(Cursor after) {
-      var page = new Page(Page.MAX_LIMIT, 0, after, null);
-      return reading
-          .search(new Search(entity, condition, List.of(), page, false), CONFIGURED_TIMEOUT)
-          .thenCompose(this::take);
+    CompletionStage<Optional<Deletion>> run() {
+      var scope = new TenantScope(!caller.tenantIds.isEmpty(), caller.tenantIds);
+      return Scan.of(queries, scope, entity, condition)
+          .forEachPage(this::take)
+          .thenCompose(_ -> begin())
+          .thenApply(_ -> Optional.ofNullable(first));
     }
 
-    private CompletionStage<Optional<Deletion>> take(Hits found) {
-      List<Hit> hits = found.hits();
-      for (Hit hit : hits) {
-        Object instance = hit.value(entity.field("processInstanceKey"));
-        items.add(new BatchItem(hit.id(), instance == null ? hit.id() : (long) instance));
-      }
-      if (hits.isEmpty() || (hits.size() < Page.MAX_LIMIT && !found.isCut()))
-        return begin().thenApply(_ -> Optional.ofNullable(first));
-      Cursor last = Cursor.of(hits.getLast(), List.of());
+    private CompletionStage<Void> take(List<Hit> hits) {
+      for (Hit hit : hits) items.add(BatchSelectionUseCase.item(entity, hit));
       boolean hasRoom = items.size() + Page.MAX_LIMIT <= Batches.MAX_ITEMS;
-      return hasRoom ? page(last) : begin().thenCompose(_ -> page(last));
+      return hasRoom ? completedFuture(null) : begin();
     }
 
     private CompletionStage<Void> begin() {

@@ -1,13 +1,14 @@
-package io.skep.gateway;
+package io.skep.gateway.query;
 
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer.HistoryRead;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.store.CorruptStateException;
-import io.skep.domain.search.Entity;
-import io.skep.domain.search.Hit;
+import io.skep.domain.search.Condition;
+import io.skep.domain.search.Field;
 import io.skep.domain.search.HitOrder;
 import io.skep.domain.search.Hits;
+import io.skep.domain.search.Operator;
 import io.skep.domain.search.PageMerge;
 import io.skep.domain.search.PartitionChoice;
 import io.skep.domain.search.Query;
@@ -16,9 +17,9 @@ import io.skep.domain.search.ReadingCommand.QueryHistory;
 import io.skep.domain.search.ResultForm;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
+import io.skep.gateway.TopologyWatch;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.GatewaySettings;
-import io.skep.port.in.Reading;
 import io.skep.port.in.ReadingException;
 import io.skep.port.out.Clock;
 import io.skep.port.out.Membership;
@@ -30,13 +31,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
+/// Asks the partitions that can have what a query is for, and makes one answer of theirs. It knows
+/// nothing of tenants.
 @Singleton
-final class ReadingUseCase implements Reading {
+final class PartitionQueries {
   /// A page of more texts than this ends early.
   private static final int MAX_PAGE_CHARS = 32 * 1024 * 1024;
 
@@ -47,7 +49,7 @@ final class ReadingUseCase implements Reading {
   private final GatewaySettings settings;
 
   @Inject
-  ReadingUseCase(
+  PartitionQueries(
       CommandGateway gateway,
       Membership membership,
       TopologyWatch watch,
@@ -60,9 +62,8 @@ final class ReadingUseCase implements Reading {
     this.settings = settings;
   }
 
-  @Override
-  public CompletionStage<Hits> search(Search search, long patienceMs) {
-    var patience = new Patience(patienceMs);
+  CompletionStage<Hits> search(Search search) {
+    var patience = new Patience();
     return partitions(search, patience)
         .thenCompose(
             partitions -> merge(new PageMerge(search, partitions, MAX_PAGE_CHARS), patience));
@@ -86,15 +87,28 @@ final class ReadingUseCase implements Reading {
             });
   }
 
-  @Override
-  public CompletionStage<Optional<Hit>> get(Entity entity, Object key, long patienceMs) {
-    return search(Search.one(entity, key), patienceMs)
-        .thenApply(hits -> hits.hits().stream().findFirst());
+  /// See [io.skep.port.in.Queries#count].
+  CompletionStage<List<Tally.Group>> count(Tally tally) {
+    Field distinct = tally.distinct();
+    if (distinct == null) return added(tally);
+    Condition withValue =
+        Condition.all(tally.condition(), Condition.compare(distinct, Operator.EXISTS, true));
+    // All of one process instance is in one place, so no key is counted twice.
+    if (distinct.equals(tally.entity().processInstanceField())) return added(tally.with(withValue));
+    // Any other value may be on several partitions, and both in their files and in PostgreSQL.
+    var by = new ArrayList<>(tally.by());
+    by.add(distinct);
+    return added(new Tally(tally.entity(), withValue, by, null))
+        .thenApply(groups -> sum(List.of(groups.stream().map(PartitionQueries::once).toList())));
   }
 
-  @Override
-  public CompletionStage<List<Tally.Group>> count(Tally tally, long patienceMs) {
-    var patience = new Patience(patienceMs);
+  /// A group by one more field, as one value of the group without that field.
+  private static Tally.Group once(Tally.Group group) {
+    return new Tally.Group(group.values().subList(0, group.values().size() - 1), 1);
+  }
+
+  private CompletionStage<List<Tally.Group>> added(Tally tally) {
+    var patience = new Patience();
     return partitions(tally, patience)
         .thenCompose(
             partitions -> {
@@ -103,7 +117,7 @@ final class ReadingUseCase implements Reading {
                 answers.add(ask(partition, tally, patience, ResultForm::readGroups));
               return all(answers);
             })
-        .thenApply(ReadingUseCase::sum);
+        .thenApply(PartitionQueries::sum);
   }
 
   private static List<Tally.Group> sum(List<List<Tally.Group>> ofPartitions) {
@@ -209,11 +223,7 @@ final class ReadingUseCase implements Reading {
   /// How long somebody still waits.
   private final class Patience {
     private final long startNanos = clock.nanoTime();
-    private final long ms;
-
-    private Patience(long ms) {
-      this.ms = Math.min(ms, settings.requestTimeout().toMillis());
-    }
+    private final long ms = settings.requestTimeout().toMillis();
 
     private long leftMs() {
       return ms - (clock.nanoTime() - startNanos) / 1_000_000;

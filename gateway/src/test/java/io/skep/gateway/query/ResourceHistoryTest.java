@@ -1,7 +1,6 @@
-package io.skep.gateway;
+package io.skep.gateway.query;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,17 +11,11 @@ import io.skep.domain.engine.batch.BatchStatus;
 import io.skep.domain.engine.batch.BatchType;
 import io.skep.domain.engine.batch.BatchWork;
 import io.skep.domain.search.Entity;
-import io.skep.domain.search.Hit;
-import io.skep.domain.search.Hits;
-import io.skep.domain.search.Search;
-import io.skep.domain.search.Tally;
 import io.skep.port.in.Batches;
-import io.skep.port.in.Reading;
 import io.skep.port.in.ReadingException;
 import io.skep.port.in.ResourceHistory.Deletion;
 import io.skep.port.out.Reply;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -36,8 +29,10 @@ class ResourceHistoryTest {
   private Reply failure;
 
   private Optional<Deletion> delete() {
-    var cluster = new Cluster();
-    return new ResourceHistoryUseCase(cluster, cluster)
+    var cluster = new QueryFixture();
+    cluster.withMany(kept, count);
+    cluster.refusal = failure;
+    return new ResourceHistoryUseCase(cluster.queries, new Begun())
         .delete(7, 0, List.of(), null)
         .toCompletableFuture()
         .join();
@@ -76,20 +71,8 @@ class ResourceHistoryTest {
     assertFalse(((Reply.Refused) reply).reason().isCertainlyNotRun());
   }
 
-  /// Has items with keys from 1, and gives batches keys from 1.
-  private final class Cluster implements Reading, Batches {
-    @Override
-    public CompletionStage<Hits> search(Search search, long patienceMs) {
-      if (failure != null) return failedFuture(new ReadingException("failed", failure));
-      if (search.entity() != kept) return completedFuture(Hits.NONE);
-      long after = search.page().after() == null ? 0 : search.page().after().id();
-      List<Object> values = Arrays.asList(new Object[kept.fields().size()]);
-      var hits = new ArrayList<Hit>();
-      for (long key = after + 1; key <= count && hits.size() < search.page().limit(); key++)
-        hits.add(new Hit(key, values));
-      return completedFuture(new Hits(hits, count, false));
-    }
-
+  /// Gives batches keys from 1.
+  private final class Begun implements Batches {
     @Override
     public CompletionStage<Long> create(
         BatchWork work, List<BatchItem> items, List<String> tenantIds, String username) {
@@ -100,16 +83,6 @@ class ResourceHistoryTest {
     @Override
     public CompletionStage<Void> change(
         long batchKey, BatchStatus status, List<String> tenantIds, String username) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public CompletionStage<Optional<Hit>> get(Entity entity, Object key, long patienceMs) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public CompletionStage<List<Tally.Group>> count(Tally tally, long patienceMs) {
       throw new UnsupportedOperationException();
     }
   }

@@ -1,4 +1,4 @@
-package io.skep.gateway;
+package io.skep.gateway.query;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -20,8 +20,10 @@ import io.skep.domain.search.ReadingCommand.QueryHistory;
 import io.skep.domain.search.ResultForm;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
+import io.skep.domain.view.JobFields;
+import io.skep.gateway.CommandGatewayFixture;
+import io.skep.gateway.TopologyWatch;
 import io.skep.port.in.GatewaySettings;
-import io.skep.port.in.Reading;
 import io.skep.port.in.ReadingException;
 import io.skep.port.out.FakeBrokers;
 import io.skep.port.out.FakeMembership;
@@ -33,7 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
-class ReadingTest {
+class PartitionQueriesTest {
   private static final Entity JOB = Entity.JOB;
   private static final Search ALL =
       new Search(JOB, Condition.ALWAYS, List.of(), Page.first(10), false);
@@ -50,8 +52,8 @@ class ReadingTest {
     return Routing.key(partition, counter);
   }
 
-  private Reading reading(FakeMembership membership) {
-    return new ReadingUseCase(
+  private PartitionQueries queries(FakeMembership membership) {
+    return new PartitionQueries(
         fixture.gateway(membership),
         membership,
         new TopologyWatch(membership, fixture.time),
@@ -78,10 +80,10 @@ class ReadingTest {
   @Test
   void shouldFindWhatIsOnAnyPartition() {
     // given
-    Reading reading = reading(FakeMembership.withLeaders(3, 3));
+    PartitionQueries queries = queries(FakeMembership.withLeaders(3, 3));
 
     // when
-    var found = reading.search(ALL, 1_000).toCompletableFuture();
+    var found = queries.search(ALL).toCompletableFuture();
     List.copyOf(brokers.sent).forEach(this::answer);
 
     // then
@@ -95,32 +97,33 @@ class ReadingTest {
   @Test
   void shouldAskTheKeysPartitionOnly() {
     // given
-    Reading reading = reading(FakeMembership.withLeaders(3, 3));
+    PartitionQueries queries = queries(FakeMembership.withLeaders(3, 3));
 
     // when
-    var found = reading.get(JOB, job(2, 3), 1_000).toCompletableFuture();
+    var found = queries.search(Search.one(JOB, job(2, 3))).toCompletableFuture();
     brokers.sent.forEach(this::answer);
 
     // then
     assertEquals(List.of(2), brokers.partitions());
-    assertEquals("pay", found.join().orElseThrow().value(JOB.field("type")));
+    assertEquals("pay", JobFields.TYPE.of(found.join().hits().getFirst()));
   }
 
   @Test
   void shouldFindNothingUnderKeysOfNoPartition() {
-    Reading reading = reading(FakeMembership.withLeaders(3, 3));
+    PartitionQueries queries = queries(FakeMembership.withLeaders(3, 3));
     for (long key : new long[] {0, 7, -1, job(4, 1)})
-      assertTrue(reading.get(JOB, key, 1_000).toCompletableFuture().join().isEmpty());
+      assertTrue(
+          queries.search(Search.one(JOB, key)).toCompletableFuture().join().hits().isEmpty());
     assertEquals(List.of(), brokers.sent);
   }
 
   @Test
   void shouldAskOnePartitionForWhatAllHave() {
     // given
-    Reading reading = reading(FakeMembership.withLeaders(3, 3));
+    PartitionQueries queries = queries(FakeMembership.withLeaders(3, 3));
 
     // when
-    var unused = reading.get(Entity.PROCESS_DEFINITION, job(1, 9), 1_000);
+    var _ = queries.search(Search.one(Entity.PROCESS_DEFINITION, job(1, 9)));
 
     // then
     assertEquals(List.of(1), brokers.partitions());
@@ -129,11 +132,11 @@ class ReadingTest {
   @Test
   void shouldAddUpCounts() {
     // given
-    Reading reading = reading(FakeMembership.withLeaders(3, 3));
+    PartitionQueries queries = queries(FakeMembership.withLeaders(3, 3));
     var tally = new Tally(JOB, Condition.ALWAYS, List.of(JOB.field("type")), null);
 
     // when
-    var found = reading.count(tally, 1_000).toCompletableFuture();
+    var found = queries.count(tally).toCompletableFuture();
     brokers.sent.forEach(this::answer);
 
     // then
@@ -145,10 +148,10 @@ class ReadingTest {
   @Test
   void shouldAskAgainIfTheLeaderIsLostMeanwhile() {
     // given
-    Reading reading = reading(FakeMembership.withLeaders(1, 1));
+    PartitionQueries queries = queries(FakeMembership.withLeaders(1, 1));
 
     // when
-    var found = reading.search(ALL, 1_000).toCompletableFuture();
+    var found = queries.search(ALL).toCompletableFuture();
     brokers.last().refuse(Reason.INTERRUPTED);
     assertFalse(found.isDone());
     answer(brokers.last());
@@ -160,10 +163,10 @@ class ReadingTest {
   @Test
   void shouldSayWhatIsWrong() {
     // given
-    Reading reading = reading(FakeMembership.withLeaders(1, 1));
+    PartitionQueries queries = queries(FakeMembership.withLeaders(1, 1));
 
     // when
-    var found = reading.search(ALL, 1_000).toCompletableFuture();
+    var found = queries.search(ALL).toCompletableFuture();
     brokers.last().answer(new Rejection(Rejection.Reason.INVALID_STATE, "there is no history"));
 
     // then
@@ -171,13 +174,13 @@ class ReadingTest {
   }
 
   @Test
-  void shouldWaitForABrokerAsLongAsTheClientDoes() {
+  void shouldWaitForABrokerUntilTheTimeOut() {
     // given
-    Reading reading = reading(new FakeMembership(1, 0));
+    PartitionQueries queries = queries(new FakeMembership(1, 0));
 
     // when
-    var found = reading.search(ALL, 1_000).toCompletableFuture();
-    fixture.time.pass(999);
+    var found = queries.search(ALL).toCompletableFuture();
+    fixture.time.pass(GatewaySettings.defaults().requestTimeout().toMillis() - 1);
     assertFalse(found.isDone());
     fixture.time.pass(1);
 

@@ -1,0 +1,119 @@
+package io.skep.adapter.rest.search;
+
+import static io.skep.domain.search.FieldType.BOOLEAN;
+import static io.skep.domain.search.FieldType.INTEGER;
+import static io.skep.domain.search.FieldType.KEY;
+import static io.skep.domain.search.FieldType.TEXT;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.rest.http.Handler;
+import io.skep.adapter.rest.http.Permission;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.domain.search.Condition;
+import io.skep.domain.search.Entity;
+import io.skep.port.in.InstanceStatistics;
+import io.skep.port.in.InstanceStatistics.OfError;
+import io.skep.port.in.InstanceStatistics.OfProcess;
+import io.skep.port.in.InstanceStatistics.OfVersion;
+import io.skep.port.in.InstanceStatistics.Subscribed;
+import io.skep.port.in.InstanceStatistics.WithIncidents;
+import io.skep.port.in.TenantScope;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+
+/// How many instances run, have incidents and wait for messages.
+final class InstanceCounts implements RouteTable.Source {
+  private static final Columns<OfProcess> BY_PROCESS =
+      new Columns<OfProcess>()
+          .add("processDefinitionId", TEXT, row -> row.latest().id())
+          .add("tenantId", TEXT, row -> row.latest().tenantId())
+          .add("latestProcessDefinitionName", TEXT, row -> row.latest().name())
+          .add("hasMultipleVersions", BOOLEAN, OfProcess::hasMultipleVersions)
+          .add(
+              "activeInstancesWithoutIncidentCount",
+              INTEGER,
+              row -> row.running().withoutIncident())
+          .add("activeInstancesWithIncidentCount", INTEGER, row -> row.running().withIncident());
+
+  private static final Columns<OfVersion> BY_VERSION =
+      new Columns<OfVersion>()
+          .add("processDefinitionId", TEXT, row -> row.definition().id())
+          .add("tenantId", TEXT, row -> row.definition().tenantId())
+          .add("processDefinitionVersion", INTEGER, row -> row.definition().version())
+          .add("processDefinitionKey", KEY, row -> row.definition().key())
+          .add("processDefinitionName", TEXT, row -> row.definition().name())
+          .add(
+              "activeInstancesWithoutIncidentCount",
+              INTEGER,
+              row -> row.running().withoutIncident())
+          .add("activeInstancesWithIncidentCount", INTEGER, row -> row.running().withIncident());
+
+  private static final Columns<OfError> BY_ERROR =
+      new Columns<OfError>()
+          .add("errorHashCode", INTEGER, OfError::errorHashCode)
+          .add("errorMessage", TEXT, OfError::message)
+          .add("activeInstancesWithErrorCount", INTEGER, OfError::instances);
+
+  private static final Columns<WithIncidents> WITH_INCIDENTS =
+      new Columns<WithIncidents>()
+          .add("processDefinitionId", TEXT, row -> row.definition().id())
+          .add("processDefinitionKey", KEY, row -> row.definition().key())
+          .add("processDefinitionName", TEXT, row -> row.definition().name())
+          .add("processDefinitionVersion", INTEGER, row -> row.definition().version())
+          .add("tenantId", TEXT, row -> row.definition().tenantId())
+          .add("activeInstancesWithErrorCount", INTEGER, WithIncidents::instances);
+
+  private static final Columns<Subscribed> SUBSCRIBED =
+      new Columns<Subscribed>()
+          .add("processDefinitionId", TEXT, Subscribed::processId)
+          .add("tenantId", TEXT, Subscribed::tenantId)
+          .add("processDefinitionKey", KEY, Subscribed::definitionKey)
+          .add("processInstancesWithActiveSubscriptions", INTEGER, Subscribed::instances)
+          .add("activeSubscriptions", INTEGER, Subscribed::subscriptions);
+
+  private final InstanceStatistics statistics;
+
+  @Inject
+  InstanceCounts(InstanceStatistics statistics) {
+    this.statistics = statistics;
+  }
+
+  @Override
+  public void addTo(RouteTable table) {
+    String definitions = "/v2/process-definitions/statistics/";
+    String incidents = "/v2/incidents/statistics/";
+    table
+        .requiring(Permission.LOOK)
+        .post(
+            definitions + "process-instances",
+            counts(Entity.PROCESS_INSTANCE, statistics::runningByProcess, BY_PROCESS))
+        .post(
+            definitions + "process-instances-by-version",
+            counts(Entity.PROCESS_INSTANCE, statistics::runningByVersion, BY_VERSION))
+        .post(
+            definitions + "message-subscriptions",
+            counts(Entity.MESSAGE_SUBSCRIPTION, statistics::subscriptions, SUBSCRIBED))
+        .post(
+            incidents + "process-instances-by-error",
+            counts(Entity.INCIDENT, statistics::incidentsByError, BY_ERROR))
+        .post(
+            incidents + "process-instances-by-definition",
+            counts(Entity.INCIDENT, statistics::incidentsByDefinition, WITH_INCIDENTS));
+  }
+
+  /// @param filtered what the filter of the body is about
+  private static <T> Handler counts(
+      Entity filtered,
+      BiFunction<TenantScope, Condition, CompletionStage<List<T>>> count,
+      Columns<T> columns) {
+    return ReadCall.of(
+        request -> {
+          JsonNode body = ReadCall.body(request);
+          return count
+              .apply(request.tenants(), SearchReader.filterOnly(filtered, body))
+              .thenApply(rows -> columns.page(rows, body));
+        });
+  }
+}

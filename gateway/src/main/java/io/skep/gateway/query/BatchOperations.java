@@ -1,0 +1,100 @@
+package io.skep.gateway.query;
+
+import static io.skep.domain.view.BatchOperationFields.BATCH_OPERATION_KEY;
+import static io.skep.domain.view.BatchOperationFields.END_DATE;
+import static io.skep.domain.view.BatchOperationFields.OPERATIONS_COMPLETED_COUNT;
+import static io.skep.domain.view.BatchOperationFields.OPERATIONS_FAILED_COUNT;
+import static io.skep.domain.view.BatchOperationFields.OPERATIONS_TOTAL_COUNT;
+import static io.skep.domain.view.BatchOperationFields.STATE;
+import static io.skep.domain.view.BatchOperationFields.TENANT_IDS;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.skep.domain.search.Condition;
+import io.skep.domain.search.ConditionCheck;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Hit;
+import io.skep.domain.search.Operator;
+import io.skep.domain.search.Page;
+import io.skep.domain.search.Search;
+import io.skep.domain.view.BatchOperationState;
+import io.skep.domain.view.TypedField;
+import io.skep.port.in.TenantScope;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+
+/// Batch operations, each put together out of what the partitions know of their parts. There are
+/// few of them, so all are looked at.
+final class BatchOperations {
+  private static final List<TypedField<Long>> COUNTS =
+      List.of(OPERATIONS_TOTAL_COUNT, OPERATIONS_FAILED_COUNT, OPERATIONS_COMPLETED_COUNT);
+
+  /// The first that one of the parts has is the state of the whole.
+  private static final List<BatchOperationState> STATES =
+      List.of(
+          BatchOperationState.ACTIVE, BatchOperationState.SUSPENDED, BatchOperationState.CANCELED);
+
+  private final PartitionQueries partitions;
+
+  @Inject
+  BatchOperations(PartitionQueries partitions) {
+    this.partitions = partitions;
+  }
+
+  /// Those of which a condition holds and that the caller may see, in the order of their keys.
+  CompletionStage<List<Hit>> find(TenantScope scope, Condition condition) {
+    // Any other field may differ between a part and the whole.
+    boolean isByKey =
+        condition instanceof Condition.Compare compare
+            && compare.field().equals(BATCH_OPERATION_KEY);
+    Condition ofParts = isByKey ? condition : Condition.ALWAYS;
+    var check = new ConditionCheck(_ -> List.of());
+    return read(ofParts, ofParts, new LinkedHashMap<>())
+        .thenApply(
+            byKey ->
+                byKey.values().stream()
+                    .filter(batch -> isVisible(batch, scope) && check.holds(condition, batch))
+                    .toList());
+  }
+
+  /// It is if it deals with nothing but things of the caller's tenants.
+  private static boolean isVisible(Hit batch, TenantScope scope) {
+    List<String> its = TENANT_IDS.of(batch);
+    return scope.tenantIds().isEmpty() || (!its.isEmpty() && scope.tenantIds().containsAll(its));
+  }
+
+  /// The parts of one batch have the same key, and a page may end among them: the next one begins
+  /// with that key again, where a cursor would go behind it.
+  private CompletionStage<Map<Long, Hit>> read(
+      Condition all, Condition rest, Map<Long, Hit> byKey) {
+    return partitions
+        .search(
+            new Search(Entity.BATCH_OPERATION, rest, List.of(), Page.first(Page.MAX_LIMIT), false))
+        .thenCompose(
+            page -> {
+              List<Hit> parts = page.hits();
+              for (Hit part : parts) byKey.merge(part.id(), part, BatchOperations::together);
+              if (Scan.isLast(page) || parts.getFirst().id() == parts.getLast().id())
+                return completedFuture(byKey);
+              long last = parts.getLast().id();
+              byKey.remove(last);
+              Condition from = BATCH_OPERATION_KEY.compare(Operator.GREATER_OR_EQUAL, last);
+              return read(all, Condition.all(all, from), byKey);
+            });
+  }
+
+  private static Hit together(Hit a, Hit b) {
+    var values = new ArrayList<>(a.values());
+    for (TypedField<Long> count : COUNTS) values.set(count.index(), count.of(a) + count.of(b));
+    for (BatchOperationState state : STATES.reversed()) {
+      if (state == STATE.of(a) || state == STATE.of(b))
+        values.set(STATE.index(), STATE.untyped(state));
+    }
+    boolean isOver = END_DATE.of(a) != null && END_DATE.of(b) != null;
+    values.set(END_DATE.index(), isOver ? (Long) Math.max(END_DATE.of(a), END_DATE.of(b)) : null);
+    return new Hit(a.id(), values);
+  }
+}

@@ -1,0 +1,156 @@
+package io.skep.gateway.query;
+
+import static io.skep.domain.view.ProcessInstanceFields.STATE;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.batch.BatchItem;
+import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.search.Condition;
+import io.skep.domain.search.ConditionCheck;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Hit;
+import io.skep.domain.view.DecisionInstanceFields;
+import io.skep.domain.view.IncidentFields;
+import io.skep.domain.view.IncidentState;
+import io.skep.domain.view.ProcessInstanceState;
+import io.skep.port.in.BatchSelection;
+import io.skep.port.in.Batches;
+import io.skep.port.in.InstanceTrees;
+import io.skep.port.in.Queries;
+import io.skep.port.in.QueryRejectedException;
+import io.skep.port.in.TenantScope;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/// A selection only ever adds conditions to the caller's filter, so it takes nothing that a search
+/// with that filter does not find.
+final class BatchSelectionUseCase implements BatchSelection {
+  private final Queries queries;
+  private final InstanceTrees trees;
+
+  @Inject
+  BatchSelectionUseCase(Queries queries, InstanceTrees trees) {
+    this.queries = queries;
+    this.trees = trees;
+  }
+
+  @Override
+  public CompletionStage<List<BatchItem>> select(
+      TenantScope scope, BatchType type, Condition filter) {
+    try {
+      return switch (type) {
+        // What they have called ends with them.
+        case CANCEL_PROCESS_INSTANCE ->
+            instances(scope, Condition.all(Instances.ROOT, running(filter)));
+        case MIGRATE_PROCESS_INSTANCE, MODIFY_PROCESS_INSTANCE -> instances(scope, running(filter));
+        case SUSPEND_PROCESS_INSTANCE ->
+            instances(scope, among(List.of(ProcessInstanceState.ACTIVE), filter));
+        case RESUME_PROCESS_INSTANCE ->
+            instances(scope, among(List.of(ProcessInstanceState.SUSPENDED), filter));
+        case DELETE_PROCESS_INSTANCE -> instances(scope, among(Instances.ENDED_STATES, filter));
+        case RESOLVE_INCIDENT ->
+            incidents(
+                scope, Instances.having(IncidentFields.PROCESS_INSTANCE_KEY, running(filter)));
+        case DELETE_DECISION_INSTANCE -> items(scope, Entity.DECISION_INSTANCE, filter);
+      };
+    } catch (QueryRejectedException rejected) {
+      return CompletableFuture.failedStage(rejected);
+    }
+  }
+
+  private static Condition running(Condition filter) {
+    return among(Instances.RUNNING_STATES, filter);
+  }
+
+  private static Condition among(List<ProcessInstanceState> states, Condition filter) {
+    if (states.stream().noneMatch(state -> allows(filter, state))) {
+      throw new QueryRejectedException(
+          Rejection.Reason.INVALID_ARGUMENT,
+          "Expected filter.state to allow one of %s, which this command applies to, but it does not: change the state or leave it out"
+              .formatted(states));
+    }
+    return Condition.all(STATE.in(states), filter);
+  }
+
+  /// Alternatives are not looked into: one that finds nothing is no mistake.
+  private static boolean allows(Condition filter, ProcessInstanceState state) {
+    return switch (filter) {
+      case Condition.All(List<Condition> all) -> all.stream().allMatch(each -> allows(each, state));
+      case Condition.Compare compare when compare.field().equals(STATE) -> {
+        var values = new Object[Entity.PROCESS_INSTANCE.fields().size()];
+        values[STATE.index()] = STATE.untyped(state);
+        yield new ConditionCheck(_ -> List.of()).holds(compare, new Hit(0, Arrays.asList(values)));
+      }
+      default -> true;
+    };
+  }
+
+  @Override
+  public CompletionStage<List<BatchItem>> incidentsOf(TenantScope scope, long processInstanceKey) {
+    return trees
+        .incidentsOfInstance(scope, processInstanceKey)
+        .thenCompose(among -> incidents(scope, among));
+  }
+
+  @Override
+  public CompletionStage<List<BatchItem>> endedInstance(
+      TenantScope scope, long processInstanceKey) {
+    return queries
+        .one(scope, Entity.PROCESS_INSTANCE, processInstanceKey)
+        .thenApply(
+            found -> {
+              if (Instances.ENDED_STATES.stream().anyMatch(state -> state == STATE.of(found)))
+                return List.of(item(Entity.PROCESS_INSTANCE, found));
+              throw new QueryRejectedException(
+                  Rejection.Reason.INVALID_STATE,
+                  "Expected process instance '%d' to have ended, but it is %s"
+                      .formatted(processInstanceKey, STATE.of(found)));
+            });
+  }
+
+  @Override
+  public CompletionStage<List<BatchItem>> decisionsOf(TenantScope scope, long evaluationKey) {
+    Condition together = DecisionInstanceFields.DECISION_EVALUATION_KEY.equalTo(evaluationKey);
+    return items(scope, Entity.DECISION_INSTANCE, together)
+        .thenApply(
+            found -> {
+              if (!found.isEmpty()) return found;
+              throw QueryRejectedException.notFound("decision evaluation", evaluationKey);
+            });
+  }
+
+  private CompletionStage<List<BatchItem>> instances(TenantScope scope, Condition condition) {
+    return items(scope, Entity.PROCESS_INSTANCE, condition);
+  }
+
+  private CompletionStage<List<BatchItem>> incidents(TenantScope scope, Condition condition) {
+    Condition active = IncidentFields.STATE.equalTo(IncidentState.ACTIVE);
+    return items(scope, Entity.INCIDENT, Condition.all(active, condition));
+  }
+
+  private CompletionStage<List<BatchItem>> items(
+      TenantScope scope, Entity entity, Condition condition) {
+    var items = new ArrayList<BatchItem>();
+    return Scan.of(queries, scope, entity, condition)
+        .forEachPage(
+            hits -> {
+              for (Hit hit : hits) items.add(item(entity, hit));
+              if (items.size() <= Batches.MAX_ITEMS) return completedFuture(null);
+              throw new QueryRejectedException(
+                  Rejection.Reason.INVALID_ARGUMENT,
+                  "Expected a filter for at most %d items, but it finds more: narrow it down"
+                      .formatted(Batches.MAX_ITEMS));
+            })
+        .thenApply(_ -> items);
+  }
+
+  static BatchItem item(Entity entity, Hit hit) {
+    Object instanceKey = hit.value(entity.processInstanceField());
+    return new BatchItem(hit.id(), instanceKey == null ? hit.id() : (long) instanceKey);
+  }
+}

@@ -1,0 +1,104 @@
+package io.skep.gateway.query;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.skep.domain.search.Condition;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Field;
+import io.skep.domain.search.Hit;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.Operator;
+import io.skep.domain.search.Search;
+import io.skep.domain.search.Tally;
+import io.skep.domain.view.BatchOperationFields;
+import io.skep.domain.view.BatchOperationItemFields;
+import io.skep.domain.view.ClusterVariableFields;
+import io.skep.domain.view.TypedField;
+import io.skep.port.in.Queries;
+import io.skep.port.in.QueryRejectedException;
+import io.skep.port.in.TenantScope;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/// The only way to what the partitions know, so that no search forgets the caller's tenants.
+final class QueriesUseCase implements Queries {
+  private final PartitionQueries partitions;
+  private final BatchOperations batches;
+
+  @Inject
+  QueriesUseCase(PartitionQueries partitions, BatchOperations batches) {
+    this.partitions = partitions;
+    this.batches = batches;
+  }
+
+  @Override
+  public CompletionStage<Hits> search(TenantScope scope, Search search) {
+    if (search.entity() == Entity.BATCH_OPERATION) {
+      return batches
+          .find(scope, search.condition())
+          .thenApply(found -> Hits.pageOf(found, search.orders(), search.page()));
+    }
+    return visible(scope, search.entity(), search.condition())
+        .thenCompose(condition -> partitions.search(search.with(condition)));
+  }
+
+  @Override
+  public CompletionStage<Hit> one(TenantScope scope, Entity entity, Object key) {
+    return search(scope, Search.one(entity, key))
+        .thenApply(
+            found -> {
+              if (found.hits().isEmpty())
+                throw QueryRejectedException.notFound(nameOf(entity), key);
+              return found.hits().getFirst();
+            });
+  }
+
+  private static String nameOf(Entity entity) {
+    if (entity == Entity.DECISION_REQUIREMENTS) return "decision requirements graph";
+    String plural = entity.path();
+    return plural.substring(0, plural.length() - 1).replace('-', ' ');
+  }
+
+  @Override
+  public CompletionStage<List<Hit>> all(
+      TenantScope scope, Entity entity, Condition condition, boolean whole) {
+    return new Scan(search -> search(scope, search), entity, condition, whole).map(hit -> hit);
+  }
+
+  @Override
+  public CompletionStage<List<Tally.Group>> count(TenantScope scope, Tally tally) {
+    return visible(scope, tally.entity(), tally.condition())
+        .thenCompose(condition -> partitions.count(tally.with(condition)));
+  }
+
+  /// What fulfils a condition and is nothing of another tenant.
+  private CompletionStage<Condition> visible(
+      TenantScope scope, Entity entity, Condition condition) {
+    if (scope.tenantIds().isEmpty()) return completedFuture(condition);
+    return own(scope, entity).thenApply(own -> Condition.all(own, condition));
+  }
+
+  private CompletionStage<Condition> own(TenantScope scope, Entity entity) {
+    if (entity == Entity.BATCH_OPERATION)
+      return ofOwnBatches(scope, BatchOperationFields.BATCH_OPERATION_KEY);
+    if (entity == Entity.BATCH_OPERATION_ITEM)
+      return ofOwnBatches(scope, BatchOperationItemFields.BATCH_OPERATION_KEY);
+    Field tenant = entity.tenantField();
+    if (tenant == null) {
+      throw new IllegalArgumentException(
+          "Expected items with a tenant, but %s have none".formatted(entity.path()));
+    }
+    Condition own = new Condition.Compare(tenant, Operator.IN, List.copyOf(scope.tenantIds()));
+    // Some are there for all tenants.
+    if (entity == Entity.CLUSTER_VARIABLE)
+      own = new Condition.Any(List.of(own, ClusterVariableFields.TENANT_ID.exists(false)));
+    return completedFuture(own);
+  }
+
+  private CompletionStage<Condition> ofOwnBatches(TenantScope scope, TypedField<Long> batchKey) {
+    return batches
+        .find(scope, Condition.ALWAYS)
+        .thenApply(own -> batchKey.in(own.stream().map(Hit::id).toList()));
+  }
+}
