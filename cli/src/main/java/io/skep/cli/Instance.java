@@ -12,8 +12,6 @@ import picocli.CommandLine.Parameters;
     description =
         "Shows an instance: where it stands, what it waits for, its incidents and variables.")
 final class Instance implements Runnable {
-  private static final int MAX = 1_000;
-
   @Parameters(paramLabel = "KEY", description = "Of the instance")
   private long key;
 
@@ -24,14 +22,14 @@ final class Instance implements Runnable {
   public void run() {
     JsonNode instance = server.get("/process-instances/" + key);
     JsonNode active =
-        of("element-instances").where("state", "ACTIVE").sorted("startDate", "ASC").ask(server);
-    JsonNode incidents = of("incidents").where("state", "ACTIVE").ask(server);
-    JsonNode variables = of("variables").sorted("name", "ASC").ask(server);
+        of("element-instances").where("state", "ACTIVE").sorted("startDate", "ASC").all(server);
+    JsonNode incidents = of("incidents").where("state", "ACTIVE").all(server);
+    JsonNode variables = of("variables").sorted("name", "ASC").all(server);
     var all = JsonNodeFactory.instance.objectNode();
     all.set("instance", instance);
-    all.set("activeElements", active.path("items"));
-    all.set("incidents", incidents.path("items"));
-    all.set("variables", variables.path("items"));
+    all.set("activeElements", active);
+    all.set("incidents", incidents);
+    all.set("variables", variables);
     if (output.tookJson(all)) return;
     output.say(
         "%s, version %s: %s since %s",
@@ -61,7 +59,7 @@ final class Instance implements Runnable {
                 List.of("incidentKey", "elementId", "errorType", "errorMessage").stream()
                     .map(field -> Output.text(item, field))
                     .toList()));
-    for (JsonNode incident : incidents.path("items")) {
+    for (JsonNode incident : incidents) {
       String message = Output.text(incident, "errorMessage");
       // The table has only the beginning of a long one.
       if (!Table.whole(message).equals(Table.printable(message)))
@@ -80,15 +78,15 @@ final class Instance implements Runnable {
   }
 
   private Search of(String entity) {
-    return new Search(entity).where("processInstanceKey", key).limit(MAX);
+    return new Search(entity).where("processInstanceKey", key);
   }
 
   private interface Row {
     void of(JsonNode item, Table table);
   }
 
-  private void show(JsonNode answer, Table table, Row row) {
-    answer.path("items").forEach(item -> row.of(item, table));
+  private void show(JsonNode items, Table table, Row row) {
+    items.forEach(item -> row.of(item, table));
     if (table.isEmpty()) return;
     output.say("");
     output.table(table);

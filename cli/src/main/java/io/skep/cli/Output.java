@@ -3,6 +3,7 @@ package io.skep.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.errorprone.annotations.FormatMethod;
 import java.io.PrintWriter;
+import java.time.Instant;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -67,7 +68,15 @@ final class Output {
     JsonNode value = item.path(field);
     if (value.isMissingNode() || value.isNull()) return "";
     if (value.isContainerNode()) return value.toString();
-    String text = value.asText();
+    return shortened(value.asText());
+  }
+
+  /// Epoch milliseconds, as [#text] gives times.
+  static String time(long epochMs) {
+    return shortened(Instant.ofEpochMilli(epochMs).toString());
+  }
+
+  private static String shortened(String text) {
     return text.matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z")
         ? text.substring(0, 10) + " " + text.substring(11, 19)
         : text;

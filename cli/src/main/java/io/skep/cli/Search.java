@@ -1,11 +1,14 @@
 package io.skep.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /// A search of the REST API, built up filter by filter.
 final class Search {
+  private static final int PAGE = 1_000;
+
   private final String path;
   private final ObjectNode body = JsonNodeFactory.instance.objectNode();
   private final ObjectNode filter = body.putObject("filter");
@@ -32,6 +35,12 @@ final class Search {
     return this;
   }
 
+  /// Those that have no value in a field.
+  Search without(String field) {
+    filter.putObject(field).put("$exists", false);
+    return this;
+  }
+
   Search newestFirst(String field) {
     return sorted(field, "DESC");
   }
@@ -48,5 +57,21 @@ final class Search {
 
   JsonNode ask(Server server) {
     return server.post(path, body);
+  }
+
+  /// The items of all pages.
+  ArrayNode all(Server server) {
+    ArrayNode items = body.arrayNode();
+    ObjectNode page = body.putObject("page").put("limit", PAGE);
+    while (true) {
+      JsonNode answer = ask(server);
+      answer.path("items").forEach(items::add);
+      JsonNode told = answer.path("page");
+      boolean hasMore =
+          told.path("hasMoreTotalItems").asBoolean()
+              || items.size() < told.path("totalItems").asLong();
+      if (!hasMore || answer.path("items").isEmpty()) return items;
+      page.set("after", told.path("endCursor"));
+    }
   }
 }

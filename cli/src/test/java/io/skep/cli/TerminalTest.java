@@ -261,9 +261,12 @@ class TerminalTest {
         {"items":[{"type":"PROCESS","elementInstanceKey":"9"},
           {"type":"SERVICE_TASK","elementId":"pay","elementInstanceKey":"10",
            "startDate":"2026-12-20T11:12:14Z"}]}""");
+    api.answers("POST /v2/jobs/search", "{\"items\":[{\"jobKey\":\"11\",\"retries\":3}]}");
     api.answers(
-        "POST /v2/jobs/search",
-        "{\"items\":[{\"elementInstanceKey\":\"10\",\"type\":\"payment\",\"retries\":3}]}");
+        "POST /v2/element-instances/wait-states/search",
+        """
+        {"items":[{"elementInstanceKey":"10",
+          "details":{"waitStateType":"JOB","jobKey":"11","jobType":"payment"}}]}""");
 
     // when
     Result result = api.type("instance", "9");
