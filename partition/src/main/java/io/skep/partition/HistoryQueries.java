@@ -5,10 +5,12 @@ import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.store.CorruptStateException;
 import io.skep.domain.search.Query;
 import io.skep.domain.search.QueryForm;
+import io.skep.domain.search.QueryMessage;
 import io.skep.domain.search.ReadingCommand.QueryHistory;
 import io.skep.domain.search.ResultForm;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
+import io.skep.port.out.Cancellation;
 import io.skep.port.out.History;
 import io.skep.port.out.HistoryException;
 import io.skep.port.out.Reply;
@@ -26,6 +28,7 @@ final class HistoryQueries {
   private final Sequencer sequencer;
   private final Runnable want;
   private final LongSupplier position;
+  private final RunningQueries running;
 
   /// @param want has the history begin if there is none yet
   /// @param position of the last record that was applied
@@ -40,6 +43,7 @@ final class HistoryQueries {
     this.sequencer = sequencer;
     this.want = want;
     this.position = position;
+    running = new RunningQueries(environment.scheduler(), environment.clock());
   }
 
   void answer(QueryHistory command, Reply.Listener listener) {
@@ -55,36 +59,48 @@ final class HistoryQueries {
               "Expected the broker to keep a history that can be searched, but it keeps none"));
       return;
     }
-    Query query;
+    QueryMessage message;
     try {
-      query = QueryForm.read(command.query());
+      message = QueryForm.readMessage(command.query());
     } catch (CorruptStateException e) {
       listener.onReply(rejected(Rejection.Reason.INVALID_ARGUMENT, e.getMessage()));
       return;
     }
+    switch (message) {
+      case QueryMessage.Run run -> run(run, listener);
+      case QueryMessage.Cancel(long id) -> {
+        running.cancel(id);
+        listener.onReply(read(new byte[0]));
+      }
+    }
+  }
+
+  private void run(QueryMessage.Run run, Reply.Listener listener) {
+    RunningQueries.Running query = running.begin(run.id(), run.timeoutMs(), listener);
     sequencer
         .confirmLead()
         .thenCompose(
             isLeading ->
                 isLeading
-                    ? ask(environment.history().get(), query).thenApply(HistoryQueries::read)
+                    ? ask(environment.history().get(), run.query(), query.cancellation())
+                        .thenApply(HistoryQueries::read)
                     : CompletableFuture.completedFuture(sequencer.notLeader()))
-        .whenComplete(
-            (reply, failure) -> listener.onReply(failure == null ? reply : failed(failure)));
+        .whenComplete((reply, failure) -> query.end(failure == null ? reply : failed(failure)));
   }
 
   private static Reply read(byte[] result) {
     return new Reply.Answered(new Answer.HistoryRead(result));
   }
 
-  private CompletionStage<byte[]> ask(History history, Query query) {
+  private CompletionStage<byte[]> ask(History history, Query query, Cancellation cancellation) {
     long seen = position.getAsLong();
     return switch (query) {
       case Search search ->
           history
-              .search(partitionId, seen, search)
+              .search(partitionId, seen, search, cancellation)
               .thenApply(hits -> ResultForm.write(search, hits, sequencer.maxMessageBytes()));
-      case Tally tally -> history.count(partitionId, seen, tally).thenApply(ResultForm::write);
+      case Tally tally ->
+          history.count(partitionId, seen, tally, cancellation).thenApply(ResultForm::write);
     };
   }
 
@@ -92,8 +108,8 @@ final class HistoryQueries {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof HistoryException told && !told.isKept())
       return rejected(Rejection.Reason.INVALID_STATE, told.getMessage());
-    if (cause instanceof HistoryException told && told.isAway())
-      return new Reply.Refused(Reply.Reason.TIMEOUT, told.getMessage(), -1);
+    if (cause instanceof HistoryException told && told.reason() != Reply.Reason.INTERNAL)
+      return new Reply.Refused(told.reason(), told.getMessage(), -1);
     environment.log().error("Partition %d cannot read its history".formatted(partitionId), cause);
     return new Reply.Refused(
         Reply.Reason.INTERNAL,

@@ -1,16 +1,22 @@
 package io.skep.adapter.history;
 
+import io.skep.adapter.history.PartitionIndex.Question;
 import io.skep.adapter.history.postgres.PostgresHistory;
+import io.skep.adapter.history.postgres.PostgresSearcher;
+import io.skep.adapter.history.search.KeyLookups;
+import io.skep.adapter.history.search.SearchThreads;
 import io.skep.adapter.history.search.Searcher;
-import io.skep.adapter.history.store.LocalStart;
+import io.skep.adapter.history.sql.ResultReader;
 import io.skep.domain.search.Condition;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Field;
 import io.skep.domain.search.Hits;
+import io.skep.domain.search.Page;
 import io.skep.domain.search.PageMerge;
 import io.skep.domain.search.PageMerge.Ask;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
+import io.skep.port.out.Cancellation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,116 +28,102 @@ import java.util.concurrent.CompletionStage;
 /// Searches a partition's files and what has left them for PostgreSQL, as if it were one.
 ///
 /// @param position what has happened up to here is found
+/// @param threads for the files alone
+/// @param postgres `null` if there is none
 record CombinedHistory(
-    int partitionId, PartitionIndex index, long position, PostgresHistory postgres) {
-  private static final int HERE = 0;
-  private static final int THERE = 1;
+    int partitionId,
+    PartitionIndex index,
+    long position,
+    SearchThreads threads,
+    PostgresHistory postgres,
+    Cancellation cancellation) {
+  private static final int FILES = 0;
+  private static final int POSTGRES = 1;
 
-  /// The page goes through one partition's answer.
-  private static final int MAX_PAGE_CHARS = 1_000_000;
-
-  /// So often a page is begun anew because instances have left the files meanwhile.
-  private static final int MOST_BEGINNINGS = 3;
-
-  /// What the files have.
-  ///
-  /// @param start where they begin, `null` if they have all that is looked for
-  private record Local<T>(LocalStart start, T found) {}
+  /// Reads from both.
+  @FunctionalInterface
+  private interface Both<T> {
+    T read(Searcher files, PostgresSearcher postgres) throws SQLException;
+  }
 
   CompletionStage<Hits> search(Search search) {
-    return index
-        .ask(position, searcher -> searcher.atOnce(() -> ifWhole(search, searcher)))
-        .thenCompose(
-            whole ->
-                whole != null
-                    ? CompletableFuture.completedStage(whole)
-                    : merge(search, newMerge(search), null, 1));
-  }
-
-  /// The answer if the files have all of it, else `null`.
-  private static Hits ifWhole(Search search, Searcher searcher) throws SQLException {
-    if (isLocal(search.entity(), search.condition(), searcher)) return searcher.search(search);
-    if (EndedItems.only(search.entity().key(), search.condition()) == null) return null;
-    Hits found = searcher.search(search);
-    return found.total() > 0 ? found : null;
-  }
-
-  /// Whether one process instance is meant, and it is here with all that belongs to it.
-  private static boolean isLocal(Entity entity, Condition condition, Searcher searcher)
-      throws SQLException {
-    for (Field field : entity.fields()) {
-      if (!field.name().equals("processInstanceKey")) continue;
-      Object key = EndedItems.only(field, condition);
-      return key != null && searcher.hasInstance((long) key);
-    }
-    return false;
-  }
-
-  private static PageMerge newMerge(Search search) {
-    return new PageMerge(search, List.of(HERE, THERE), MAX_PAGE_CHARS);
-  }
-
-  /// Asks both until the page is complete; one round is usually enough.
-  ///
-  /// @param start where the files began in the first round, `null` if this is the first
-  /// @param beginning how often the page was begun, this time included
-  private CompletionStage<Hits> merge(
-      Search search, PageMerge merge, LocalStart start, int beginning) {
-    List<Ask> asks = merge.next();
-    if (asks.isEmpty()) return CompletableFuture.completedStage(merge.result());
-    return searchHere(asks)
-        .thenCompose(
-            here -> {
-              boolean isMoved = start != null && here.found != null && !start.equals(here.start);
-              if (isMoved && beginning < MOST_BEGINNINGS)
-                return merge(search, newMerge(search), null, beginning + 1);
-              LocalStart from = start == null ? here.start : start;
-              return searchThere(asks, from)
-                  .thenCompose(
-                      there -> {
-                        if (here.found != null) merge.accept(HERE, here.found);
-                        if (there != null) merge.accept(THERE, there);
-                        return merge(search, merge, from, beginning);
-                      });
-            });
-  }
-
-  private CompletionStage<Local<Hits>> searchHere(List<Ask> asks) {
-    for (Ask ask : asks)
-      if (ask.partitionId() == HERE)
-        return index.ask(
-            position,
-            searcher ->
-                searcher.atOnce(
-                    () -> new Local<>(searcher.localStart(), searcher.search(ask.search()))));
-    return CompletableFuture.completedStage(new Local<>(null, null));
-  }
-
-  private CompletionStage<Hits> searchThere(List<Ask> asks, LocalStart start) {
-    for (Ask ask : asks)
-      if (ask.partitionId() == THERE) return postgres.search(partitionId, start, ask.search());
-    return CompletableFuture.completedStage(null);
+    return answer(
+        search.entity(),
+        search.condition(),
+        files -> files.search(search),
+        (files, there) -> merge(search, files, there));
   }
 
   CompletionStage<List<Tally.Group>> count(Tally tally) {
-    return index
-        .ask(
-            position,
-            searcher ->
-                searcher.atOnce(
-                    () ->
-                        new Local<>(
-                            isLocal(tally.entity(), tally.condition(), searcher)
-                                ? null
-                                : searcher.localStart(),
-                            searcher.count(tally))))
+    return answer(
+        tally.entity(),
+        tally.condition(),
+        files -> files.count(tally),
+        (files, there) -> sum(files.count(tally), there.count(tally)));
+  }
+
+  /// Does without PostgreSQL wherever the files have all of the answer.
+  private <T> CompletionStage<T> answer(
+      Entity entity, Condition condition, Question<T> ofFiles, Both<T> ofBoth) {
+    boolean isLookup = KeyLookups.isLookup(entity, condition);
+    if (postgres == null || !PostgresHistory.has(entity) || !EndedItems.canFulfil(condition))
+      return ask(threads, isLookup, ofFiles);
+    Search owner = owner(entity, condition);
+    Question<T> combined =
+        files ->
+            postgres.beside(
+                partitionId, files, entity, owner == null, there -> ofBoth.read(files, there));
+    if (owner == null) return ask(postgres.threads(), isLookup, combined);
+    return ask(threads, isLookup, files -> has(files, owner) ? ofFiles.ask(files) : null)
         .thenCompose(
-            here ->
-                here.start == null
-                    ? CompletableFuture.completedStage(here.found)
-                    : postgres
-                        .count(partitionId, here.start, tally)
-                        .thenApply(there -> sum(here.found, there)));
+            found ->
+                found != null
+                    ? CompletableFuture.completedStage(found)
+                    : ask(
+                        postgres.threads(),
+                        isLookup,
+                        // It may have begun meanwhile.
+                        files -> has(files, owner) ? ofFiles.ask(files) : combined.ask(files)));
+  }
+
+  private <T> CompletionStage<T> ask(SearchThreads where, boolean isLookup, Question<T> question) {
+    return index.ask(
+        position,
+        where.lane(isLookup, cancellation),
+        cancellation,
+        files -> files.atOnce(() -> question.ask(files)));
+  }
+
+  /// Finds the one item, or the one process instance, that a condition is limited to; `null` if
+  /// there is none. The files have either all of that or nothing.
+  private static Search owner(Entity entity, Condition condition) {
+    Field key = entity.key();
+    Object own = KeyLookups.isUnique(entity, key) ? EndedItems.only(key, condition) : null;
+    if (own != null) return counting(entity, own);
+    Object instance = EndedItems.only(entity.processInstanceField(), condition);
+    return instance == null ? null : counting(Entity.PROCESS_INSTANCE, instance);
+  }
+
+  private static Search counting(Entity entity, Object key) {
+    return new Search(entity, Search.one(entity, key).condition(), List.of(), Page.first(0), false);
+  }
+
+  private static boolean has(Searcher files, Search owner) throws SQLException {
+    return files.search(owner).total() > 0;
+  }
+
+  /// Asks both until the page is complete; one round is usually enough.
+  private static Hits merge(Search search, Searcher files, PostgresSearcher postgres)
+      throws SQLException {
+    var merge = new PageMerge(search, List.of(FILES, POSTGRES), ResultReader.MOST_PAGE_CHARS);
+    for (List<Ask> asks = merge.next(); !asks.isEmpty(); asks = merge.next())
+      for (Ask ask : asks)
+        merge.accept(
+            ask.partitionId(),
+            ask.partitionId() == FILES
+                ? files.search(ask.search())
+                : postgres.search(ask.search()));
+    return merge.result();
   }
 
   private static List<Tally.Group> sum(List<Tally.Group> here, List<Tally.Group> there) {

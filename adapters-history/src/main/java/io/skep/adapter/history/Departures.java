@@ -46,7 +46,7 @@ final class Departures {
   boolean step(IndexWriter writer) throws SQLException {
     boolean isMore = writer.removeDeleted(MOVED_AT_ONCE);
     if (done != null) {
-      if (!done.isDone()) return isMore;
+      if (!done.isDone() || done.isCancelled()) return isMore;
       writer.departed(leaving, removals);
       done = null;
     }

@@ -2,11 +2,17 @@ package io.skep.adapter.history;
 
 import io.skep.domain.search.Condition;
 import io.skep.domain.search.ConditionCheck;
-import io.skep.domain.search.Entity;
 import io.skep.domain.search.Field;
-import io.skep.domain.search.Hit;
 import io.skep.domain.search.Operator;
-import java.util.Arrays;
+import io.skep.domain.view.ElementInstanceFields;
+import io.skep.domain.view.ElementInstanceState;
+import io.skep.domain.view.IncidentFields;
+import io.skep.domain.view.IncidentState;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.ProcessInstanceState;
+import io.skep.domain.view.TypedField;
+import io.skep.domain.view.UserTaskFields;
+import io.skep.domain.view.UserTaskState;
 import java.util.List;
 import java.util.Map;
 
@@ -15,15 +21,21 @@ import java.util.Map;
 final class EndedItems {
   /// The values that such items may have.
   private static final Map<Field, List<Object>> VALUES =
-      Map.of(
-          Entity.PROCESS_INSTANCE.field("state"), List.of("COMPLETED", "TERMINATED"),
-          Entity.PROCESS_INSTANCE.field("hasIncident"), List.of(false),
-          Entity.ELEMENT_INSTANCE.field("state"), List.of("COMPLETED", "TERMINATED"),
-          Entity.ELEMENT_INSTANCE.field("hasIncident"), List.of(false),
-          Entity.INCIDENT.field("state"), List.of("RESOLVED", "MIGRATED", "UNKNOWN"),
-          Entity.USER_TASK.field("state"), List.of("COMPLETED", "CANCELED", "FAILED"));
-
-  private static final ConditionCheck CHECK = new ConditionCheck(_ -> List.of());
+      Map.ofEntries(
+          values(
+              ProcessInstanceFields.STATE,
+              List.of(ProcessInstanceState.COMPLETED, ProcessInstanceState.TERMINATED)),
+          values(ProcessInstanceFields.HAS_INCIDENT, List.of(false)),
+          values(
+              ElementInstanceFields.STATE,
+              List.of(ElementInstanceState.COMPLETED, ElementInstanceState.TERMINATED)),
+          values(ElementInstanceFields.HAS_INCIDENT, List.of(false)),
+          values(
+              IncidentFields.STATE,
+              List.of(IncidentState.RESOLVED, IncidentState.MIGRATED, IncidentState.UNKNOWN)),
+          values(
+              UserTaskFields.STATE,
+              List.of(UserTaskState.COMPLETED, UserTaskState.CANCELED, UserTaskState.FAILED)));
 
   private EndedItems() {}
 
@@ -40,13 +52,12 @@ final class EndedItems {
   private static boolean canFulfil(Condition.Compare compare) {
     List<Object> values = VALUES.get(compare.field());
     if (values == null) return true;
-    return values.stream().anyMatch(value -> CHECK.holds(compare, hit(compare.field(), value)));
+    return values.stream()
+        .anyMatch(value -> ConditionCheck.compare(value, compare.operator(), compare.values()));
   }
 
-  private static Hit hit(Field field, Object value) {
-    var values = new Object[field.index() + 1];
-    values[field.index()] = value;
-    return new Hit(0, Arrays.asList(values));
+  private static <T> Map.Entry<Field, List<Object>> values(TypedField<T> field, List<T> values) {
+    return Map.entry(field, values.stream().map(field::untyped).toList());
   }
 
   /// The value that a field must have, `null` if it may have several.

@@ -1,17 +1,16 @@
 package io.skep.adapter.history;
 
-import io.skep.adapter.history.PartitionIndex.Question;
 import io.skep.adapter.history.postgres.PostgresHistory;
+import io.skep.adapter.history.search.SearchThreads;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.DatabaseCopy;
 import io.skep.domain.engine.Event;
-import io.skep.domain.search.Condition;
-import io.skep.domain.search.Entity;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.ReadingCommand.CopyHistory;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.port.in.HistoryMoves;
+import io.skep.port.out.Cancellation;
 import io.skep.port.out.History;
 import io.skep.port.out.HistoryException;
 import io.skep.port.out.HistoryFeed;
@@ -65,7 +64,9 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   }
 
   private PartitionIndex newIndex(int partitionId) {
-    return new PartitionIndex(partitionId, database(partitionId), settings, threads, postgres);
+    var index = new PartitionIndex(partitionId, database(partitionId), settings, threads, postgres);
+    if (postgres != null && settings.enabled()) postgres.open(partitionId, index::readEach);
+    return index;
   }
 
   private Database database(int partitionId) {
@@ -132,6 +133,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   public void close(int partitionId) {
     PartitionIndex index = partitions.remove(partitionId);
     if (index != null) index.close();
+    if (postgres != null) postgres.close(partitionId);
   }
 
   @Override
@@ -148,29 +150,24 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   }
 
   @Override
-  public CompletionStage<Hits> search(int partitionId, long position, Search search) {
-    if (isElsewhere(search.entity(), search.condition()))
-      return combined(partitionId, position).search(search);
-    return ask(partitionId, position, searcher -> searcher.search(search));
+  public CompletionStage<Hits> search(
+      int partitionId, long position, Search search, Cancellation cancellation) {
+    return settings.enabled()
+        ? combined(partitionId, position, cancellation).search(search)
+        : notKept();
   }
 
   @Override
-  public CompletionStage<List<Tally.Group>> count(int partitionId, long position, Tally tally) {
-    if (isElsewhere(tally.entity(), tally.condition()))
-      return combined(partitionId, position).count(tally);
-    return ask(partitionId, position, searcher -> searcher.count(tally));
-  }
-
-  /// Whether some of what is looked for may be in PostgreSQL.
-  private boolean isElsewhere(Entity entity, Condition condition) {
+  public CompletionStage<List<Tally.Group>> count(
+      int partitionId, long position, Tally tally, Cancellation cancellation) {
     return settings.enabled()
-        && postgres != null
-        && PostgresHistory.has(entity)
-        && EndedItems.canFulfil(condition);
+        ? combined(partitionId, position, cancellation).count(tally)
+        : notKept();
   }
 
-  private CombinedHistory combined(int partitionId, long position) {
-    return new CombinedHistory(partitionId, of(partitionId), position, postgres);
+  private CombinedHistory combined(int partitionId, long position, Cancellation cancellation) {
+    return new CombinedHistory(
+        partitionId, of(partitionId), position, threads, postgres, cancellation);
   }
 
   @Override
@@ -178,8 +175,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
     return postgres == null ? List.of() : postgres.reports();
   }
 
-  private <T> CompletionStage<T> ask(int partitionId, long position, Question<T> question) {
-    if (settings.enabled()) return of(partitionId).ask(position, question);
+  private static <T> CompletionStage<T> notKept() {
     return CompletableFuture.failedFuture(
         HistoryException.notKept(
             "Expected a history to search, but this broker keeps none: set %s=true"

@@ -2,12 +2,14 @@ package io.skep.adapter.history;
 
 import io.skep.adapter.history.TurnQueue.Turn;
 import io.skep.adapter.history.postgres.PostgresHistory;
+import io.skep.adapter.history.search.SearchThreads;
 import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.DatabaseCopy;
 import io.skep.domain.engine.Event;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.ReadingCommand.CopyHistory;
+import io.skep.port.out.Cancellation;
 import io.skep.port.out.HistoryException;
 import io.skep.port.out.HistoryFeed.Survey;
 import java.io.IOException;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
@@ -158,26 +161,41 @@ final class PartitionIndex implements AutoCloseable {
     return indexed;
   }
 
-  <T> CompletionStage<T> ask(long position, Question<T> question) {
+  /// Asks what cannot be cancelled.
+  private <T> CompletionStage<T> ask(long position, Question<T> question) {
+    return ask(position, threads::run, new Cancellation(), question);
+  }
+
+  /// Asks once everything up to a position is written.
+  ///
+  /// @param lane see [SearchThreads#lane]
+  <T> CompletionStage<T> ask(
+      long position, Executor lane, Cancellation cancellation, Question<T> question) {
     return when(position, false)
         .thenCompose(
             _ -> {
               var answer = new CompletableFuture<T>();
-              threads.run(() -> answer(question, answer));
+              lane.execute(() -> answer(question, cancellation, answer));
               return answer;
             });
   }
 
-  private <T> void answer(Question<T> question, CompletableFuture<T> answer) {
+  private <T> void answer(
+      Question<T> question, Cancellation cancellation, CompletableFuture<T> answer) {
     try {
-      answer.complete(searchers.use(question));
+      answer.complete(searchers.use(cancellation, question));
     } catch (SQLException | RuntimeException e) {
       answer.completeExceptionally(
-          new HistoryException(
-              "Expected to search the history of partition %d, but: %s"
-                  .formatted(partitionId, e.getMessage()),
-              e));
+          cancellation.isCancelled() ? HistoryException.cancelled() : told(e));
     }
+  }
+
+  private HistoryException told(Exception e) {
+    if (e instanceof HistoryException told) return told;
+    return new HistoryException(
+        "Expected to search the history of partition %d, but: %s"
+            .formatted(partitionId, e.getMessage()),
+        e);
   }
 
   /// See [io.skep.port.out.HistoryFeed#give].
@@ -281,7 +299,7 @@ final class PartitionIndex implements AutoCloseable {
     return isMoreToRemove || (departures != null && departures.haveArrived());
   }
 
-  private void readEach(Entity entity, String column, Collection<Long> keys, Searcher.Taker taker)
+  void readEach(Entity entity, String column, Collection<Long> keys, Searcher.Taker taker)
       throws SQLException {
     searchers.use(
         searcher -> {

@@ -3,6 +3,8 @@ package io.skep.adapter.history;
 import io.skep.adapter.history.PartitionIndex.Question;
 import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.store.Database;
+import io.skep.port.out.Cancellation;
+import io.skep.port.out.HistoryException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -25,10 +27,15 @@ final class SearcherPool implements AutoCloseable {
   }
 
   <T> T use(Question<T> question) throws SQLException {
+    return use(new Cancellation(), question);
+  }
+
+  <T> T use(Cancellation cancellation, Question<T> question) throws SQLException {
+    if (cancellation.isCancelled()) throw HistoryException.cancelled();
     Reader reader = take();
     boolean isWell = false;
     try {
-      T answer = question.ask(reader.searcher);
+      T answer = reader.searcher.until(cancellation, () -> question.ask(reader.searcher));
       isWell = true;
       return answer;
     } finally {

@@ -1,7 +1,6 @@
 package io.skep.adapter.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.history.TurnQueue.Turn;
 import io.skep.adapter.history.postgres.PostgresSettings;
@@ -17,6 +16,7 @@ import io.skep.domain.engine.batch.BatchItem;
 import io.skep.domain.engine.batch.BatchType;
 import io.skep.domain.engine.batch.BatchWork;
 import io.skep.domain.engine.purge.PurgeCommand.PurgePartition;
+import io.skep.domain.search.Entity;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
@@ -87,7 +87,9 @@ class IndexWriterTest {
     assertEquals(List.of(lost), leaving.instanceKeys());
     assertEquals(lost, running);
     try (Connection connection = database.openForReading()) {
-      assertTrue(new Searcher(connection).hasInstance(running));
+      assertEquals(
+          List.of(running),
+          new Searcher(connection).present(Entity.PROCESS_INSTANCE, List.of(running)));
     }
   }
 

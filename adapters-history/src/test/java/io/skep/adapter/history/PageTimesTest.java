@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.adapter.history.TurnQueue.Turn;
 import io.skep.adapter.history.search.Searcher;
+import io.skep.adapter.history.sql.ResultReader;
 import io.skep.adapter.history.store.Database;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
@@ -101,7 +102,7 @@ class PageTimesTest {
       long start = threads.getCurrentThreadCpuTime();
       long total = searcher.search(search).total();
       nanos[i] = threads.getCurrentThreadCpuTime() - start;
-      assertEquals(Math.min(expected, Searcher.MOST_COUNTED), total, what);
+      assertEquals(Math.min(expected, ResultReader.MOST_COUNTED), total, what);
     }
     Arrays.sort(nanos);
     System.out.printf("%s: %.1f ms%n", what, nanos[RUNS / 2] / 1e6);

@@ -23,8 +23,7 @@ final class HistoryMeters {
     this.moves = moves.orElse(List::of);
     waiting =
         MultiGauge.builder("skep_history_move_waiting")
-            .description(
-                "For how long ended process instances could not be moved out of the broker's history")
+            .description("For how long moves to PostgreSQL, or deletions there, have failed")
             .baseUnit("seconds")
             .register(registry);
   }
@@ -51,7 +50,7 @@ final class HistoryMeters {
   }
 
   private static String problem(MoveReport report) {
-    return "partition %d keeps instances that should have been moved %d seconds ago: %s"
-        .formatted(report.partitionId(), report.waitingMs() / 1_000, report.problem());
+    return "for %d seconds partition %d %s"
+        .formatted(report.waitingMs() / 1_000, report.partitionId(), report.problem());
   }
 }

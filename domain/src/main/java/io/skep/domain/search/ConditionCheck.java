@@ -28,7 +28,8 @@ public record ConditionCheck(Function<Entity, List<Hit>> items) {
     return ours != null && ours.equals(other.value(related.theirs()));
   }
 
-  private static boolean compare(Object value, Operator operator, List<Object> with) {
+  /// Whether a comparison holds for a value as hits have it.
+  public static boolean compare(Object value, Operator operator, List<Object> with) {
     return switch (operator) {
       case EXISTS -> with.getFirst().equals(value != null && !value.equals(List.of()));
       case NOT_EQUAL, NOT_IN -> !any(value, Operator.IN, with);

@@ -12,6 +12,7 @@ import java.util.List;
 public final class QueryForm {
   private static final int SEARCH = 1;
   private static final int TALLY = 2;
+  private static final int CANCEL = 3;
 
   private static final int ALL = 1;
   private static final int ANY = 2;
@@ -24,8 +25,25 @@ public final class QueryForm {
 
   private QueryForm() {}
 
+  /// A query that cannot be cancelled.
   public static byte[] write(Query query) {
+    return write(new QueryMessage.Run(query, 0, 0));
+  }
+
+  public static byte[] write(QueryMessage message) {
     var out = new StateWriter();
+    switch (message) {
+      case QueryMessage.Run(Query query, long id, long timeoutMs) -> {
+        write(query, out);
+        // Former versions do not look behind the query.
+        if (id != 0 || timeoutMs != 0) out.writeLong(id).writeLong(timeoutMs);
+      }
+      case QueryMessage.Cancel(long id) -> out.writeByte(CANCEL).writeLong(id);
+    }
+    return out.toBytes();
+  }
+
+  private static void write(Query query, StateWriter out) {
     switch (query) {
       case Search search -> {
         out.writeByte(SEARCH).writeText(search.entity().path());
@@ -46,13 +64,26 @@ public final class QueryForm {
         out.writeText(tally.distinct() == null ? "" : tally.distinct().name());
       }
     }
-    return out.toBytes();
   }
 
   /// @throws CorruptStateException if it is something else, or a newer version has written it
   public static Query read(byte[] bytes) {
     var in = StateReader.ofPeer(bytes);
+    return query(in.readByte(), in);
+  }
+
+  /// @throws CorruptStateException if it is something else, or a newer version has written it
+  public static QueryMessage readMessage(byte[] bytes) {
+    var in = StateReader.ofPeer(bytes);
     int kind = in.readByte();
+    if (kind == CANCEL) return new QueryMessage.Cancel(in.readLong());
+    Query query = query(kind, in);
+    return in.atEnd()
+        ? new QueryMessage.Run(query, 0, 0)
+        : new QueryMessage.Run(query, in.readLong(), in.readLong());
+  }
+
+  private static Query query(int kind, StateReader in) {
     Entity entity = entity(in);
     Condition condition = condition(entity, in, 0);
     if (kind == TALLY) {

@@ -6,11 +6,11 @@ import java.util.List;
 /// they are kept after that.
 public interface HistoryMoves {
 
-  /// One for each partition that has had some to move, none if they are just deleted.
+  /// One for each partition of this broker, none if instances are just deleted.
   List<MoveReport> all();
 
-  /// @param waitingMs for how long nothing could be moved though there was something, 0 if all is
+  /// @param waitingMs for how long moves or deletions there have failed, 0 if all is well
+  /// @param problem what the partition cannot do and why, beginning with "cannot"; empty if all is
   ///   well
-  /// @param problem what is in the way, empty if nothing is
   record MoveReport(int partitionId, long waitingMs, String problem) {}
 }

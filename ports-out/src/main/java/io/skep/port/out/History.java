@@ -19,11 +19,25 @@ public interface History {
   /// there is any.
   ///
   /// @param position 0 for what is there
-  /// @return fails with [HistoryException] if nothing is kept, or it cannot be read
-  CompletionStage<Hits> search(int partitionId, long position, Search search);
+  /// @param cancellation ends the work, wherever it is
+  /// @return fails with [HistoryException] if nothing is kept, it cannot be read, or the search was
+  ///   cancelled
+  CompletionStage<Hits> search(
+      int partitionId, long position, Search search, Cancellation cancellation);
+
+  /// The same for a search that runs to its end.
+  default CompletionStage<Hits> search(int partitionId, long position, Search search) {
+    return search(partitionId, position, search, new Cancellation());
+  }
 
   /// Counts likewise.
   ///
   /// @return the groups that have any, in no particular order
-  CompletionStage<List<Tally.Group>> count(int partitionId, long position, Tally tally);
+  CompletionStage<List<Tally.Group>> count(
+      int partitionId, long position, Tally tally, Cancellation cancellation);
+
+  /// The same for a count that runs to its end.
+  default CompletionStage<List<Tally.Group>> count(int partitionId, long position, Tally tally) {
+    return count(partitionId, position, tally, new Cancellation());
+  }
 }

@@ -5,24 +5,24 @@ public final class HistoryException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final boolean isKept;
-  private final boolean isAway;
+  private final Reply.Reason reason;
 
   /// It cannot be read.
   public HistoryException(String message, Throwable cause) {
-    this(message, cause, true, false);
+    this(message, cause, true, Reply.Reason.INTERNAL);
   }
 
-  private HistoryException(String message, Throwable cause, boolean isKept, boolean isAway) {
+  private HistoryException(String message, Throwable cause, boolean isKept, Reply.Reason reason) {
     super(message, cause);
     this.isKept = isKept;
-    this.isAway = isAway;
+    this.reason = reason;
   }
 
   /// There is none, as it was configured.
   ///
   /// @param message names the setting
   public static HistoryException notKept(String message) {
-    return new HistoryException(message, null, false, false);
+    return new HistoryException(message, null, false, Reply.Reason.INTERNAL);
   }
 
   /// Whether there is a history at all.
@@ -32,11 +32,35 @@ public final class HistoryException extends RuntimeException {
 
   /// A part of it is on another machine, which does not answer. Others tell the operator of that.
   public static HistoryException away(String message, Throwable cause) {
-    return new HistoryException(message, cause, true, true);
+    return new HistoryException(message, cause, true, Reply.Reason.TIMEOUT);
   }
 
-  /// Whether it can be read again once another machine answers.
+  /// The search was ended by its [Cancellation].
+  public static HistoryException cancelled() {
+    return new HistoryException(
+        "Expected the search to end while its client waits, but it takes longer: narrow the filter",
+        null,
+        true,
+        Reply.Reason.TIMEOUT);
+  }
+
+  /// Too many searches wait.
+  public static HistoryException busy(String message) {
+    return new HistoryException(message, null, true, Reply.Reason.RESOURCE_EXHAUSTED);
+  }
+
+  /// The result would take too much memory.
+  public static HistoryException tooLarge(String message) {
+    return new HistoryException(message, null, true, Reply.Reason.ANSWER_TOO_LARGE);
+  }
+
+  /// Whether it did not answer in time, and may do so later.
   public boolean isAway() {
-    return isAway;
+    return reason == Reply.Reason.TIMEOUT;
+  }
+
+  /// How the client is refused; [Reply.Reason#INTERNAL] for a fault of the broker.
+  public Reply.Reason reason() {
+    return reason;
   }
 }

@@ -81,14 +81,16 @@ public final class MemoryHistory implements History {
   }
 
   @Override
-  public CompletionStage<Hits> search(int partitionId, long position, Search search) {
+  public CompletionStage<Hits> search(
+      int partitionId, long position, Search search, Cancellation cancellation) {
     var result = new CompletableFuture<Hits>();
     whenIndexed(position, () -> result.complete(found(partitionId, search)));
     return result;
   }
 
   @Override
-  public CompletionStage<List<Tally.Group>> count(int partitionId, long position, Tally tally) {
+  public CompletionStage<List<Tally.Group>> count(
+      int partitionId, long position, Tally tally, Cancellation cancellation) {
     var result = new CompletableFuture<List<Tally.Group>>();
     whenIndexed(position, () -> result.complete(counted(partitionId, tally)));
     return result;

@@ -1,7 +1,10 @@
 package io.skep.adapter.history.postgres;
 
+import io.skep.adapter.history.postgres.PostgresDeletions.Progress;
+import io.skep.adapter.history.sql.Sql;
 import io.skep.adapter.history.store.Leaving;
 import io.skep.adapter.history.store.Removal;
+import io.skep.domain.search.Entity;
 import io.skep.port.in.HistoryMoves.MoveReport;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -11,31 +14,28 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Collectors;
 
-/// Brings what leaves the files of one partition to PostgreSQL, and tries again until it is there.
+/// Writes to PostgreSQL for one partition: brings what leaves its files, and deletes what has been
+/// there long enough. Tries everything again until it has succeeded.
 final class Mover {
-  private static final Logger LOG = LoggerFactory.getLogger(Mover.class);
   private static final int TIMEOUT_MS = 120_000;
-  private static final long FIRST_RETRY_MS = 500;
-  private static final long LAST_RETRY_MS = 15_000;
 
-  /// How often to look for what need not be kept there either, and how much to delete at once.
-  private static final long TIDY_MS = 60_000;
+  /// How often to look whether the server is there and has something too old.
+  private static final long UPKEEP_MS = 60_000;
 
   private static final int REMOVED_AT_ONCE = 1_000;
 
   private final int partitionId;
   private final PostgresConnections connections;
   private final ScheduledExecutorService threads;
+  private final RepeatedWork moves;
+  private final RepeatedWork keys;
+  private final RepeatedWork upkeep;
+  private final Duration keepFor;
+  private volatile boolean isClosed;
 
-  /// When moves began to fail, 0 if they do not.
-  private volatile long failingSinceNanos;
-
-  private volatile String problem = "";
-
-  /// @param keepFor see [io.skep.adapter.history.postgres.PostgresSettings]
+  /// @param keepFor see [PostgresSettings]
   Mover(
       int partitionId,
       PostgresConnections connections,
@@ -44,92 +44,143 @@ final class Mover {
     this.partitionId = partitionId;
     this.connections = connections;
     this.threads = threads;
-    if (keepFor != null) {
-      var _ =
-          threads.scheduleWithFixedDelay(
-              () -> tidy(keepFor.toMillis()), 0, TIDY_MS, TimeUnit.MILLISECONDS);
-    }
+    this.keepFor = keepFor;
+    moves = new RepeatedWork(partitionId, "move ended instances to PostgreSQL");
+    keys = new RepeatedWork(partitionId, "add primary keys to the tables in PostgreSQL");
+    upkeep =
+        new RepeatedWork(
+            partitionId, keepFor == null ? "use PostgreSQL" : "delete old instances in PostgreSQL");
   }
 
-  private record Job(
-      Leaving leaving, List<Removal> removals, LocalRows local, CompletableFuture<Void> done) {}
+  @FunctionalInterface
+  private interface Change {
+    void make(Connection connection) throws SQLException;
+  }
 
   CompletableFuture<Void> move(Leaving leaving, List<Removal> removals, LocalRows local) {
-    var job = new Job(leaving, removals, local, new CompletableFuture<>());
-    schedule(job, 0, FIRST_RETRY_MS);
-    return job.done;
+    return change(
+        TIMEOUT_MS,
+        connection -> {
+          // First: what leaves may have ended right after a purge, at the same time.
+          new PostgresDeletions(connection, partitionId)
+              .delete(removals, System.currentTimeMillis());
+          new PostgresWriter(connection, partitionId, local).add(leaving);
+        });
   }
 
-  private void schedule(Job job, long inMs, long retryMs) {
-    try {
-      var _ = threads.schedule(() -> run(job, retryMs), inMs, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException _) {
-      // The broker stops. The next start finds the same to be moved.
+  CompletableFuture<Void> handOver() {
+    return change(
+        PostgresConnections.LONG_MS,
+        connection -> {
+          for (Entity entity : PostgresTable.ENTITIES) {
+            Sql sql = new Sql().add("UPDATE " + PostgresTable.name(entity) + " SET onPartition = ");
+            sql.add(PostgresTable.HANDED_OVER).add(" WHERE onPartition = ").add(partitionId);
+            Statements.update(connection, sql);
+          }
+        });
+  }
+
+  private CompletableFuture<Void> change(long timeoutMs, Change change) {
+    var done = new CompletableFuture<Void>();
+    schedule(0, () -> attempt(timeoutMs, change, done));
+    return done;
+  }
+
+  private void attempt(long timeoutMs, Change change, CompletableFuture<Void> done) {
+    if (isClosed) done.cancel(false);
+    if (done.isCancelled()) {
+      moves.dropped();
+      return;
     }
-  }
-
-  private void run(Job job, long retryMs) {
     try {
-      connections.use(
-          TIMEOUT_MS,
+      connections.write(
+          timeoutMs,
           connection -> {
-            run(job, connection);
+            PostgresConnections.lock(connection, partitionId);
+            change.make(connection);
             return null;
           });
     } catch (SQLException | RuntimeException e) {
-      if (threads.isShutdown()) return;
-      failed(job, e);
-      schedule(job, retryMs, Math.min(2 * retryMs, LAST_RETRY_MS));
+      schedule(isOver() ? 0 : moves.failed(e), () -> attempt(timeoutMs, change, done));
       return;
     }
-    if (failingSinceNanos != 0)
-      LOG.info("Process instances of partition {} are moved to PostgreSQL again", partitionId);
-    failingSinceNanos = 0;
-    problem = "";
-    job.done.complete(null);
+    moves.succeeded();
+    done.complete(null);
   }
 
-  private void run(Job job, Connection connection) throws SQLException {
-    PostgresConnections.lock(connection, partitionId);
-    var writer = new PostgresWriter(connection, partitionId, job.local);
-    // First: what leaves may have ended right after a purge, at the same time.
-    writer.delete(job.removals);
-    writer.add(job.leaving);
+  /// Begins to look after the tables, whether anything is moved or not.
+  ///
+  /// @param local reads the files
+  void begin(PrimaryKeys primaryKeys, LocalRows local) {
+    schedule(0, () -> keepUp(primaryKeys, local));
   }
 
-  private void failed(Job job, Exception cause) {
-    problem = PostgresConnections.reason(cause);
-    if (failingSinceNanos != 0) return;
-    // 0 says that all is well.
-    failingSinceNanos = System.nanoTime() | 1;
-    LOG.warn(
-        "Expected to move {} process instances of partition {} to PostgreSQL, but: {}. They stay in the broker's files, and what ends after them, until it succeeds",
-        job.leaving.instances().size(),
-        partitionId,
-        problem);
-  }
-
-  /// Deletes what has been in PostgreSQL for long enough.
-  private void tidy(long keepMs) {
+  private void keepUp(PrimaryKeys primaryKeys, LocalRows local) {
+    if (isOver()) return;
+    long againMs = UPKEEP_MS;
     try {
-      boolean isMore = true;
-      while (isMore && !threads.isShutdown())
-        isMore =
-            connections.use(
-                TIMEOUT_MS,
-                connection -> {
-                  PostgresConnections.lock(connection, partitionId);
-                  return new PostgresWriter(connection, partitionId)
-                      .removeOld(System.currentTimeMillis() - keepMs, REMOVED_AT_ONCE);
-                });
+      // Connects, checks the database and prepares the tables.
+      connections.write(TIMEOUT_MS, _ -> null);
+      againMs = addKeys(primaryKeys);
+      if (keepFor != null) removeOld(System.currentTimeMillis() - keepFor.toMillis(), local);
+      upkeep.succeeded();
     } catch (SQLException | RuntimeException e) {
-      LOG.debug("Expected to delete old process instances in PostgreSQL", e);
+      if (!isOver()) againMs = upkeep.failed(e);
     }
+    schedule(againMs, () -> keepUp(primaryKeys, local));
+  }
+
+  /// Tells after how many milliseconds to look again
+  private long addKeys(PrimaryKeys primaryKeys) {
+    try {
+      primaryKeys.add();
+      keys.succeeded();
+      return UPKEEP_MS;
+    } catch (SQLException e) {
+      return isOver() ? UPKEEP_MS : keys.failed(e);
+    }
+  }
+
+  private void removeOld(long endMs, LocalRows local) throws SQLException {
+    Progress progress = Progress.START;
+    while (progress != null && !isOver()) {
+      Progress from = progress;
+      progress =
+          connections.write(
+              TIMEOUT_MS,
+              connection -> {
+                PostgresConnections.lock(connection, partitionId);
+                return new PostgresDeletions(connection, partitionId)
+                    .removeOld(endMs, from, REMOVED_AT_ONCE, local);
+              });
+    }
+  }
+
+  private boolean isOver() {
+    return isClosed || threads.isShutdown();
+  }
+
+  private void schedule(long inMs, Runnable work) {
+    try {
+      var _ = threads.schedule(work, inMs, TimeUnit.MILLISECONDS);
+    } catch (RejectedExecutionException _) {
+      // The broker stops. The next start finds the same to be done.
+    }
+  }
+
+  /// Tries nothing again.
+  void close() {
+    isClosed = true;
   }
 
   MoveReport report() {
-    long since = failingSinceNanos;
+    List<RepeatedWork> all = List.of(moves, upkeep, keys);
     return new MoveReport(
-        partitionId, since == 0 ? 0 : (System.nanoTime() - since) / 1_000_000, problem);
+        partitionId,
+        all.stream().mapToLong(RepeatedWork::failingMs).max().orElse(0),
+        all.stream()
+            .map(RepeatedWork::problem)
+            .filter(problem -> !problem.isEmpty())
+            .collect(Collectors.joining(", and ")));
   }
 }

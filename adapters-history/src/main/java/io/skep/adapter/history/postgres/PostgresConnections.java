@@ -1,6 +1,9 @@
 package io.skep.adapter.history.postgres;
 
+import io.skep.port.out.Cancellation;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayDeque;
@@ -8,12 +11,21 @@ import java.util.Deque;
 import java.util.Properties;
 import org.postgresql.Driver;
 
-/// Connections, as many as are used at once. The first one prepares the tables.
+/// Connections, as many as are used at once. The first transaction prepares the tables.
+///
+/// Nothing outlives a transaction on the server: no setting, no lock, no named statement. So the
+/// server may be a pooler that gives each transaction another session.
 final class PostgresConnections implements AutoCloseable {
+  /// For statements that go through whole tables.
+  static final long LONG_MS = 6 * 3_600_000L;
+
   /// While the server is away, those who ask are told so at once instead of each trying for itself.
   private static final long RETRY_NANOS = 1_000_000_000L;
 
   private static final int VALID_SECONDS = 2;
+
+  /// How much later than the time-out of a statement the server counts as gone.
+  private static final int GRACE_MS = 5_000;
 
   /// The class of errors that comes of tables that were deleted, or replaced by those of a backup.
   private static final String WRONG_TABLES = "42";
@@ -21,15 +33,24 @@ final class PostgresConnections implements AutoCloseable {
   /// All that write a partition take this lock, together with its number; 0 is for the tables.
   private static final int LOCK = 0x534B4550;
 
-  private static final String SESSION =
-      // A broker that dies must not leave its lock behind.
-      "SET idle_in_transaction_session_timeout = '60s'; SET lock_timeout = '60s';"
-          + " SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 10;"
-          + " SET tcp_keepalives_count = 3";
+  /// A broker that dies must not leave its lock behind. Compiling a statement cannot be cancelled.
+  private static final String SETTINGS =
+      "SET LOCAL idle_in_transaction_session_timeout = '60s'; SET LOCAL lock_timeout = '60s';"
+          + " SET LOCAL tcp_keepalives_idle = 20; SET LOCAL tcp_keepalives_interval = 10;"
+          + " SET LOCAL tcp_keepalives_count = 3; SET LOCAL jit = off;"
+          // Results are fetched in pieces, but all of them are wanted.
+          + " SET LOCAL cursor_tuple_fraction = 1;"
+          + " SELECT set_config('statement_timeout', ?, true),"
+          + " set_config('search_path', coalesce(nullif(?, ''), current_setting('search_path')), true)";
+
+  /// Writers wait for a lock, and then have to see what its holder has written.
+  private static final String WRITING = "READ COMMITTED";
+
+  private static final String READING = "REPEATABLE READ READ ONLY";
 
   private final PostgresSettings settings;
   private final Deque<Connection> free = new ArrayDeque<>();
-  private boolean isPrepared;
+  private volatile boolean isPrepared;
   private boolean isClosed;
   private SQLException lastFailure;
   private long failedNanos;
@@ -43,24 +64,53 @@ final class PostgresConnections implements AutoCloseable {
     this.settings = settings;
   }
 
-  /// Does something in a transaction.
+  /// Changes something in a transaction.
   ///
-  /// @param timeoutMs for each answer of the server
-  <T> T use(int timeoutMs, Work<T> work) throws SQLException {
+  /// @param timeoutMs for each statement, 1 to [#LONG_MS]
+  <T> T write(long timeoutMs, Work<T> work) throws SQLException {
+    return use(WRITING, new Cancellation(timeoutMs), work);
+  }
+
+  /// Reads in a transaction, all of whose statements see the same state.
+  <T> T read(Cancellation cancellation, Work<T> work) throws SQLException {
+    return use(READING, cancellation, work);
+  }
+
+  private <T> T use(String mode, Cancellation cancellation, Work<T> work) throws SQLException {
     Connection connection = take();
     boolean isWell = false;
-    try {
-      connection.setNetworkTimeout(Runnable::run, timeoutMs);
+    try (var _ = new StatementCancel(connection, cancellation)) {
+      if (!isPrepared) prepare(connection);
+      begin(connection, mode, Math.min(cancellation.timeoutMs(), LONG_MS));
       T result = work.with(connection);
       connection.commit();
       isWell = true;
       return result;
     } catch (SQLException e) {
-      if (String.valueOf(e.getSQLState()).startsWith(WRONG_TABLES)) prepareAgain();
+      if (String.valueOf(e.getSQLState()).startsWith(WRONG_TABLES)) isPrepared = false;
       throw e;
     } finally {
-      giveBack(connection, isWell);
+      giveBack(connection, isWell && !cancellation.isCancelled());
     }
+  }
+
+  private void begin(Connection connection, String mode, long timeoutMs) throws SQLException {
+    connection.setNetworkTimeout(Runnable::run, (int) timeoutMs + GRACE_MS);
+    try (PreparedStatement statement =
+        connection.prepareStatement("SET TRANSACTION ISOLATION LEVEL " + mode + "; " + SETTINGS)) {
+      statement.setString(1, Long.toString(timeoutMs));
+      statement.setString(2, PostgresUrl.of(settings.url()).schema());
+      statement.execute();
+    }
+  }
+
+  private void prepare(Connection connection) throws SQLException {
+    begin(connection, WRITING, LONG_MS);
+    PostgresSchema.check(connection);
+    lock(connection, 0);
+    PostgresSchema.prepare(connection);
+    connection.commit();
+    isPrepared = true;
   }
 
   /// Keeps others from writing the same partition until the transaction ends.
@@ -69,6 +119,15 @@ final class PostgresConnections implements AutoCloseable {
   static void lock(Connection connection, int partitionId) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute("SELECT pg_advisory_xact_lock(%d, %d)".formatted(LOCK, partitionId));
+    }
+  }
+
+  /// Whether this transaction is the only one that adds primary keys, until it ends.
+  static boolean tryLockKeys(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet got =
+            statement.executeQuery("SELECT pg_try_advisory_xact_lock(%d, -1)".formatted(LOCK))) {
+      return got.next() && got.getBoolean(1);
     }
   }
 
@@ -113,38 +172,14 @@ final class PostgresConnections implements AutoCloseable {
     properties.setProperty("connectTimeout", "5");
     properties.setProperty("loginTimeout", "10");
     properties.setProperty("tcpKeepAlive", "true");
-    Connection connection = new Driver().connect(settings.url(), properties);
+    properties.setProperty("prepareThreshold", "0");
+    PostgresUrl url = PostgresUrl.of(settings.url());
+    Connection connection = new Driver().connect(url.rest(), properties);
     if (connection == null)
       throw new SQLException(
-          "Expected an URL for PostgreSQL, but it is '%s'".formatted(settings.url()));
-    try {
-      connection.setAutoCommit(false);
-      try (Statement statement = connection.createStatement()) {
-        statement.execute(SESSION);
-      }
-      prepare(connection);
-      connection.commit();
-      return connection;
-    } catch (SQLException e) {
-      close(connection);
-      throw e;
-    }
-  }
-
-  private void prepare(Connection connection) throws SQLException {
-    synchronized (this) {
-      if (isPrepared) return;
-    }
-    lock(connection, 0);
-    PostgresSchema.prepare(connection);
-    connection.commit();
-    synchronized (this) {
-      isPrepared = true;
-    }
-  }
-
-  private synchronized void prepareAgain() {
-    isPrepared = false;
+          "Expected an URL for PostgreSQL, but it is '%s'".formatted(url.address()));
+    connection.setAutoCommit(false);
+    return connection;
   }
 
   private void giveBack(Connection connection, boolean isWell) {

@@ -1,62 +1,52 @@
 package io.skep.adapter.history.postgres;
 
-import io.skep.adapter.history.postgres.PostgresConnections.Work;
+import io.skep.adapter.history.search.SearchThreads;
+import io.skep.adapter.history.search.Searcher;
+import io.skep.adapter.history.sql.ResultReader;
 import io.skep.adapter.history.store.Leaving;
-import io.skep.adapter.history.store.LocalStart;
 import io.skep.adapter.history.store.Removal;
 import io.skep.domain.search.Entity;
-import io.skep.domain.search.Hits;
-import io.skep.domain.search.Search;
-import io.skep.domain.search.Tally;
 import io.skep.port.in.HistoryMoves.MoveReport;
+import io.skep.port.out.Cancellation;
 import io.skep.port.out.HistoryException;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import org.sqlite.SQLiteException;
 
 /// What has left the local files of all partitions: takes it, and answers searches.
 ///
 /// The driver's classes are loaded by the first that needs a connection.
 public final class PostgresHistory implements AutoCloseable {
   private static final int MOVING_THREADS = 2;
-  private static final int SEARCH_THREADS = 4;
-
-  /// Who comes when so many wait is refused.
-  private static final int MOST_WAITING = 1_000;
-
-  private static final long IDLE_SECONDS = 60;
-  private static final int SEARCH_TIMEOUT_MS = 30_000;
+  private static final int SCAN_THREADS = 4;
 
   private final PostgresSettings settings;
   private final PostgresConnections connections;
+  private final PrimaryKeys primaryKeys;
   private final ScheduledThreadPoolExecutor moving;
-  private final ThreadPoolExecutor searching;
+  private final SearchThreads searching = new SearchThreads("history-postgres-", SCAN_THREADS);
   private final Map<Integer, Mover> movers = new ConcurrentSkipListMap<>();
+  private final Map<Integer, Overlap> overlaps = new ConcurrentHashMap<>();
+
+  /// Reads something.
+  @FunctionalInterface
+  public interface Reading<T> {
+    T read(PostgresSearcher searcher) throws SQLException;
+  }
 
   public PostgresHistory(PostgresSettings settings) {
     this.settings = settings;
-    this.connections = new PostgresConnections(settings);
-    moving = new ScheduledThreadPoolExecutor(MOVING_THREADS, threads("history-move-"));
-    searching =
-        new ThreadPoolExecutor(
-            SEARCH_THREADS,
-            SEARCH_THREADS,
-            IDLE_SECONDS,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(MOST_WAITING),
-            threads("history-postgres-"));
-    searching.allowCoreThreadTimeOut(true);
-  }
-
-  private static ThreadFactory threads(String name) {
-    return Thread.ofPlatform().daemon().name(name, 1).factory();
+    connections = new PostgresConnections(settings);
+    primaryKeys = new PrimaryKeys(connections);
+    moving =
+        new ScheduledThreadPoolExecutor(
+            MOVING_THREADS, Thread.ofPlatform().daemon().name("history-move-", 1).factory());
   }
 
   /// Whether there can be any of an entity.
@@ -64,44 +54,89 @@ public final class PostgresHistory implements AutoCloseable {
     return PostgresTable.ENTITIES.contains(entity);
   }
 
+  /// Begins to look after the rows of a partition: checks the database, and deletes what is too
+  /// old. Returns at once.
+  ///
+  /// @param local reads the partition's files
+  public void open(int partitionId, LocalRows local) {
+    mover(partitionId).begin(primaryKeys, local);
+  }
+
+  /// Ends that, and cancels the moves that have not succeeded.
+  public void close(int partitionId) {
+    Mover mover = movers.remove(partitionId);
+    if (mover != null) mover.close();
+    overlaps.remove(partitionId);
+  }
+
+  private Mover mover(int partitionId) {
+    return movers.computeIfAbsent(
+        partitionId, id -> new Mover(id, connections, moving, settings.keepFor()));
+  }
+
   /// Takes what leaves the files of a partition, and deletes what was deleted there. Tries until
-  /// that has succeeded: however long the server is away, nothing is lost.
+  /// that has succeeded or the future is cancelled: however long the server is away, nothing is
+  /// lost.
   ///
   /// @param local reads the files
   public CompletableFuture<Void> move(
       int partitionId, Leaving leaving, List<Removal> removals, LocalRows local) {
-    return movers
-        .computeIfAbsent(partitionId, id -> new Mover(id, connections, moving, settings.keepFor()))
-        .move(leaving, removals, local);
+    return mover(partitionId).move(leaving, removals, local);
   }
 
-  public CompletableFuture<Hits> search(int partitionId, LocalStart start, Search search) {
-    return ask(connection -> new PostgresSearcher(connection, partitionId, start).search(search));
+  /// Has the first partition answer for the rows of one that is removed. Tries like [#move], and
+  /// may be called again.
+  public CompletableFuture<Void> handOver(int partitionId) {
+    return mover(partitionId).handOver();
   }
 
-  public CompletableFuture<List<Tally.Group>> count(
-      int partitionId, LocalStart start, Tally tally) {
-    return ask(connection -> new PostgresSearcher(connection, partitionId, start).count(tally));
+  /// Where searches run that wait for PostgreSQL, so that those of the files alone do not.
+  public SearchThreads threads() {
+    return searching;
   }
 
-  private <T> CompletableFuture<T> ask(Work<T> work) {
-    var answer = new CompletableFuture<T>();
-    searching.execute(
-        () -> {
-          try {
-            answer.complete(connections.use(SEARCH_TIMEOUT_MS, work));
-          } catch (SQLException | RuntimeException e) {
-            answer.completeExceptionally(
-                HistoryException.away(
-                    "Expected to search in PostgreSQL for process instances that have ended, but: %s. Those that run are found without it"
-                        .formatted(PostgresConnections.reason(e)),
-                    e));
-          }
-        });
-    return answer;
+  /// Reads the items of a partition that are not in its files. Blocks.
+  ///
+  /// @param files in a transaction, in which the caller reads the rest
+  /// @param mayOverlap `false` if the files are known to have nothing of what is looked for
+  /// @throws HistoryException if PostgreSQL does not answer
+  /// @throws SQLException if the files cannot be read
+  public <T> T beside(
+      int partitionId, Searcher files, Entity entity, boolean mayOverlap, Reading<T> reading)
+      throws SQLException {
+    Cancellation cancellation = files.reader().cancellation();
+    // As the first read it also fixes the state of the files, before that of PostgreSQL.
+    List<Removal> leftOut = new ArrayList<>(files.removals());
+    try {
+      return connections.read(
+          cancellation,
+          connection -> {
+            var postgres = new ResultReader(connection, new PostgresDialect(), cancellation);
+            if (mayOverlap) addOverlap(partitionId, files, postgres, entity, leftOut);
+            return reading.read(new PostgresSearcher(postgres, partitionId, leftOut));
+          });
+    } catch (SQLiteException e) {
+      throw e;
+    } catch (SQLException e) {
+      throw HistoryException.away(
+          "Expected to search in PostgreSQL for process instances that have ended, but: %s. Those that run are found without it"
+              .formatted(PostgresConnections.reason(e)),
+          e);
+    }
   }
 
-  /// How the moves of all partitions go.
+  private void addOverlap(
+      int partitionId, Searcher files, ResultReader postgres, Entity entity, List<Removal> leftOut)
+      throws SQLException {
+    Overlap overlap = overlaps.computeIfAbsent(partitionId, Overlap::new);
+    for (long key : overlap.instances(files, postgres))
+      leftOut.add(new Removal(Removal.Kind.PROCESS_INSTANCE, key));
+    if (entity != Entity.DECISION_INSTANCE) return;
+    for (long id : overlap.decisions(files, postgres))
+      leftOut.add(new Removal(Removal.Kind.DECISION_INSTANCE, id));
+  }
+
+  /// How the work for all partitions goes.
   public List<MoveReport> reports() {
     return movers.values().stream().map(Mover::report).toList();
   }
@@ -109,7 +144,7 @@ public final class PostgresHistory implements AutoCloseable {
   @Override
   public void close() {
     moving.shutdownNow();
-    searching.shutdownNow();
+    searching.close();
     connections.close();
   }
 }

@@ -23,16 +23,50 @@ final class PostgresSchema {
 
   private PostgresSchema() {}
 
-  /// To be called within a transaction, by one at a time.
-  static void prepare(Connection connection) throws SQLException {
-    for (Entity entity : PostgresTable.ENTITIES) {
-      prepareTable(connection, PostgresTable.name(entity), PostgresTable.columns(entity));
-      prepareIndexes(connection, PostgresTable.name(entity), PostgresTable.indexes(entity));
+  /// Refuses a database that cannot keep the history.
+  static void check(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet found =
+            statement.executeQuery(
+                "SELECT current_database(), current_setting('server_encoding'),"
+                    + " current_schema(), current_setting('search_path')")) {
+      if (!found.next()) throw new SQLException("Expected the settings of the database");
+      // Others refuse some characters, or count and cut texts by bytes.
+      if (!found.getString(2).equals("UTF8"))
+        throw new SQLException(
+            "Expected the database '%s' to have the encoding UTF8, but it has %s: make one with CREATE DATABASE .. ENCODING 'UTF8' TEMPLATE template0, and bring existing tables there with pg_dump"
+                .formatted(found.getString(1), found.getString(2)));
+      if (found.getString(3) == null)
+        throw new SQLException(
+            "Expected the database '%s' to have the schema %s, but it has none that this user may use: make it with CREATE SCHEMA"
+                .formatted(found.getString(1), found.getString(4)));
     }
   }
 
-  private static void prepareTable(Connection connection, String table, Map<String, String> columns)
+  /// To be called within a transaction, by one at a time. Primary keys of tables that are there
+  /// already are left to [PrimaryKeys].
+  static void prepare(Connection connection) throws SQLException {
+    for (Entity entity : PostgresTable.ENTITIES) {
+      String table = PostgresTable.name(entity);
+      if (prepareTable(connection, table, PostgresTable.columns(entity)))
+        addKey(connection, table, PostgresTable.primaryKey(entity));
+      prepareIndexes(connection, table, PostgresTable.indexes(entity));
+    }
+    if (prepareTable(connection, Tombstones.TABLE, Tombstones.columns()))
+      addKey(connection, Tombstones.TABLE, Tombstones.PRIMARY_KEY);
+  }
+
+  private static void addKey(Connection connection, String table, String columns)
       throws SQLException {
+    execute(
+        connection,
+        "ALTER TABLE %s ADD CONSTRAINT %s PRIMARY KEY (%s)"
+            .formatted(table, PostgresTable.keyIndex(table), columns));
+  }
+
+  /// Tells whether the table is new
+  private static boolean prepareTable(
+      Connection connection, String table, Map<String, String> columns) throws SQLException {
     Set<String> there = names(connection, COLUMNS, table);
     if (there.isEmpty()) execute(connection, "CREATE TABLE %s()".formatted(table));
     for (var column : columns.entrySet())
@@ -40,6 +74,7 @@ final class PostgresSchema {
         execute(
             connection,
             "ALTER TABLE %s ADD COLUMN %s %s".formatted(table, column.getKey(), column.getValue()));
+    return there.isEmpty();
   }
 
   private static void prepareIndexes(
@@ -52,8 +87,7 @@ final class PostgresSchema {
             "CREATE INDEX %s ON %s(%s)".formatted(index.getKey(), table, index.getValue()));
   }
 
-  private static Set<String> names(Connection connection, String sql, String table)
-      throws SQLException {
+  static Set<String> names(Connection connection, String sql, String table) throws SQLException {
     var names = new HashSet<String>();
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       statement.setString(1, table);
@@ -64,7 +98,7 @@ final class PostgresSchema {
     return names;
   }
 
-  private static void execute(Connection connection, String sql) throws SQLException {
+  static void execute(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute(sql);
     }

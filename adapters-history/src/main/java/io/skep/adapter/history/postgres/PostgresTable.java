@@ -2,9 +2,13 @@ package io.skep.adapter.history.postgres;
 
 import io.skep.adapter.history.store.FieldSource;
 import io.skep.adapter.history.store.Table;
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Field;
 import io.skep.domain.search.FieldType;
+import io.skep.domain.view.DecisionInstanceFields;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.VariableFields;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +26,9 @@ final class PostgresTable {
   static final String PARTITION = "onPartition";
   static final String INSTANCE = "processInstanceKey";
 
+  /// In [#PARTITION]: the row is of a partition that was removed, and the first one answers for it.
+  static final int HANDED_OVER = 0;
+
   /// Indexes have no room for long texts: they have so much of them.
   static final int INDEXED_CHARS = 100;
 
@@ -29,14 +36,13 @@ final class PostgresTable {
   static final List<Entity> ENTITIES =
       Arrays.stream(Entity.values()).filter(PostgresTable::isKept).toList();
 
-  private static final Map<Entity, Set<String>> INDEXED_TEXTS =
-      Map.of(
-          Entity.PROCESS_INSTANCE,
-          Set.of("processDefinitionId", "businessId"),
-          Entity.VARIABLE,
-          Set.of("name", "value"),
-          Entity.DECISION_INSTANCE,
-          Set.of("decisionEvaluationInstanceKey"));
+  private static final Set<Field> INDEXED_TEXTS =
+      Set.of(
+          ProcessInstanceFields.PROCESS_DEFINITION_ID,
+          ProcessInstanceFields.BUSINESS_ID,
+          VariableFields.NAME,
+          VariableFields.VALUE,
+          DecisionInstanceFields.DECISION_EVALUATION_INSTANCE_KEY);
 
   private PostgresTable() {}
 
@@ -59,8 +65,8 @@ final class PostgresTable {
   }
 
   /// Whether a text is compared with the help of an index, which has its beginning.
-  static boolean isIndexed(Entity entity, Field field) {
-    return INDEXED_TEXTS.getOrDefault(entity, Set.of()).contains(field.name());
+  static boolean isIndexed(Field field) {
+    return INDEXED_TEXTS.contains(field);
   }
 
   /// All columns with their types, the number of the row first.
@@ -83,11 +89,33 @@ final class PostgresTable {
     };
   }
 
-  /// What is indexed, by the names of the indexes.
+  /// The columns of the primary key. The number of a row is not enough: flows are numbered within
+  /// their instance, and a cluster that began anew may have used a number again.
+  static String primaryKey(Entity entity) {
+    if (entity == Entity.PROCESS_INSTANCE) return INSTANCE;
+    return id(entity) + ", " + (entity == Entity.DECISION_INSTANCE ? END : INSTANCE);
+  }
+
+  /// The name of the primary key and its index. Former versions make an index of this name if there
+  /// is none.
+  static String keyIndex(String table) {
+    return table + "_by_id";
+  }
+
+  /// The test whether a row is one that a partition answers for.
+  ///
+  /// @param row the statement's name for it
+  static String isOf(int partitionId, String row) {
+    String column = row + "." + PARTITION;
+    return partitionId == Routing.DEPLOYMENT_PARTITION
+        ? column + " IN (" + HANDED_OVER + ", " + partitionId + ")"
+        : column + " = " + partitionId;
+  }
+
+  /// What is indexed beside the primary key, by the names of the indexes.
   static Map<String, String> indexes(Entity entity) {
     String table = name(entity);
     var indexes = new LinkedHashMap<String, String>();
-    indexes.put(table + "_by_id", id(entity));
     if (!id(entity).equals(INSTANCE)) indexes.put(table + "_by_instance", INSTANCE);
     switch (entity) {
       case PROCESS_INSTANCE -> {
@@ -99,6 +127,7 @@ final class PostgresTable {
         indexes.put(table + "_by_business", start("businessId"));
       }
       case VARIABLE -> indexes.put(table + "_by_value", start("name") + ", " + start("value"));
+      case INCIDENT -> indexes.put(table + "_by_job", "jobKey");
       case DECISION_INSTANCE -> {
         indexes.put(table + "_by_key", start("decisionEvaluationInstanceKey"));
         indexes.put(table + "_by_end", END);

@@ -3,23 +3,33 @@ package io.skep.adapter.history.search;
 import io.skep.domain.search.Wildcards;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.function.BooleanSupplier;
 import org.sqlite.Function;
 
-/// An SQL function that compares a text with a pattern of [Wildcards], in a time that a user's
-/// pattern cannot stretch.
+/// An SQL function that compares a text with a pattern of [Wildcards], and that stops when its
+/// search is cancelled.
 final class Fits extends Function {
   static final String NAME = "fits";
 
-  private Fits() {}
+  private final BooleanSupplier isCancelled;
 
-  static void addTo(Connection connection) throws SQLException {
-    Function.create(connection, NAME, new Fits(), 2, Function.FLAG_DETERMINISTIC);
+  private Fits(BooleanSupplier isCancelled) {
+    this.isCancelled = isCancelled;
+  }
+
+  static void addTo(Connection connection, BooleanSupplier isCancelled) throws SQLException {
+    Function.create(connection, NAME, new Fits(isCancelled), 2, Function.FLAG_DETERMINISTIC);
   }
 
   @Override
   protected void xFunc() throws SQLException {
     String text = value_text(1);
-    if (text == null) result();
-    else result(Wildcards.matches(value_text(0), text) ? 1 : 0);
+    if (text == null) {
+      result();
+      return;
+    }
+    boolean fits = Wildcards.matches(value_text(0), text, isCancelled);
+    if (isCancelled.getAsBoolean()) error("interrupted");
+    else result(fits ? 1 : 0);
   }
 }

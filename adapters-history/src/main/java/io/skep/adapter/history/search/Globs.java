@@ -8,14 +8,16 @@ final class Globs {
   /// With each run the time that `GLOB` may take grows by a power.
   private static final int FEW_RUNS = 3;
 
-  /// SQLite takes no longer ones.
-  private static final int MOST_CHARS = 10_000;
+  /// `GLOB` cannot be interrupted within a text, and its time grows with the pattern's length.
+  private static final int MOST_CHARS = 100;
 
   private Globs() {}
 
-  /// Whether `GLOB` can be trusted with a pattern. For others there is [Fits].
+  /// Whether `GLOB` can be trusted with a pattern. For others there is [Fits]. It ends a pattern at
+  /// the character 0, and takes U+FFFD to U+FFFF for the same.
   static boolean isSimple(String pattern) {
     return pattern.length() <= MOST_CHARS
+        && pattern.chars().noneMatch(c -> c == 0 || c >= 0xFFFD)
         && pattern.chars().filter(c -> c == '*').count() <= FEW_RUNS;
   }
 

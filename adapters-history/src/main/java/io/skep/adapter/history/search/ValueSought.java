@@ -2,16 +2,13 @@ package io.skep.adapter.history.search;
 
 import io.skep.adapter.history.store.ValueIndex;
 import io.skep.domain.search.Condition;
-import io.skep.domain.search.Entity;
 import io.skep.domain.search.Field;
 import io.skep.domain.search.Operator;
+import io.skep.domain.view.VariableFields;
 import java.util.List;
 
 /// Finds out whether variables are asked for by name and value, which [ValueIndex] finds fast.
 final class ValueSought {
-  private static final Field NAME = Entity.VARIABLE.field("name");
-  private static final Field VALUE = Entity.VARIABLE.field("value");
-
   /// With more of them it is as well to look at all variables.
   private static final int FEW = 20;
 
@@ -21,9 +18,9 @@ final class ValueSought {
   ///
   /// @param all conditions that a variable has to fulfil
   static List<Integer> hashes(List<Condition> all) {
-    List<Object> names = texts(all, NAME);
-    List<Object> values = texts(all, VALUE);
-    if (names.size() * values.size() > FEW) return List.of();
+    List<Object> names = texts(all, VariableFields.NAME);
+    List<Object> values = texts(all, VariableFields.VALUE);
+    if ((long) names.size() * values.size() > FEW) return List.of();
     return names.stream()
         .flatMap(
             name -> values.stream().map(value -> ValueIndex.hash((String) name, (String) value)))

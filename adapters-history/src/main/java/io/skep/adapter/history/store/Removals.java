@@ -22,11 +22,6 @@ public final class Removals {
             + "(kind INTEGER, what INTEGER, PRIMARY KEY(kind, what)) WITHOUT ROWID");
   }
 
-  /// Gives all of them.
-  static List<Removal> read(Connection connection) throws SQLException {
-    return read(connection, -1);
-  }
-
   /// Gives the first of them, in the order of their kinds.
   ///
   /// @param limit how many at most, a negative number for all

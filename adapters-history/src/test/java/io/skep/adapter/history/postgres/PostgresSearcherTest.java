@@ -4,13 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.adapter.history.search.RandomItems;
 import io.skep.adapter.history.search.RandomSearch;
+import io.skep.adapter.history.sql.ResultReader;
 import io.skep.adapter.history.store.Leaving;
-import io.skep.adapter.history.store.LocalStart;
 import io.skep.domain.Seeds;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Hit;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
+import io.skep.port.out.Cancellation;
 import io.skep.port.out.MemoryHistory;
 import java.sql.Connection;
 import java.util.ArrayList;
@@ -31,8 +32,6 @@ class PostgresSearcherTest {
   private static final int SEARCHES = 100;
   private static final int INSTANCES = 8;
   private static final int ITEMS = 25;
-  private static final LocalStart EMPTY =
-      new LocalStart(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, List.of());
 
   @Test
   void shouldFindWhatFulfilsTheCondition() {
@@ -74,7 +73,9 @@ class PostgresSearcherTest {
               for (Hit hit : all.get(entity)) taker.take(hit);
             })
         .add(new Leaving(leaving, List.of()));
-    var searcher = new PostgresSearcher(connection, 1, EMPTY);
+    var searcher =
+        new PostgresSearcher(
+            new ResultReader(connection, new PostgresDialect(), new Cancellation()), 1, List.of());
 
     for (int i = 0; i < SEARCHES; i++) {
       // when

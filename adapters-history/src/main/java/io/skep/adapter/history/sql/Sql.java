@@ -1,4 +1,4 @@
-package io.skep.adapter.history.search;
+package io.skep.adapter.history.sql;
 
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -9,6 +9,7 @@ import java.util.List;
 public final class Sql {
   private final StringBuilder text = new StringBuilder();
   private final List<Object> parameters = new ArrayList<>();
+  private int aliases;
 
   /// Adds text.
   ///
@@ -28,6 +29,11 @@ public final class Sql {
     text.append('?');
     parameters.add(value);
     return this;
+  }
+
+  /// A name for a row that nothing else in the statement has.
+  public String alias() {
+    return "r" + ++aliases;
   }
 
   public String text() {

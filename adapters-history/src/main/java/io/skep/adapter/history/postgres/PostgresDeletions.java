@@ -1,0 +1,107 @@
+package io.skep.adapter.history.postgres;
+
+import io.skep.adapter.history.sql.Sql;
+import io.skep.adapter.history.store.Removal;
+import io.skep.adapter.history.store.Removal.Kind;
+import io.skep.domain.search.Entity;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Deletes rows of a partition, within the transaction that is open.
+record PostgresDeletions(Connection connection, int partitionId) {
+
+  /// How far the instances were gone through, in the order of their ends.
+  record Progress(long endMs, long key) {
+    static final Progress START = new Progress(Long.MIN_VALUE, Long.MIN_VALUE);
+  }
+
+  /// An instance that has ended long enough ago.
+  ///
+  /// @param isRootHere whether the root of the instance is in PostgreSQL
+  /// @param isRootYoung whether it is there, and not old enough to be deleted
+  private record Old(long key, long endMs, long root, boolean isRootHere, boolean isRootYoung) {}
+
+  /// Deletes what was deleted in the local files, for good.
+  ///
+  /// @param nowMs epoch milliseconds
+  void delete(List<Removal> removals, long nowMs) throws SQLException {
+    var tombstones = new Tombstones(connection, partitionId);
+    for (long endMs : Removal.of(Kind.ENDED_BY, removals)) {
+      tombstones.addPurge(endMs);
+      for (Entity entity : PostgresTable.ENTITIES) removeEnded(entity, "instanceEnd <= ", endMs);
+    }
+    Long[] instances = Removal.of(Kind.PROCESS_INSTANCE, removals);
+    tombstones.add(Kind.PROCESS_INSTANCE, Entity.PROCESS_INSTANCE, instances, nowMs);
+    removeInstances(List.of(instances));
+    Long[] decisions = Removal.of(Kind.DECISION_INSTANCE, removals);
+    tombstones.add(Kind.DECISION_INSTANCE, Entity.DECISION_INSTANCE, decisions, nowMs);
+    remove(Entity.DECISION_INSTANCE, "id", List.of(decisions));
+  }
+
+  /// Deletes process instances with all that belongs to them.
+  void removeInstances(List<Long> keys) throws SQLException {
+    for (Entity entity : PostgresTable.ENTITIES) remove(entity, PostgresTable.INSTANCE, keys);
+  }
+
+  private void remove(Entity entity, String column, List<Long> keys) throws SQLException {
+    if (keys.isEmpty()) return;
+    Sql sql = new Sql().add("DELETE FROM " + PostgresTable.name(entity) + " WHERE " + column);
+    Statements.update(connection, sql.add(" = ANY(").bind(keys.toArray(Long[]::new)).add(")"));
+  }
+
+  private void removeEnded(Entity entity, String comparison, long endMs) throws SQLException {
+    Sql sql = new Sql().add("DELETE FROM " + PostgresTable.name(entity) + " t WHERE ");
+    sql.add(PostgresTable.isOf(partitionId, "t")).add(" AND " + comparison).add(endMs);
+    Statements.update(connection, sql);
+  }
+
+  /// Deletes some of what ended before a time. A called instance stays as long as its root.
+  ///
+  /// @param endMs epoch milliseconds
+  /// @param limit of process instances to look at
+  /// @param local reads the files, where a root may still be
+  /// @return where to go on, `null` if that was all
+  Progress removeOld(long endMs, Progress from, int limit, LocalRows local) throws SQLException {
+    List<Old> old = old(endMs, from, limit);
+    List<Long> elsewhere = old.stream().filter(each -> !each.isRootHere).map(Old::root).toList();
+    Set<Long> inFiles = new HashSet<>();
+    if (!elsewhere.isEmpty())
+      local.each(Entity.PROCESS_INSTANCE, "id", elsewhere, root -> inFiles.add(root.id()));
+    removeInstances(
+        old.stream()
+            .filter(each -> !each.isRootYoung && !inFiles.contains(each.root))
+            .map(Old::key)
+            .toList());
+    if (old.size() == limit) return new Progress(old.getLast().endMs, old.getLast().key);
+    removeEnded(Entity.DECISION_INSTANCE, "processInstanceKey IS NULL AND instanceEnd < ", endMs);
+    new Tombstones(connection, partitionId).removeBefore(endMs);
+    return null;
+  }
+
+  private List<Old> old(long endMs, Progress from, int limit) throws SQLException {
+    Sql sql = new Sql().add("SELECT t.processInstanceKey, t.endDate, t.rootProcessInstanceKey,");
+    sql.add(" (SELECT r.instanceEnd FROM process_instance r");
+    sql.add(" WHERE r.processInstanceKey = t.rootProcessInstanceKey) FROM process_instance t");
+    sql.add(" WHERE " + PostgresTable.isOf(partitionId, "t") + " AND t.endDate < ").add(endMs);
+    sql.add(" AND t.endDate >= ").bind(from.endMs).add(" AND (t.endDate > ").bind(from.endMs);
+    sql.add(" OR t.processInstanceKey > ").bind(from.key);
+    sql.add(") ORDER BY t.endDate NULLS FIRST, t.processInstanceKey LIMIT ").add(limit);
+    var old = new ArrayList<Old>();
+    Statements.query(
+        connection,
+        sql,
+        row ->
+            old.add(
+                new Old(
+                    row.getLong(1),
+                    row.getLong(2),
+                    row.getLong(3),
+                    row.getObject(4) != null,
+                    row.getObject(4) != null && row.getLong(4) >= endMs)));
+    return old;
+  }
+}

@@ -1,0 +1,149 @@
+package io.skep.adapter.history.postgres;
+
+import io.skep.adapter.history.sql.Dialect;
+import io.skep.adapter.history.sql.Sql;
+import io.skep.domain.search.Condition;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Field;
+import io.skep.domain.search.Operator;
+import java.sql.Array;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+
+/// The tables of [PostgresTable], with texts in [TextForm].
+final class PostgresDialect implements Dialect {
+  /// Without a fetch size the driver takes in a whole result. A large row may have some megabytes.
+  private static final int ROWS_AT_ONCE = 32;
+
+  private static final int LARGE_ROWS_AT_ONCE = 4;
+
+  /// Characters from here on have no meaning of their own.
+  private static final int PRIVATE_USE = 0xE000;
+
+  @Override
+  public String table(Entity entity) {
+    return PostgresTable.ENTITIES.contains(entity) ? PostgresTable.name(entity) : null;
+  }
+
+  @Override
+  public String id(Entity entity, String row) {
+    return row + "." + PostgresTable.id(entity);
+  }
+
+  @Override
+  public String value(Entity entity, Field field, String row) {
+    return row + "." + field.name();
+  }
+
+  @Override
+  public Object parameter(Object value) {
+    return value instanceof String text ? TextForm.write(text) : value;
+  }
+
+  @Override
+  public String texts(String value, String alias) {
+    return "unnest(" + value + ") " + alias + "(value)";
+  }
+
+  @Override
+  public void in(Sql sql, String value, List<Object> values) {
+    Object[] array =
+        switch (values.getFirst()) {
+          case Long _ -> values.toArray(Long[]::new);
+          case Boolean _ -> values.toArray(Boolean[]::new);
+          default -> values.stream().map(this::parameter).toArray(String[]::new);
+        };
+    sql.add(value).add(" = ANY(").bind(array).add(")");
+  }
+
+  /// The characters 0 and 1 are stored as two each. Where that could matter they are made one
+  /// again: 0 becomes a character that the pattern does not have, after that character itself has
+  /// become another such.
+  @Override
+  public void like(Sql sql, String value, String pattern) {
+    String like = pattern(pattern);
+    if (pattern.chars().noneMatch(c -> c == '?' || c <= 2)) {
+      sql.add(value).add(" LIKE ").bind(like);
+      return;
+    }
+    int[] used = pattern.codePoints().filter(c -> c >= PRIVATE_USE).distinct().sorted().toArray();
+    int zero = unused(used, PRIVATE_USE);
+    int other = unused(used, zero + 1);
+    sql.add("replace(replace(replace(" + value + ", chr(" + zero + "), chr(" + other + ")), ");
+    sql.add("chr(1) || chr(1), chr(" + zero + ")), chr(1) || chr(2), chr(1)) LIKE ");
+    sql.bind(like.replace("\0", Character.toString(zero)));
+  }
+
+  private static int unused(int[] used, int from) {
+    int c = from;
+    while (Arrays.binarySearch(used, c) >= 0) c++;
+    return c;
+  }
+
+  /// A pattern of [io.skep.domain.search.Wildcards] as one of `LIKE`.
+  private static String pattern(String wildcards) {
+    var like = new StringBuilder(wildcards.length() + 8);
+    for (int i = 0; i < wildcards.length(); i++) {
+      char c = wildcards.charAt(i);
+      boolean isEscaped = c == '\\' && i + 1 < wildcards.length();
+      if (isEscaped) c = wildcards.charAt(++i);
+      if (!isEscaped && c == '*') like.append('%');
+      else if (!isEscaped && c == '?') like.append('_');
+      else if (c == '%' || c == '_' || c == '\\') like.append('\\').append(c);
+      else like.append(c);
+    }
+    return like.toString();
+  }
+
+  @Override
+  public boolean prefersExists() {
+    return true;
+  }
+
+  /// Lets an index find what begins like the texts that are looked for.
+  @Override
+  public void compare(
+      Sql sql, Entity entity, String row, Condition.Compare compare, String value, Runnable plain) {
+    boolean isEquality = compare.operator() == Operator.EQUAL || compare.operator() == Operator.IN;
+    if (isEquality && PostgresTable.isIndexed(compare.field())) {
+      Object[] starts =
+          compare.values().stream()
+              .map(text -> start(TextForm.write((String) text)))
+              .toArray(String[]::new);
+      sql.add(PostgresTable.start(value)).add(" = ANY(").bind(starts).add(") AND ");
+    }
+    plain.run();
+  }
+
+  private static String start(String text) {
+    int chars = Math.min(PostgresTable.INDEXED_CHARS, text.codePointCount(0, text.length()));
+    return text.substring(0, text.offsetByCodePoints(0, chars));
+  }
+
+  @Override
+  public Object read(Field field, ResultSet found, int column) throws SQLException {
+    return switch (field.type()) {
+      case TEXT, JSON, CHOICE -> TextForm.read(found.getString(column));
+      case TEXTS -> {
+        Array array = found.getArray(column);
+        if (array == null) yield List.of();
+        yield Arrays.stream((String[]) array.getArray()).map(TextForm::read).toList();
+      }
+      case KEY, INTEGER, DATE -> {
+        long number = found.getLong(column);
+        yield found.wasNull() ? null : number;
+      }
+      case BOOLEAN -> {
+        boolean flag = found.getBoolean(column);
+        yield found.wasNull() ? null : flag;
+      }
+    };
+  }
+
+  @Override
+  public int fetchSize(boolean areLarge) {
+    return areLarge ? LARGE_ROWS_AT_ONCE : ROWS_AT_ONCE;
+  }
+}

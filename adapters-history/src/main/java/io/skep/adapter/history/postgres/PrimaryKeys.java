@@ -1,0 +1,80 @@
+package io.skep.adapter.history.postgres;
+
+import io.skep.domain.search.Entity;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Gives primary keys to tables that a former version has made without. A table that is published
+/// for logical replication takes no deletions without one.
+///
+/// It takes as long as the tables are large. Searches go on meanwhile; moves wait for the table
+/// that is at work.
+final class PrimaryKeys {
+  private static final Logger LOG = LoggerFactory.getLogger(PrimaryKeys.class);
+
+  private static final String KEYS =
+      "SELECT conname FROM pg_constraint WHERE contype = 'p' AND conrelid = ?::regclass";
+
+  /// The class of errors for rows with the same key.
+  private static final String DUPLICATES = "23";
+
+  /// To build an index that fails at its end is dear, so it is not tried again at once.
+  private static final long RETRY_NANOS = 3_600_000_000_000L;
+
+  private final PostgresConnections connections;
+  private final ReentrantLock atWork = new ReentrantLock();
+  private boolean isDone;
+  private SQLException duplicates;
+  private long failedNanos;
+
+  PrimaryKeys(PostgresConnections connections) {
+    this.connections = connections;
+  }
+
+  /// Adds those that are missing, unless another thread or broker is at it.
+  ///
+  /// @throws SQLException for the first table that cannot have one; the others get theirs
+  void add() throws SQLException {
+    if (!atWork.tryLock()) return;
+    try {
+      if (duplicates != null && System.nanoTime() - failedNanos < RETRY_NANOS) throw duplicates;
+      duplicates = null;
+      if (!isDone) isDone = addAll();
+    } finally {
+      atWork.unlock();
+    }
+  }
+
+  private boolean addAll() throws SQLException {
+    for (Entity entity : PostgresTable.ENTITIES) {
+      try {
+        if (!connections.write(PostgresConnections.LONG_MS, connection -> add(connection, entity)))
+          return false;
+      } catch (SQLException e) {
+        if (!String.valueOf(e.getSQLState()).startsWith(DUPLICATES)) throw e;
+        if (duplicates == null) duplicates = e;
+        failedNanos = System.nanoTime();
+      }
+    }
+    if (duplicates != null) throw duplicates;
+    return true;
+  }
+
+  /// Tells whether the table has one now
+  private static boolean add(Connection connection, Entity entity) throws SQLException {
+    String table = PostgresTable.name(entity);
+    if (!PostgresConnections.tryLockKeys(connection)) return false;
+    if (!PostgresSchema.names(connection, KEYS, table).isEmpty()) return true;
+    LOG.info("The table {} in PostgreSQL gets a primary key", table);
+    // Built by itself, the index locks out writers alone.
+    PostgresSchema.execute(
+        connection,
+        ("CREATE UNIQUE INDEX %1$s_new ON %2$s(%3$s); DROP INDEX IF EXISTS %1$s;"
+                + " ALTER TABLE %2$s ADD CONSTRAINT %1$s PRIMARY KEY USING INDEX %1$s_new")
+            .formatted(PostgresTable.keyIndex(table), table, PostgresTable.primaryKey(entity)));
+    return true;
+  }
+}

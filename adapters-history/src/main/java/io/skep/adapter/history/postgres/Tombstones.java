@@ -1,0 +1,115 @@
+package io.skep.adapter.history.postgres;
+
+import io.skep.adapter.history.sql.Sql;
+import io.skep.adapter.history.store.Leaving;
+import io.skep.adapter.history.store.Removal.Kind;
+import io.skep.domain.search.Entity;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Remembers what users have deleted, so that files that still have it cannot bring it back: those
+/// of a stale replica, or of a backup.
+///
+/// A tombstone has a key and a time, and no content. It holds for what had ended by then, so that a
+/// later item with the same key is not taken for deleted. That of a purge has the partition's id as
+/// its key.
+record Tombstones(Connection connection, int partitionId) {
+  static final String TABLE = "deleted_item";
+  static final String PRIMARY_KEY = "kind, itemKey";
+
+  static Map<String, String> columns() {
+    var columns = new LinkedHashMap<String, String>();
+    columns.put("kind", "smallint NOT NULL");
+    columns.put("itemKey", "bigint NOT NULL");
+    columns.put("endedBy", "bigint NOT NULL");
+    return columns;
+  }
+
+  /// Notes items, before their rows are deleted.
+  ///
+  /// @param nowMs epoch milliseconds; the end of a row counts if it is later, as the cluster's
+  ///   clock may have been moved
+  void add(Kind kind, Entity entity, Long[] keys, long nowMs) throws SQLException {
+    if (keys.length == 0) return;
+    Sql sql = insert(kind).add("k, greatest(").add(nowMs);
+    sql.add(", max(t.instanceEnd)) FROM unnest(").bind(keys).add(") k LEFT JOIN ");
+    sql.add(PostgresTable.name(entity) + " t ON t." + PostgresTable.id(entity) + " = k GROUP BY k");
+    upsert(sql);
+  }
+
+  /// Notes a purge. What ends in its very millisecond may have ended after it.
+  ///
+  /// @param timeMs epoch milliseconds
+  void addPurge(long timeMs) throws SQLException {
+    upsert(insert(Kind.ENDED_BY).add(partitionId).add(", ").add(timeMs - 1));
+  }
+
+  private static Sql insert(Kind kind) {
+    return new Sql()
+        .add("INSERT INTO " + TABLE + " AS d (kind, itemKey, endedBy) SELECT ")
+        .add(kind.number())
+        .add(", ");
+  }
+
+  private void upsert(Sql insert) throws SQLException {
+    insert.add(" ON CONFLICT (" + PRIMARY_KEY + ") DO UPDATE");
+    Statements.update(
+        connection, insert.add(" SET endedBy = greatest(d.endedBy, excluded.endedBy)"));
+  }
+
+  /// Those of some instances that no user has deleted.
+  List<Leaving.Instance> notDeleted(List<Leaving.Instance> instances) throws SQLException {
+    if (instances.isEmpty()) return instances;
+    Long[] keys = instances.stream().map(Leaving.Instance::key).toArray(Long[]::new);
+    Map<Long, Long> deleted = read(Kind.PROCESS_INSTANCE, keys);
+    long purgedBy = purgedBy();
+    return instances.stream()
+        .filter(each -> each.endMs() > Math.max(purgedBy, deleted.getOrDefault(each.key(), -1L)))
+        .toList();
+  }
+
+  private long purgedBy() throws SQLException {
+    long key = partitionId;
+    return read(Kind.ENDED_BY, new Long[] {key}).getOrDefault(key, -1L);
+  }
+
+  private Map<Long, Long> read(Kind kind, Long[] keys) throws SQLException {
+    Map<Long, Long> times = new HashMap<>();
+    Sql sql = new Sql().add("SELECT itemKey, endedBy FROM " + TABLE + " WHERE kind = ");
+    sql.add(kind.number()).add(" AND itemKey = ANY(").bind(keys).add(")");
+    Statements.query(connection, sql, row -> times.put(row.getLong(1), row.getLong(2)));
+    return times;
+  }
+
+  /// Deletes those of the decisions just written that a user had deleted.
+  ///
+  /// @param instances whose decisions were written
+  /// @param ids of those without a process instance
+  void deleteDecisionsAgain(Collection<Long> instances, List<Long> ids) throws SQLException {
+    if (!instances.isEmpty()) deleteDecisions(PostgresTable.INSTANCE, instances, -1);
+    if (!ids.isEmpty()) deleteDecisions("id", ids, purgedBy());
+  }
+
+  private void deleteDecisions(String column, Collection<Long> keys, long purgedBy)
+      throws SQLException {
+    Sql sql = new Sql().add("DELETE FROM decision_instance t WHERE t." + column + " = ANY(");
+    sql.bind(keys.toArray(Long[]::new)).add(") AND t.evaluationDate <= greatest(").add(purgedBy);
+    sql.add(", (SELECT d.endedBy FROM " + TABLE + " d WHERE d.itemKey = t.id AND d.kind = ");
+    Statements.update(connection, sql.add(Kind.DECISION_INSTANCE.number()).add("))"));
+  }
+
+  /// Forgets those whose items would be too old to be kept anyway.
+  ///
+  /// @param endMs epoch milliseconds
+  void removeBefore(long endMs) throws SQLException {
+    // All partitions do this, and must not wait for each other.
+    Sql sql = new Sql().add("DELETE FROM " + TABLE + " WHERE (" + PRIMARY_KEY + ") IN (SELECT ");
+    sql.add(PRIMARY_KEY + " FROM " + TABLE + " WHERE endedBy < ").add(endMs);
+    Statements.update(connection, sql.add(" FOR UPDATE SKIP LOCKED)"));
+  }
+}

@@ -1,0 +1,90 @@
+package io.skep.adapter.history.search;
+
+import io.skep.port.out.Cancellation;
+import io.skep.port.out.HistoryException;
+import io.skep.port.out.Scheduler;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/// Threads on which searches run. Lookups by key have their own, so that they never wait for a
+/// scan. There are none while nobody searches.
+public final class SearchThreads implements AutoCloseable {
+  private static final int LOOKUP_THREADS = 2;
+
+  /// Further searches are refused while so many wait.
+  private static final int MOST_WAITING = 1_000;
+
+  private static final long IDLE_SECONDS = 10;
+
+  private final ThreadPoolExecutor lookups;
+  private final ThreadPoolExecutor scans;
+
+  /// For the files: scans take half of the processors at most, or two.
+  public SearchThreads() {
+    this("history-", Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 2, 8));
+  }
+
+  /// Makes some for another database.
+  ///
+  /// @param name that those of the threads begin with
+  /// @param scanThreads 1 or more
+  public SearchThreads(String name, int scanThreads) {
+    lookups = pool(name + "lookup-", LOOKUP_THREADS);
+    scans = pool(name + "search-", scanThreads);
+  }
+
+  private static ThreadPoolExecutor pool(String name, int count) {
+    var pool =
+        new ThreadPoolExecutor(
+            count,
+            count,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(MOST_WAITING),
+            Thread.ofPlatform().daemon().name(name, 1).factory());
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
+  }
+
+  /// Runs what takes long and cannot be cancelled.
+  ///
+  /// @throws HistoryException if too many wait
+  public void run(Runnable work) {
+    lane(false, new Cancellation()).execute(work);
+  }
+
+  /// Where a search runs. It throws [HistoryException] if too many wait.
+  ///
+  /// A search that is cancelled while it waits leaves the queue, and is run by the cancelling
+  /// thread: it has to look at the cancellation first.
+  ///
+  /// @param isLookup see [KeyLookups]
+  public Executor lane(boolean isLookup, Cancellation cancellation) {
+    ThreadPoolExecutor pool = isLookup ? lookups : scans;
+    return search -> {
+      try {
+        pool.execute(search);
+      } catch (RejectedExecutionException _) {
+        throw HistoryException.busy(
+            pool.isShutdown()
+                ? "Expected a broker that goes on searching, but it is stopping"
+                : "Expected fewer than %d searches to wait, but there are as many: try again later"
+                    .formatted(MOST_WAITING));
+      }
+      Scheduler.Cancellable _ =
+          cancellation.onCancel(
+              () -> {
+                if (pool.remove(search)) search.run();
+              });
+    };
+  }
+
+  @Override
+  public void close() {
+    lookups.shutdownNow();
+    scans.shutdownNow();
+  }
+}

@@ -1,0 +1,195 @@
+package io.skep.adapter.history.search;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.adapter.history.sql.Dialect;
+import io.skep.adapter.history.sql.Sql;
+import io.skep.adapter.history.store.FieldSource;
+import io.skep.adapter.history.store.Schema;
+import io.skep.adapter.history.store.Table;
+import io.skep.adapter.history.store.ValueIndex;
+import io.skep.domain.json.Json;
+import io.skep.domain.json.JsonArray;
+import io.skep.domain.search.Condition;
+import io.skep.domain.search.ConditionCheck;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Field;
+import io.skep.domain.search.FieldType;
+import io.skep.domain.view.ProcessInstanceFields;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// The tables of a partition's files. Choices are stored as numbers and lists as JSON, and
+/// [FieldSource] says where a value is.
+///
+/// @param isFrequent whether the condition holds so often that it is better to go through all items
+///   in their order than to gather those for which it holds
+record SqliteDialect(boolean isFrequent) implements Dialect {
+  /// SQLite takes some thousand parameters at most.
+  private static final int FEW = 50;
+
+  @Override
+  public String table(Entity entity) {
+    return Table.of(entity).name();
+  }
+
+  @Override
+  public String id(Entity entity, String row) {
+    return row + ".id";
+  }
+
+  @Override
+  public String value(Entity entity, Field field, String row) {
+    return FieldSource.expression(entity, field, row);
+  }
+
+  @Override
+  public String groupValue(Entity entity, Field field, String row) {
+    String value = value(entity, field, row);
+    String ifTrue = FieldSource.ifTrue(entity, field, row);
+    return ifTrue == null ? value : "(" + ifTrue + " AND " + value + ")";
+  }
+
+  /// Choices are sorted by name.
+  @Override
+  public String sortValue(Field field, String value) {
+    if (field.type() != FieldType.CHOICE) return value;
+    var ranks = new StringBuilder("CASE ").append(value);
+    for (int i = 0; i < field.choices().size(); i++)
+      ranks.append(" WHEN ").append(i).append(" THEN ").append(rank(field, field.choices().get(i)));
+    return ranks.append(" END").toString();
+  }
+
+  @Override
+  public Object sortParameter(Field field, Object value) {
+    return field.type() == FieldType.CHOICE ? (Object) rank(field, (String) value) : value;
+  }
+
+  private static long rank(Field field, String choice) {
+    return field.choices().stream().filter(other -> other.compareTo(choice) < 0).count();
+  }
+
+  @Override
+  public String texts(String value, String alias) {
+    return "json_each(" + value + ") " + alias;
+  }
+
+  @Override
+  public void in(Sql sql, String value, List<Object> values) {
+    sql.add(value).add(" IN (");
+    if (values.size() > FEW) sql.add("SELECT value FROM json_each(").bind(array(values)).add(")");
+    else for (int i = 0; i < values.size(); i++) sql.add(i == 0 ? "" : ", ").bind(values.get(i));
+    sql.add(")");
+  }
+
+  /// Any number of values as one parameter.
+  private static String array(List<Object> values) {
+    var array = new StringBuilder();
+    for (Object value : values) {
+      array.append(array.isEmpty() ? '[' : ',');
+      if (value instanceof String text) Json.appendQuoted(array, text);
+      else array.append(value);
+    }
+    return array.append(']').toString();
+  }
+
+  @Override
+  public void like(Sql sql, String value, String pattern) {
+    boolean isSimple = Globs.isSimple(pattern);
+    if (isSimple) {
+      // GLOB takes the character 0 for the end of the text.
+      sql.add("CASE WHEN instr(" + value + ", char(0)) = 0 THEN " + value + " GLOB ");
+      sql.bind(Globs.of(pattern)).add(" ELSE ");
+    }
+    sql.add(Fits.NAME + "(").bind(pattern).add(", " + value + (isSimple ? ") END" : ")"));
+  }
+
+  @Override
+  public boolean prefersExists() {
+    return false;
+  }
+
+  /// There are few places, and an index by them.
+  @Override
+  public void locate(Sql sql, Entity entity, Field field, String row, Consumer<String> test) {
+    String ofPlace = FieldSource.placeColumn(entity, field);
+    if (ofPlace == null) {
+      test.accept(value(entity, field, row));
+      return;
+    }
+    String place = sql.alias();
+    // A sign keeps SQLite from using the index.
+    sql.add(isFrequent ? "+" : "");
+    sql.add(row + ".place IN (SELECT " + place + ".id FROM place " + place + " WHERE ");
+    test.accept(place + "." + ofPlace);
+    sql.add(")");
+  }
+
+  @Override
+  public void compare(
+      Sql sql, Entity entity, String row, Condition.Compare compare, String value, Runnable plain) {
+    Field field = compare.field();
+    switch (field.type()) {
+      case CHOICE -> {
+        String numbers = isOneOf(sql, value, field.choices(), compare);
+        if (field.equals(ProcessInstanceFields.STATE) && Schema.areRunning(numbers))
+          sql.add(" AND " + value + " IN (" + Schema.RUNNING + ")");
+      }
+      case BOOLEAN -> {
+        String numbers = isOneOf(sql, value, List.of(false, true), compare);
+        String ifTrue = FieldSource.ifTrue(entity, field, row);
+        if (ifTrue != null && numbers.equals("1")) sql.add(" AND ").add(ifTrue);
+      }
+      case TEXT, TEXTS, JSON, KEY, INTEGER, DATE -> plain.run();
+    }
+  }
+
+  /// Adds the test for the numbers of those values for which a comparison holds, and gives these.
+  /// They stand in the text, and a single one behind `=`, so that partial indexes can be used.
+  private static String isOneOf(Sql sql, String value, List<?> all, Condition.Compare compare) {
+    String numbers =
+        IntStream.range(0, all.size())
+            .filter(i -> ConditionCheck.compare(all.get(i), compare.operator(), compare.values()))
+            .mapToObj(Integer::toString)
+            .collect(Collectors.joining(", "));
+    boolean isSingle = !numbers.isEmpty() && numbers.indexOf(',') < 0;
+    sql.add(value).add(isSingle ? " = " + numbers : " IN (" + numbers + ")");
+    return numbers;
+  }
+
+  /// Limits variables to those that have had one of the values that are asked for.
+  @Override
+  public void narrow(Sql sql, Entity entity, String row, List<Condition> all) {
+    List<Integer> hashes = entity == Entity.VARIABLE ? ValueSought.hashes(all) : List.of();
+    if (hashes.isEmpty()) return;
+    String list = hashes.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    sql.add(row).add(".id IN ").add(ValueIndex.find(list)).add(" AND ");
+  }
+
+  @Override
+  public Object read(Field field, ResultSet found, int column) throws SQLException {
+    return switch (field.type()) {
+      case TEXT, JSON -> found.getString(column);
+      case TEXTS -> {
+        String array = found.getString(column);
+        yield array == null ? List.of() : JsonArray.texts(array.getBytes(UTF_8));
+      }
+      case CHOICE -> {
+        int number = found.getInt(column);
+        yield found.wasNull() ? null : field.choices().get(number);
+      }
+      case KEY, INTEGER, DATE -> {
+        long number = found.getLong(column);
+        yield found.wasNull() ? null : number;
+      }
+      case BOOLEAN -> {
+        boolean flag = found.getBoolean(column);
+        yield found.wasNull() ? null : flag;
+      }
+    };
+  }
+}

@@ -1,0 +1,126 @@
+package io.skep.adapter.history.sql;
+
+import io.skep.domain.search.Condition;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.FieldType;
+import io.skep.domain.search.Operator;
+import java.util.List;
+
+/// Conditions as SQL. Each is an expression that is true if the condition holds, and else false or
+/// unknown.
+public record ConditionSql(Sql sql, Dialect dialect) {
+
+  /// Adds a condition.
+  ///
+  /// @param row the statement's name for the item
+  public void add(Condition condition, Entity entity, String row) {
+    switch (condition) {
+      case Condition.All(List<Condition> all) -> {
+        sql.add("(");
+        dialect.narrow(sql, entity, row, all);
+        addAll(all, " AND ", "TRUE", entity, row);
+        sql.add(")");
+      }
+      case Condition.Any(List<Condition> any) -> addAll(any, " OR ", "FALSE", entity, row);
+      case Condition.Compare compare ->
+          dialect.locate(
+              sql, entity, compare.field(), row, value -> compare(compare, entity, row, value));
+      case Condition.Related related -> related(related, entity, row);
+      case Condition.Unrelated(var related) -> {
+        // EXISTS is never unknown, and planners know its bare opposite.
+        sql.add(dialect.prefersExists() ? "NOT (" : "NOT coalesce(");
+        related(related, entity, row);
+        sql.add(dialect.prefersExists() ? ")" : ", FALSE)");
+      }
+    }
+  }
+
+  /// In halves: SQLite takes any number of conditions, but only a thousand in each other.
+  private void addAll(
+      List<Condition> conditions, String operator, String ofNone, Entity entity, String row) {
+    int count = conditions.size();
+    if (count == 0) {
+      sql.add(ofNone);
+    } else if (count == 1) {
+      add(conditions.getFirst(), entity, row);
+    } else {
+      sql.add("(");
+      addAll(conditions.subList(0, count / 2), operator, ofNone, entity, row);
+      sql.add(operator);
+      addAll(conditions.subList(count / 2, count), operator, ofNone, entity, row);
+      sql.add(")");
+    }
+  }
+
+  private void related(Condition.Related related, Entity entity, String row) {
+    String table = dialect.table(related.entity());
+    if (table == null) {
+      sql.add("FALSE");
+      return;
+    }
+    String other = sql.alias();
+    String ours = dialect.value(entity, related.ours(), row);
+    String theirs = dialect.value(related.entity(), related.theirs(), other);
+    sql.add(
+        dialect.prefersExists()
+            ? "(EXISTS(SELECT 1 FROM %s %s WHERE %s = %s AND ".formatted(table, other, theirs, ours)
+            : "(%s IN (SELECT %s FROM %s %s WHERE ".formatted(ours, theirs, table, other));
+    add(related.condition(), related.entity(), other);
+    sql.add("))");
+  }
+
+  private void compare(Condition.Compare compare, Entity entity, String row, String value) {
+    switch (compare.operator()) {
+      case EXISTS -> exists(compare, value);
+      case NOT_EQUAL, NOT_IN -> {
+        sql.add("NOT coalesce(");
+        var opposite = new Condition.Compare(compare.field(), Operator.IN, compare.values());
+        holds(opposite, entity, row, value);
+        sql.add(", FALSE)");
+      }
+      case EQUAL, GREATER, GREATER_OR_EQUAL, LESS, LESS_OR_EQUAL, IN, LIKE ->
+          holds(compare, entity, row, value);
+    }
+  }
+
+  private void exists(Condition.Compare compare, String value) {
+    boolean isWanted = (boolean) compare.values().getFirst();
+    if (compare.field().type() == FieldType.TEXTS) {
+      sql.add(isWanted ? "" : "NOT ").add("EXISTS(SELECT 1 FROM ");
+      sql.add(dialect.texts(value, sql.alias())).add(")");
+    } else {
+      sql.add(value).add(isWanted ? " IS NOT NULL" : " IS NULL");
+    }
+  }
+
+  private void holds(Condition.Compare compare, Entity entity, String row, String value) {
+    if (compare.values().isEmpty()) {
+      sql.add("FALSE");
+      return;
+    }
+    if (compare.field().type() == FieldType.TEXTS) {
+      String each = sql.alias();
+      sql.add("EXISTS(SELECT 1 FROM ").add(dialect.texts(value, each)).add(" WHERE ");
+      plain(compare, each + ".value");
+    } else {
+      sql.add("(");
+      dialect.compare(sql, entity, row, compare, value, () -> plain(compare, value));
+    }
+    sql.add(")");
+  }
+
+  private void plain(Condition.Compare compare, String value) {
+    Object first = compare.values().getFirst();
+    switch (compare.operator()) {
+      case EQUAL -> sql.add(value).add(" = ").bind(dialect.parameter(first));
+      case GREATER -> sql.add(value).add(" > ").bind(dialect.parameter(first));
+      case GREATER_OR_EQUAL -> sql.add(value).add(" >= ").bind(dialect.parameter(first));
+      case LESS -> sql.add(value).add(" < ").bind(dialect.parameter(first));
+      case LESS_OR_EQUAL -> sql.add(value).add(" <= ").bind(dialect.parameter(first));
+      case IN -> dialect.in(sql, value, compare.values());
+      case LIKE -> dialect.like(sql, value, (String) first);
+      case NOT_EQUAL, NOT_IN, EXISTS ->
+          throw new IllegalArgumentException(compare.operator().name());
+    }
+  }
+}

@@ -1,0 +1,181 @@
+package io.skep.adapter.history.sql;
+
+import io.skep.domain.search.Field;
+import io.skep.domain.search.Hit;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.Search;
+import io.skep.domain.search.Tally;
+import io.skep.domain.search.Use;
+import io.skep.port.out.Cancellation;
+import io.skep.port.out.HistoryException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+
+/// Runs the statements of searches, and reads no more of their results than the heap can spare.
+///
+/// All methods throw [HistoryException] once the search is cancelled.
+public record ResultReader(Connection connection, Dialect dialect, Cancellation cancellation) {
+  /// Counting stops here: more than that nobody goes through, and it takes time.
+  public static final int MOST_COUNTED = 10_000;
+
+  /// How much text a page may have, in UTF-16 units. It has to fit into a message between brokers.
+  public static final int MOST_PAGE_CHARS = 1_000_000;
+
+  /// How much the groups of a tally may have together, and what each counts beside its texts.
+  private static final int MOST_GROUP_CHARS = 8_000_000;
+
+  private static final int GROUP_CHARS = 32;
+
+  /// Takes the rows of a result.
+  @FunctionalInterface
+  public interface Rows {
+    /// Takes the current row, and tells whether to go on.
+    boolean take(ResultSet row) throws SQLException;
+  }
+
+  /// Takes what was found, one after the other.
+  @FunctionalInterface
+  public interface Taker {
+    void take(Hit hit) throws SQLException;
+  }
+
+  /// Runs a statement whose rows have no long values.
+  public void read(Sql sql, Rows rows) throws SQLException {
+    read(sql, dialect.fetchSize(false), rows);
+  }
+
+  /// Runs a statement that gives a column of numbers, of which the caller limits the count. Leaves
+  /// out `NULL`.
+  public List<Long> numbers(Sql sql) throws SQLException {
+    var numbers = new ArrayList<Long>();
+    read(
+        sql,
+        0,
+        row -> {
+          long number = row.getLong(1);
+          if (!row.wasNull()) numbers.add(number);
+          return true;
+        });
+    return numbers;
+  }
+
+  private void read(Sql sql, int fetchSize, Rows rows) throws SQLException {
+    check();
+    try (PreparedStatement statement = connection.prepareStatement(sql.text())) {
+      sql.bindTo(statement);
+      if (fetchSize > 0) statement.setFetchSize(fetchSize);
+      try (ResultSet found = statement.executeQuery()) {
+        while (found.next() && rows.take(found)) check();
+      }
+    }
+  }
+
+  private void check() {
+    if (cancellation.isCancelled()) throw HistoryException.cancelled();
+  }
+
+  /// Reads a page.
+  ///
+  /// @param total how many there are on all pages, as far as they were counted
+  /// @param mostCounted beyond which the total is open
+  public Hits page(SearchSql statements, Search search, long total, int mostCounted)
+      throws SQLException {
+    var page = new PageRows(statements, search);
+    int fetchSize = dialect.fetchSize(search.whole() && hasLongValues(search));
+    for (Sql sql : total == 0 ? List.<Sql>of() : statements.page(search))
+      if (page.wantsMore()) read(sql, fetchSize, page);
+    if (search.page().before() != null) Collections.reverse(page.hits);
+    return new Hits(page.hits, Math.min(total, mostCounted), total > mostCounted, page.isCut);
+  }
+
+  private static boolean hasLongValues(Search search) {
+    return search.entity().fields().stream()
+        .anyMatch(field -> field.is(Use.CUT) || field.is(Use.DETAIL));
+  }
+
+  /// Gives all items whole, however many there are and however large.
+  public void each(SearchSql statements, Taker taker) throws SQLException {
+    read(
+        statements.all(true),
+        dialect.fetchSize(true),
+        row -> {
+          taker.take(hit(statements, row));
+          return true;
+        });
+  }
+
+  /// Counts in groups.
+  ///
+  /// @throws HistoryException if there are too many groups
+  public List<Tally.Group> groups(SearchSql statements, Tally tally) throws SQLException {
+    var groups = new ArrayList<Tally.Group>();
+    long[] chars = {0};
+    read(
+        statements.count(tally),
+        row -> {
+          List<Object> values = values(tally.by(), row, 1);
+          chars[0] += GROUP_CHARS + charsOf(values);
+          if (chars[0] > MOST_GROUP_CHARS)
+            throw HistoryException.tooLarge(
+                "Expected statistics that fit into one answer, but there are more than %d groups of %s: narrow the filter"
+                    .formatted(groups.size(), tally.entity().path()));
+          groups.add(new Tally.Group(values, row.getLong(values.size() + 1)));
+          return true;
+        });
+    return groups;
+  }
+
+  private Hit hit(SearchSql statements, ResultSet row) throws SQLException {
+    return new Hit(row.getLong(1), values(statements.entity().fields(), row, 2));
+  }
+
+  private List<Object> values(List<Field> fields, ResultSet row, int column) throws SQLException {
+    var values = new Object[fields.size()];
+    for (int i = 0; i < values.length; i++)
+      values[i] = dialect.read(fields.get(i), row, column + i);
+    return Arrays.asList(values);
+  }
+
+  private static long charsOf(List<?> values) {
+    long chars = 0;
+    for (Object value : values) {
+      if (value instanceof String text) chars += text.length();
+      else if (value instanceof List<?> texts) chars += texts.size() + charsOf(texts);
+    }
+    return chars;
+  }
+
+  /// Gathers hits until the page is full or would grow too large.
+  private final class PageRows implements Rows {
+    private final SearchSql statements;
+    private final int limit;
+    private final List<Hit> hits = new ArrayList<>();
+    private long chars;
+    private boolean isCut;
+
+    PageRows(SearchSql statements, Search search) {
+      this.statements = statements;
+      this.limit = search.page().limit();
+    }
+
+    boolean wantsMore() {
+      return !isCut && hits.size() < limit;
+    }
+
+    @Override
+    public boolean take(ResultSet row) throws SQLException {
+      isCut = chars >= MOST_PAGE_CHARS;
+      if (isCut) return false;
+      Hit hit = hit(statements, row);
+      hits.add(hit);
+      chars += charsOf(hit.values());
+      return wantsMore();
+    }
+  }
+}

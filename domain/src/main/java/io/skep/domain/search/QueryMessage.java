@@ -1,0 +1,15 @@
+package io.skep.domain.search;
+
+/// What a gateway sends to a partition's history, see [QueryForm].
+public sealed interface QueryMessage {
+
+  /// Asks for the result of a query.
+  ///
+  /// @param id by which it can be cancelled; 0 if it cannot
+  /// @param timeoutMs how long the gateway waits; 0 if it does not say
+  record Run(Query query, long id, long timeoutMs) implements QueryMessage {}
+
+  /// The result of a query is no longer wanted. A former version rejects this, and goes on with the
+  /// query.
+  record Cancel(long id) implements QueryMessage {}
+}
