@@ -1,11 +1,13 @@
 package io.skep.adapter.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.EngineSurvey;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.job.JobCommand;
 import io.skep.domain.search.Entity;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,6 +68,24 @@ class WaitStatesTest {
 
       // then
       assertEquals(List.of("call SIGNAL"), waiting(fixture));
+    }
+  }
+
+  @Test
+  void shouldKnowNoDeadlineOfAJobThatDidNotReachItsWorker() {
+    try (var fixture = new HistoryFixture(directory)) {
+      // given
+      run(fixture.engine);
+      var job = fixture.engine.activate("work");
+      assertEquals(job.deadlineMs(), fixture.all(Entity.JOB).getFirst().get("deadline"));
+
+      // when
+      fixture.engine.process(
+          new JobCommand.YieldJobs(
+              List.of(new JobCommand.Activation(job.key(), job.deadlineMs()))));
+
+      // then
+      assertNull(fixture.all(Entity.JOB).getFirst().get("deadline"));
     }
   }
 

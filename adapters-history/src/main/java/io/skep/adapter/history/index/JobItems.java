@@ -60,8 +60,10 @@ final class JobItems {
               .set(JobFields.RETRIES, retries);
       case JobEvent.JobTimeoutUpdated(JobOrigin origin, long deadlineMs) ->
           changed(origin, timeMs).set(JobFields.DEADLINE, deadlineMs);
+      // It never reached its worker, so nobody has it until the deadline.
+      case JobEvent.JobYielded(JobOrigin origin) ->
+          changed(origin, timeMs).clear(JobFields.DEADLINE);
       case JobEvent.JobRecurred _,
-          JobEvent.JobYielded _,
           JobEvent.JobBlocked _,
           JobEvent.JobSuspended _,
           JobEvent.JobResumed _ -> {}

@@ -7,12 +7,29 @@ import io.skep.domain.search.Entity;
 import io.skep.domain.search.Field;
 import io.skep.domain.search.Hit;
 import io.skep.domain.search.Use;
+import io.skep.domain.view.ClusterVariableFields;
+import io.skep.domain.view.DecisionInstanceFields;
 import io.skep.domain.view.ElementInstanceFields;
+import io.skep.domain.view.JobFields;
+import io.skep.domain.view.UserTaskFields;
+import io.skep.domain.view.VariableFields;
+import io.skep.domain.view.VariableValueFields;
 import java.util.List;
+import java.util.Set;
 
 /// Writes items as the API has them: every field is there, keys are texts, times are ISO 8601.
 final class ItemWriter {
   private static final long NO_KEY = -1;
+
+  private static final Set<Field> TRUNCATION =
+      Set.of(
+          VariableFields.IS_TRUNCATED,
+          VariableValueFields.IS_TRUNCATED,
+          ClusterVariableFields.IS_TRUNCATED);
+
+  /// The fields of JSON that are objects; the others are arrays.
+  private static final Set<Field> HEADERS =
+      Set.of(JobFields.CUSTOM_HEADERS, UserTaskFields.CUSTOM_HEADERS);
 
   private final List<Field> fields;
   private final boolean hasNumbersForKeys;
@@ -42,7 +59,7 @@ final class ItemWriter {
       // Clients expect a name; an element without one goes by its id.
       if (value == null && field.equals(ElementInstanceFields.ELEMENT_NAME))
         value = ElementInstanceFields.ELEMENT_ID.of(hit);
-      if (field.name().equals("isTruncated") && hasLongText(hit)) value = false;
+      if (TRUNCATION.contains(field) && hasLongText(hit)) value = false;
       if (value == null) writeAbsent(field, out);
       else write(field, value, out);
     }
@@ -80,14 +97,15 @@ final class ItemWriter {
     String name = field.name();
     switch (field.type()) {
       case JSON -> {
-        if (name.equals("customHeaders")) out.open(name).close();
+        if (HEADERS.contains(field)) out.open(name).close();
         else out.openArray(name).closeArray();
       }
       case TEXTS -> out.openArray(name).closeArray();
       case KEY -> {
         // The Java client takes these for numbers without a look, also of decisions that were
         // evaluated without a process.
-        if (hasNumbersForKeys && !name.equals("rootProcessInstanceKey")) out.key(name, NO_KEY);
+        if (hasNumbersForKeys && !field.equals(DecisionInstanceFields.ROOT_PROCESS_INSTANCE_KEY))
+          out.key(name, NO_KEY);
         else out.nothing(name);
       }
       default -> out.nothing(name);
