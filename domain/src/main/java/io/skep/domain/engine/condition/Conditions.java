@@ -107,7 +107,7 @@ public final class Conditions {
   }
 
   /// Anything that is not a boolean counts as false.
-  static boolean isTrue(Evaluation evaluation) {
+  public static boolean isTrue(Evaluation evaluation) {
     return evaluation instanceof Evaluation.Value value
         && value.type() == ValueType.BOOLEAN
         && value.json()[0] == 't';

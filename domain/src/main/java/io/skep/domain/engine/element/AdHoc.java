@@ -1,5 +1,7 @@
 package io.skep.domain.engine.element;
 
+import io.skep.domain.expression.Expression;
+import io.skep.domain.engine.condition.Conditions;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
@@ -245,6 +247,18 @@ public final class AdHoc {
       Endings.interrupt(whole.key(), adHoc.inner(), Turn.nothing(), turn);
     else if (adHoc.work() != null && !ends) AdHocJobs.ask(whole, adHoc, turn);
     else if (whole.isEmpty() && (ends || adHoc.completion() == null)) complete(whole, adHoc, turn);
+  }
+
+  /// Something in it was terminated. If that was the last, the completion condition decides as after
+  /// any other end; one that cannot be evaluated does not hold.
+  static void lose(ElementInstance whole, Turn turn) {
+    Expression completion = ((AdHocSubProcess) whole.element()).completion();
+    if (completion != null
+        && whole.isEmpty()
+        && !whole.attachments().loop.ends()
+        && Conditions.isTrue(turn.evaluate(completion, whole.key())))
+      turn.append(new IterationEnding(whole.key(), true));
+    goOnIfIdle(turn.state().elements().get(whole.key()), turn);
   }
 
   /// Something in it has stopped without a result. If nothing else moves in it, it completes or its

@@ -73,7 +73,7 @@ public final class Endings {
   }
 
   private static void resume(ElementInstance scope, Turn turn) {
-    if (scope.element() instanceof AdHocSubProcess) AdHoc.goOnIfIdle(scope, turn);
+    if (scope.element() instanceof AdHocSubProcess) AdHoc.lose(scope, turn);
     else Scopes.left(scope.key(), turn);
   }
 
@@ -81,7 +81,7 @@ public final class Endings {
   /// terminated counts as emptied by it.
   private static void goOnUnannounced(ElementInstance scope, Turn turn) {
     if (scope.element() instanceof AdHocSubProcess) {
-      if (turn.has(Feature.AWAITED_ENDINGS)) AdHoc.goOnIfIdle(scope, turn);
+      if (turn.has(Feature.AWAITED_ENDINGS)) AdHoc.lose(scope, turn);
     } else if (scope.isActive() && scope.isEmpty()) {
       turn.then(new TerminateElement(scope.key()));
     } else {

@@ -121,7 +121,7 @@ class LateEndingsTest {
             "CALL_ACTIVITY slow ELEMENT_TERMINATED",
             "SERVICE_TASK next ELEMENT_ACTIVATING",
             "SERVICE_TASK next ELEMENT_ACTIVATED"),
-        partition.elementTrace().subList(5, 8));
+        partition.trace().stream().filter(line -> line.contains(" ELEMENT_")).skip(5).toList());
   }
 
   @ParameterizedTest

@@ -144,6 +144,22 @@ class AdHocEndingsTest {
     assertEquals(List.of("ship"), repairs.jobs());
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, ship", "false, ''"})
+  void shouldLookAtItsConditionWhenItsLastActivityIsTerminated(boolean solved, String jobs) {
+    // given
+    var how = AdHocDraft.of("steps").until(FakeExpression.variable("solved"), true);
+    long instance = create(how, "[\"look\"]");
+    partition.setVariables(instance, "{\"solved\":%s}".formatted(solved));
+
+    // when
+    repairs.terminate("look");
+
+    // then
+    assertEquals(jobs, String.join(",", repairs.jobs()));
+    assertTrue(partition.isRunning(instance));
+  }
+
   @Test
   void shouldEndWhenTheRestThatItWaitsForIsTerminated() {
     // given
