@@ -1,26 +1,27 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
-import io.skep.domain.engine.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.Seeds;
-import io.skep.domain.engine.element.ElementInstance;
+import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
-import io.skep.domain.engine.element.ProcessModel;
 import io.skep.domain.engine.element.Element;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.SplittableRandom;
-import java.util.ArrayList;
-import org.junit.jupiter.api.Test;
-import java.util.Arrays;
-import java.util.List;
+import io.skep.domain.engine.element.ElementCommand.ContinueFollowUps;
+import io.skep.domain.engine.element.ElementInstance;
+import io.skep.domain.engine.element.ProcessModel;
 import io.skep.domain.engine.instance.Ancestry;
+import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
+import io.skep.domain.engine.instance.ModificationCommand.Activation;
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.Move;
-import io.skep.domain.engine.instance.ModificationCommand.Activation;
-import io.skep.domain.engine.Rejection.Reason;
-/// Modifications of all kinds, at any moment of drawn processes with listeners: each is refused with
-/// a reason, or leaves an instance that meets no fault, waits for something, and can be cancelled.
-/// `-Dseed=` repeats a run, `-Dseeds=` tries more.
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/// Modifications of all kinds, at any moment of drawn processes with listeners: each is refused
+/// with a reason, or leaves an instance that meets no fault, waits for something, and can be
+/// cancelled. `-Dseed=` repeats a run, `-Dseeds=` tries more.
 class RandomModificationsTest {
   private static final int SEEDS = Integer.getInteger("seeds", 100);
   private static final int ACTIONS = 60;

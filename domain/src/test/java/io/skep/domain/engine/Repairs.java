@@ -1,14 +1,15 @@
 package io.skep.domain.engine;
 
 import io.skep.domain.engine.element.PartKind;
-import java.util.Arrays;
-import java.util.List;
+import io.skep.domain.engine.element.task.Assignment;
 import io.skep.domain.engine.instance.Ancestry;
+import io.skep.domain.engine.instance.ModificationCommand.Activation;
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.Move;
-import io.skep.domain.engine.instance.ModificationCommand.Activation;
-import io.skep.domain.engine.element.task.Assignment;
 import io.skep.domain.engine.job.JobKind;
+import java.util.Arrays;
+import java.util.List;
+
 /// Modifies the instances of a partition, by the ids of elements that are active once.
 public record Repairs(EngineFixture partition) {
 

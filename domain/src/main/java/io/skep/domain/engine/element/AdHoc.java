@@ -1,11 +1,10 @@
 package io.skep.domain.engine.element;
 
-import io.skep.domain.expression.Expression;
-import io.skep.domain.engine.condition.Conditions;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.condition.Conditions;
 import io.skep.domain.engine.element.AdHocCommand.ActivateActivities;
 import io.skep.domain.engine.element.AdHocCommand.Activity;
 import io.skep.domain.engine.element.AdHocCommand.ContinueAdHoc;
@@ -27,6 +26,7 @@ import io.skep.domain.engine.job.Jobs;
 import io.skep.domain.engine.variable.Sizes;
 import io.skep.domain.engine.variable.VariableScope;
 import io.skep.domain.engine.variable.Variables;
+import io.skep.domain.expression.Expression;
 import io.skep.domain.json.JsonArray;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
@@ -249,8 +249,8 @@ public final class AdHoc {
     else if (whole.isEmpty() && (ends || adHoc.completion() == null)) complete(whole, adHoc, turn);
   }
 
-  /// Something in it was terminated. If that was the last, the completion condition decides as after
-  /// any other end; one that cannot be evaluated does not hold.
+  /// Something in it was terminated. If that was the last, the completion condition decides as
+  /// after any other end; one that cannot be evaluated does not hold.
   static void lose(ElementInstance whole, Turn turn) {
     Expression completion = ((AdHocSubProcess) whole.element()).completion();
     if (completion != null

@@ -1,18 +1,20 @@
 package io.skep.domain.engine.element;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import io.skep.domain.expression.FakeExpression;
-import io.skep.domain.expression.Expression;
-import io.skep.domain.engine.Repairs;
-import io.skep.domain.engine.job.JobKind;
+
 import io.skep.domain.engine.AdHocDraft;
 import io.skep.domain.engine.Each;
-import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.Repairs;
+import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.FakeExpression;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /// An activity counts as completed when its end listeners have run.
 class CountedAfterListenersTest {
   private static final Expression ALL_THREE =

@@ -1,28 +1,30 @@
 package io.skep.domain.engine.instance;
 
-import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
-import io.skep.domain.engine.element.PartKind;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static io.skep.domain.engine.EngineFixture.assertRejected;
 import static io.skep.domain.engine.EngineFixture.json;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Each;
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.Events;
+import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Repairs;
+import io.skep.domain.engine.element.PartKind;
+import io.skep.domain.engine.instance.SuspensionCommand.ResumeProcessInstance;
+import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
+import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import java.time.Duration;
-import java.util.List;
-import io.skep.domain.engine.instance.SuspensionCommand.ResumeProcessInstance;
-import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
-import io.skep.domain.engine.Repairs;
-import io.skep.domain.engine.job.JobKind;
-import io.skep.domain.engine.Rejection.Reason;
-import io.skep.domain.engine.Each;
-import io.skep.domain.engine.Events;
-import io.skep.domain.engine.ModelBuilder;
-import io.skep.domain.engine.EngineFixture;
-import io.skep.domain.engine.Answer;
+
 /// Modifications whose terminations take long: called instances, and listeners that answer late.
 class LateEndingsTest {
   private final EngineFixture partition = new EngineFixture();
@@ -239,7 +241,8 @@ class LateEndingsTest {
     // given
     partition.deploy(
         ModelBuilder.process("middle").start("middle-start").call("slow", "heard").end("done"));
-    partition.deploy(ModelBuilder.process("order").start("start").call("call", "middle").task("ship"));
+    partition.deploy(
+        ModelBuilder.process("order").start("start").call("call", "middle").task("ship"));
     partition.create("order");
 
     // when

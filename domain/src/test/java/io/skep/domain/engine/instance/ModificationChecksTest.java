@@ -1,24 +1,26 @@
 package io.skep.domain.engine.instance;
 
-import io.skep.domain.engine.element.event.CompensationDefinition;
+import static io.skep.domain.engine.EngineFixture.assertRejected;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static io.skep.domain.engine.EngineFixture.assertRejected;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import io.skep.domain.engine.Repairs;
-import io.skep.domain.engine.job.JobKind;
-import io.skep.domain.engine.Rejection.Reason;
-import io.skep.domain.engine.Rejection;
+
+import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Each;
+import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
-import io.skep.domain.engine.EngineFixture;
-import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Repairs;
+import io.skep.domain.engine.element.event.CompensationDefinition;
+import io.skep.domain.engine.job.JobKind;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /// A modification is refused with the true reason, or leaves an instance that works.
 class ModificationChecksTest {
   private final EngineFixture partition = new EngineFixture();
@@ -46,7 +48,8 @@ class ModificationChecksTest {
     // then
     String because = "activation of multi-instance element 'each'";
     assertRefused(Reason.INVALID_ARGUMENT, because, repairs.activate(instance, "wrap", whole));
-    assertRefused(Reason.INVALID_ARGUMENT, because, repairs.activate(instance, "wrap", -1, running));
+    assertRefused(
+        Reason.INVALID_ARGUMENT, because, repairs.activate(instance, "wrap", -1, running));
     assertEquals(List.of("pick"), repairs.jobs());
   }
 
@@ -101,7 +104,8 @@ class ModificationChecksTest {
 
     // then
     assertRefused(Reason.INVALID_STATE, "is interrupted", repairs.activate(instance, "sign", -1));
-    assertRefused(Reason.INVALID_STATE, "is interrupted", repairs.activate(instance, "sign", check));
+    assertRefused(
+        Reason.INVALID_STATE, "is interrupted", repairs.activate(instance, "sign", check));
     assertRefused(Reason.INVALID_ARGUMENT, "terminated already", repairs.move("review", "sign"));
     partition.work("tell");
     repairs.activate(instance, "sign", -1);

@@ -1,30 +1,32 @@
 package io.skep.domain.engine.element.container;
 
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static io.skep.domain.engine.EngineFixture.assertRejected;
 import static io.skep.domain.engine.EngineFixture.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import io.skep.domain.expression.StaticText;
-import io.skep.domain.expression.FakeExpression;
-import io.skep.domain.expression.Expression;
-import io.skep.domain.engine.Repairs;
-import io.skep.domain.engine.incident.IncidentType;
-import io.skep.domain.engine.element.AdHocCommand.Activity;
-import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.job.JobResult;
-import io.skep.domain.engine.job.JobKind;
-import io.skep.domain.engine.Rejection.Reason;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
 import io.skep.domain.engine.AdHocDraft;
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
-import io.skep.domain.engine.EngineFixture;
-import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Repairs;
+import io.skep.domain.engine.element.AdHocCommand.Activity;
+import io.skep.domain.engine.incident.IncidentType;
+import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
+import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.job.JobResult;
+import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.FakeExpression;
+import io.skep.domain.expression.StaticText;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /// An ad-hoc sub-process as the AI Agent connector uses it: what its worker gets, and what is where
 /// afterwards.
 class AdHocAgentTest {
@@ -69,7 +71,9 @@ class AdHocAgentTest {
   }
 
   private Answer answer(ActivatedJob job, String variables, JobResult result) {
-    return partition.process(new CompleteJobWithResult(job.key(), json(variables), result)).answer();
+    return partition
+        .process(new CompleteJobWithResult(job.key(), json(variables), result))
+        .answer();
   }
 
   private void call(Activity... tools) {

@@ -1,25 +1,27 @@
 package io.skep.domain.engine.element.container;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static io.skep.domain.engine.EngineFixture.json;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.util.Arrays;
-import java.util.List;
-import io.skep.domain.expression.StaticText;
-import io.skep.domain.expression.FakeExpression;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.domain.engine.AdHocDraft;
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Repairs;
 import io.skep.domain.engine.element.AdHocCommand.ActivateActivities;
 import io.skep.domain.engine.element.AdHocCommand.Activity;
 import io.skep.domain.engine.job.JobDecisionCommand.CompleteJobWithResult;
 import io.skep.domain.engine.job.JobResult;
-import io.skep.domain.engine.AdHocDraft;
-import io.skep.domain.engine.ModelBuilder;
-import io.skep.domain.engine.EngineFixture;
-import io.skep.domain.engine.Answer;
+import io.skep.domain.expression.FakeExpression;
+import io.skep.domain.expression.StaticText;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /// An ad-hoc sub-process neither stands still nor ends early when something in it is terminated or
 /// waits at a join.
 class AdHocEndingsTest {

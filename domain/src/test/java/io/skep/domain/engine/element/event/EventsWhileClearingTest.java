@@ -1,22 +1,24 @@
 package io.skep.domain.engine.element.event;
 
-import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
-import io.skep.domain.engine.element.PartKind;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static io.skep.domain.engine.EngineFixture.json;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.time.Duration;
-import java.util.List;
-import io.skep.domain.expression.FakeExpression;
-import io.skep.domain.engine.Repairs;
-import io.skep.domain.engine.job.JobKind;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.skep.domain.engine.Each;
+import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
-import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.Repairs;
+import io.skep.domain.engine.element.PartKind;
+import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.expression.FakeExpression;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
 /// Boundary events of a scope that waits for a listener of what an event has terminated in it.
 class EventsWhileClearingTest {
   private final EngineFixture partition = new EngineFixture();
