@@ -36,6 +36,8 @@ public record Repairs(EngineFixture partition) {
     return partition.process(new ModifyProcessInstance(instance, List.of(), List.of(key))).answer();
   }
 
+  /// Activates an element.
+  ///
   /// @param ancestorKey -1 for none
   /// @param terminated keys of element instances that the same request terminates
   public Answer activate(long instance, String id, long ancestorKey, Long... terminated) {
