@@ -157,7 +157,7 @@ public record BrokerConfig(
           configuration.of(BrokerKeys.LOG_BETWEEN_SNAPSHOTS),
           configuration.of(BrokerKeys.LOG_SEGMENT_SIZE),
           configuration.of(NetworkKeys.MAX_MESSAGE_SIZE) + ENTRY_ROOM_BYTES,
-          InternalApiSettings.ENTRIES_KEPT,
+          configuration.of(BrokerKeys.LOG_ENTRIES_KEPT),
           // Both are for members.
           commandApi.credentials());
     }

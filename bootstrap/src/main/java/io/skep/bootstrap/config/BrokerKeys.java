@@ -11,6 +11,7 @@ import static io.skep.bootstrap.config.ValueType.path;
 import static io.skep.bootstrap.config.ValueType.ratio;
 import static io.skep.bootstrap.config.ValueType.size;
 
+import io.skep.adapter.raft.InternalApiSettings;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Routing;
 import io.skep.port.in.PartitionSettings;
@@ -62,6 +63,15 @@ final class BrokerKeys {
           "A partition takes a snapshot before snapshotPeriod is over if its log has grown by this since"
               + " the last one, and by as much as the last one took on disk. So a restart runs about so"
               + " much of the log again at most, and the log takes up about three times as much on disk");
+
+  /// Not a key of Zeebe's.
+  static final Key<Integer> LOG_ENTRIES_KEPT =
+      Key.of(
+          "skep.broker.data.logEntriesKept",
+          number(0, 100_000_000),
+          String.valueOf(InternalApiSettings.ENTRIES_KEPT),
+          "How many entries a replicated log keeps though a snapshot has them. A replica that is"
+              + " further behind is sent a snapshot, and fetches history and records");
 
   static final Key<Boolean> DISK_WATCHED =
       Key.of(
@@ -235,6 +245,7 @@ final class BrokerKeys {
           LOG_SEGMENT_SIZE,
           SNAPSHOT_PERIOD,
           LOG_BETWEEN_SNAPSHOTS,
+          LOG_ENTRIES_KEPT,
           DISK_WATCHED,
           DISK_INTERVAL,
           DISK_PROCESSING,
