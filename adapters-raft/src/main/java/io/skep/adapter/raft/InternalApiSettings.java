@@ -39,6 +39,7 @@ import java.util.List;
 ///   replicas keeps a buffer of this size
 /// @param entriesKept how many entries the log keeps behind its snapshots, so that a follower that
 ///   was away for a moment needs no snapshot; 0 or more
+/// @param followsPriorities whether leads go to replicas of higher priority without being asked to
 /// @param credentials for TLS between members, `null` without
 public record InternalApiSettings(
     int nodeId,
@@ -63,6 +64,7 @@ public record InternalApiSettings(
     int segmentBytes,
     int maxEntryBytes,
     long entriesKept,
+    boolean followsPriorities,
     Credentials credentials) {
 
   public static final String ROUND_ROBIN = "ROUND_ROBIN";

@@ -43,6 +43,7 @@ public final class Cluster implements AutoCloseable {
   public long entriesBetweenSnapshots = Long.MAX_VALUE;
   long bytesBetweenSnapshots = Long.MAX_VALUE;
   long entriesKept = 0;
+  boolean followsPriorities = true;
   Credentials credentials;
   List<Address> contactPoints = List.of();
   boolean readmit;
@@ -96,6 +97,7 @@ public final class Cluster implements AutoCloseable {
         1 << 20,
         900_000,
         entriesKept,
+        followsPriorities,
         credentials);
   }
 

@@ -150,6 +150,28 @@ class ClusterLogTest {
   }
 
   @Test
+  void shouldKeepTheLeadWithoutPriorityElectionUntilAskedToRebalance() throws InterruptedException {
+    // given
+    cluster.followsPriorities = false;
+    cluster.start(1);
+    cluster.start(2);
+    Broker before = cluster.leader(1);
+
+    // when: a better leader is there for longer than the two seconds that it would wait
+    cluster.start(0);
+    Thread.sleep(3_000);
+
+    // then no handover has begun, though a stalled machine may have had an election
+    assertTrue(!before.replica().held && !before.replica().heldAtTheEnd);
+    RecordingReplica.await(
+        "broker 0 to lead",
+        () -> {
+          cluster.leader(1).log().rebalance();
+          return cluster.broker(0).leads(1);
+        });
+  }
+
+  @Test
   void shouldKeepTheLeadForWhoeverBeganToWaitWhileItMoved() throws InterruptedException {
     // given
     cluster.start(1);

@@ -158,6 +158,7 @@ public record BrokerConfig(
           configuration.of(BrokerKeys.LOG_SEGMENT_SIZE),
           configuration.of(NetworkKeys.MAX_MESSAGE_SIZE) + ENTRY_ROOM_BYTES,
           configuration.of(BrokerKeys.LOG_ENTRIES_KEPT),
+          configuration.of(BrokerKeys.PRIORITY_ELECTION),
           // Both are for members.
           commandApi.credentials());
     }

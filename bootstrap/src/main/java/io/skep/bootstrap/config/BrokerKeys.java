@@ -182,6 +182,15 @@ final class BrokerKeys {
                   + " for election; the leader sends a heartbeat each half of it")
           .alias("camunda.cluster.raft.election-timeout", "");
 
+  static final Key<Boolean> PRIORITY_ELECTION =
+      Key.of(
+              BROKER + "cluster.raft.enablePriorityElection",
+              bool(),
+              "true",
+              "Whether this broker hands its leads to replicas of higher priority by itself. If not, it"
+                  + " keeps them until it stops or is asked by POST /actuator/rebalance")
+          .alias("camunda.cluster.raft.priority-election-enabled", "");
+
   static final Key<Boolean> BACKPRESSURE_ENABLED =
       Key.of(
           BROKER + "backpressure.enabled",
@@ -260,6 +269,7 @@ final class BrokerKeys {
           CLUSTER_NAME,
           INITIAL_CONTACT_POINTS,
           ELECTION_TIMEOUT,
+          PRIORITY_ELECTION,
           BACKPRESSURE_ENABLED,
           BACKPRESSURE_ALGORITHM,
           AIMD_LATENCY,

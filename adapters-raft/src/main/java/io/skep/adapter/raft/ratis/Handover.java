@@ -42,6 +42,7 @@ final class Handover {
   private volatile Replicas replicas;
   private final int self;
   private final long electionTimeoutMs;
+  private final boolean followsPriorities;
   private int better = -1;
   private long betterSince;
   private long notBefore = System.nanoTime();
@@ -52,6 +53,7 @@ final class Handover {
     this.replica = replica;
     this.replicas = replicas;
     this.self = settings.nodeId();
+    this.followsPriorities = settings.followsPriorities();
     this.electionTimeoutMs = settings.electionTimeoutMax().toMillis();
   }
 
@@ -69,7 +71,7 @@ final class Handover {
       betterSince = now;
     }
     boolean urgent = hurried;
-    if (!urgent && !isTime(now)) return;
+    if (!urgent && !(followsPriorities && isTime(now))) return;
     boolean courteous = !urgent && now - betterSince < PATIENCE_NANOS + COURTESY_NANOS;
     if (courteous && replica.isAwaited()) return;
     // Whoever hurries it in between is heeded by the next look.

@@ -75,6 +75,7 @@ class MembershipTest {
               1 << 20,
               900_000,
               0,
+              true,
               null);
       membership = new ClusterMembership(ClusterMembership.profile(settings));
       api = new BrokerInternalApi(settings, membership, membership, new FakeRoom());
