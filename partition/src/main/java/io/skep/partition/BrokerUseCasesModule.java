@@ -21,6 +21,7 @@ import io.skep.port.out.BrokerClient;
 import io.skep.port.out.Clock;
 import io.skep.port.out.History;
 import io.skep.port.out.HistoryFeed;
+import io.skep.port.out.HistoryRetention;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.Membership;
 import io.skep.port.out.OperatorLog;
@@ -62,6 +63,9 @@ public interface BrokerUseCasesModule {
   @BindsOptionalOf
   Backups backups();
 
+  @BindsOptionalOf
+  HistoryRetention retention();
+
   @Multibinds
   Set<BackupAddition> backupAdditions();
 
@@ -85,7 +89,8 @@ public interface BrokerUseCasesModule {
       Optional<History> history,
       Optional<BackupStore> backups,
       Optional<Provider<Backups>> backupCalls,
-      Set<BackupAddition> backupAdditions) {
+      Set<BackupAddition> backupAdditions,
+      Optional<HistoryRetention> retention) {
     return new PartitionEnvironment(
         settings,
         reader,
@@ -104,6 +109,7 @@ public interface BrokerUseCasesModule {
         history,
         backups,
         backupCalls,
-        backupAdditions);
+        backupAdditions,
+        retention);
   }
 }

@@ -10,6 +10,7 @@ import io.skep.port.out.BrokerClient;
 import io.skep.port.out.Clock;
 import io.skep.port.out.History;
 import io.skep.port.out.HistoryFeed;
+import io.skep.port.out.HistoryRetention;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.Membership;
 import io.skep.port.out.OperatorLog;
@@ -45,4 +46,5 @@ record PartitionEnvironment(
     Optional<History> history,
     Optional<BackupStore> backups,
     Optional<Provider<Backups>> backupCalls,
-    Set<BackupAddition> backupAdditions) {}
+    Set<BackupAddition> backupAdditions,
+    Optional<HistoryRetention> retention) {}

@@ -37,6 +37,7 @@ final class PartitionReplica implements Replica {
   private final DueTrigger dueTrigger;
   private final MailSender mailSender;
   private final BackupTaker backups;
+  private final HistoryExpiries expiries;
   private final EngineObserver observer;
   private final DeferredRequests deferred;
   private final EngineTurns turns;
@@ -87,6 +88,8 @@ final class PartitionReplica implements Replica {
     this.dueTrigger = new DueTrigger(clock, environment.scheduler(), ownCommands::propose);
     this.mailSender = new MailSender(partitionId, environment, ownCommands::propose);
     this.backups = new BackupTaker(origin, environment);
+    this.expiries =
+        new HistoryExpiries(partitionId, environment, ownCommands::propose, () -> position, clock);
     this.observer = new EngineObserver(partitionId, environment.metrics());
     this.deferred = new DeferredRequests(partitionId, environment.clock());
     this.turns = new EngineTurns(origin, environment);
@@ -330,6 +333,7 @@ final class PartitionReplica implements Replica {
     dueTrigger.reset();
     dueTrigger.arm(turns.engine().nextDueAtMs());
     scale.reset();
+    expiries.lead();
     lookAfter(Withheld.News::tell);
     ownCommands.configureListeners(turns.engine().state());
     environment
@@ -363,6 +367,7 @@ final class PartitionReplica implements Replica {
     boolean wasLeading = sequencer.isLeading();
     sequencer.follow();
     dueTrigger.stop();
+    expiries.stop();
     mailSender.stop();
     deferred.failAll(sequencer.leader());
     jobWaiters.reset();

@@ -18,6 +18,7 @@ import io.skep.port.out.Reply.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,8 @@ class BrokerUseCaseTest {
             shared.history(),
             shared.backups(),
             shared.backupCalls(),
-            Set.of());
+            Set.of(),
+            Optional.empty());
     return new BrokerUseCase(environment, logs);
   }
 

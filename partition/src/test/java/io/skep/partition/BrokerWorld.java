@@ -128,7 +128,8 @@ final class BrokerWorld {
         history,
         Optional.empty(),
         Optional.empty(),
-        Set.of());
+        Set.of(),
+        Optional.empty());
   }
 
   private final class Operator implements OperatorLog {

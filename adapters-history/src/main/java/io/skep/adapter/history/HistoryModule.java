@@ -5,6 +5,7 @@ import dagger.Module;
 import io.skep.port.in.HistoryMoves;
 import io.skep.port.out.History;
 import io.skep.port.out.HistoryFeed;
+import io.skep.port.out.HistoryRetention;
 
 /// The history in local files. Needs [HistorySettings].
 @Module
@@ -14,6 +15,9 @@ public interface HistoryModule {
 
   @Binds
   HistoryFeed feed(LocalHistory history);
+
+  @Binds
+  HistoryRetention retention(LocalRetention retention);
 
   @Binds
   HistoryMoves moves(LocalHistory history);

@@ -6,10 +6,8 @@ import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.BatchWriter;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.DrainingDefinitions;
-import io.skep.adapter.history.store.Leaving;
+import io.skep.adapter.history.store.FileSpace;
 import io.skep.adapter.history.store.Places;
-import io.skep.adapter.history.store.Removal;
-import io.skep.adapter.history.store.Removals;
 import io.skep.adapter.history.store.Retention;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.Running;
@@ -24,7 +22,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 
 /// Gathers what turns have done, and writes it in one transaction together with the position that
 /// it goes up to. For one thread.
@@ -40,16 +37,8 @@ final class IndexWriter implements AutoCloseable {
   private final BatchWriter writer;
   private final PreparedStatement progress;
   private final Retention retention;
+  private final FileSpace space;
   private final DrainingDefinitions draining;
-
-  /// How long batch operations are kept after their end: as long as their items may be.
-  private final long keepBatchesMs;
-
-  /// Whether instances go elsewhere from here, and have to be deleted there as well.
-  private final boolean isMoving;
-
-  /// Whether what [#leaving] gave last is gone: another log may have the same keys since.
-  private boolean isLeavingPurged;
 
   /// Up to where everything is gathered, and written.
   private long gathered;
@@ -76,11 +65,10 @@ final class IndexWriter implements AutoCloseable {
     places = new Places(connection);
     indexer = new Indexer(batch, places, new StoredValues(connection));
     writer = new BatchWriter(connection);
-    isMoving = settings.postgres() != null;
-    retention =
-        new Retention(
-            connection, settings.keepFor().toMillis(), settings.keepInstances(), isMoving);
-    keepBatchesMs = settings.keepAnywhereMs();
+    retention = new Retention(connection, settings.postgres() != null);
+    inTransaction(retention::removeMarked);
+    space = new FileSpace(connection);
+    space.upgrade(database);
     draining = new DrainingDefinitions(connection);
     progress = connection.prepareStatement("UPDATE progress SET position = ? WHERE id = ?");
     written = progress(1);
@@ -189,19 +177,16 @@ final class IndexWriter implements AutoCloseable {
         () -> {
           places.write(connection);
           writer.write(batch);
+          retention.apply(batch);
           if (!isIncomplete()) draining.update();
-          if (isMoving) Removals.add(connection, batch.removals());
+
           // If it ends before nothing is missing, it starts anew.
           setProgress(1, isIncomplete() ? 0 : gathered);
           setProgress(2, Math.max(writtenMs, lastMs));
         });
     if (durably) execute("PRAGMA synchronous = NORMAL");
     places.written();
-    if (batch.isPurged()) {
-      retention.purged();
-      isLeavingPurged = true;
-    }
-    retention.ended(batch.ended());
+    if (batch.isDropping()) space.dropped();
     batch.clear();
     written = gathered;
     writtenMs = Math.max(writtenMs, lastMs);
@@ -213,60 +198,11 @@ final class IndexWriter implements AutoCloseable {
     progress.executeUpdate();
   }
 
-  /// Removes some of what is too old, or too much.
+  /// Has what was dropped leave the files.
   ///
-  /// @param limit of process instances
-  /// @return whether there may be more
-  boolean removeSome(int limit) throws SQLException {
-    // Tests move the time of processes ahead.
-    long nowMs = Math.max(System.currentTimeMillis(), lastMs);
-    boolean[] isMore = {false};
-    inTransaction(() -> isMore[0] = retention.removeSome(nowMs, limit));
-    return isMore[0];
-  }
-
-  /// Removes some batch operations that are too old.
-  ///
-  /// @return whether there may be more
-  boolean removeBatches() throws SQLException {
-    long nowMs = Math.max(System.currentTimeMillis(), lastMs);
-    List<Long> old = retention.oldBatches(nowMs - keepBatchesMs);
-    if (!old.isEmpty()) inTransaction(() -> retention.removeBatches(old));
-    return !old.isEmpty();
-  }
-
-  /// Removes some of what was deleted by a user, wherever the rest goes.
-  ///
-  /// @param limit of process instances
-  /// @return whether there may be more
-  boolean removeDeleted(int limit) throws SQLException {
-    Leaving deleted = retention.deleted(limit);
-    if (!deleted.isEmpty()) inTransaction(() -> retention.remove(deleted));
-    return deleted.instances().size() == limit;
-  }
-
-  /// What is too old, or too much.
-  ///
-  /// @param limit of process instances
-  Leaving leaving(int limit) throws SQLException {
-    isLeavingPurged = false;
-    return retention.next(Math.max(System.currentTimeMillis(), lastMs), limit);
-  }
-
-  /// What was deleted here, but not yet where instances go from here.
-  ///
-  /// @param limit how many to give at most
-  List<Removal> removals(int limit) throws SQLException {
-    return Removals.read(connection, limit);
-  }
-
-  /// Removes what has arrived where it was to go.
-  void departed(Leaving leaving, List<Removal> removals) throws SQLException {
-    inTransaction(
-        () -> {
-          if (!isLeavingPurged) retention.remove(leaving);
-          Removals.done(connection, removals);
-        });
+  /// @return whether there is more to do
+  boolean tidy() throws SQLException {
+    return space.tidy();
   }
 
   @FunctionalInterface

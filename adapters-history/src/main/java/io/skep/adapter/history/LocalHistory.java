@@ -64,12 +64,17 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   }
 
   private PartitionIndex newIndex(int partitionId) {
-    var index = new PartitionIndex(partitionId, database(partitionId), settings, threads, postgres);
+    var index = new PartitionIndex(partitionId, database(partitionId), settings, threads);
     if (postgres != null && settings.enabled()) postgres.open(partitionId, index::readEach);
     return index;
   }
 
-  private Database database(int partitionId) {
+  /// `null` if what is not kept in the files is deleted.
+  PostgresHistory postgres() {
+    return postgres;
+  }
+
+  Database database(int partitionId) {
     return new Database(directory().resolve("partition-" + partitionId + ".db"));
   }
 

@@ -1,7 +1,6 @@
 package io.skep.adapter.history;
 
 import io.skep.adapter.history.TurnQueue.Turn;
-import io.skep.adapter.history.postgres.PostgresHistory;
 import io.skep.adapter.history.search.SearchThreads;
 import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.store.Database;
@@ -40,13 +39,7 @@ final class PartitionIndex implements AutoCloseable {
   /// More than this is written without waiting for the rest.
   private static final int MOST_GATHERED = 50_000;
 
-  /// Instances that are removed in one transaction, which takes some ten milliseconds.
-  private static final int REMOVED_AT_ONCE = 1_000;
-
-  /// Then it is time to see what has come. More than may have ended meanwhile is removed by then.
-  private static final int REMOVALS = 5;
-
-  /// An idle partition looks so often whether something has become too old.
+  /// How long the thread of an idle partition sleeps.
   private static final long IDLE_MS = 60_000;
 
   /// How long a partition waits for a disk that does not take its history.
@@ -63,16 +56,13 @@ final class PartitionIndex implements AutoCloseable {
   private final DatabaseCopy copy;
   private final TurnQueue queue = new TurnQueue();
 
-  /// `null` if what is not kept here is deleted.
-  private final Departures departures;
-
   private final List<Waiting> waiting = new ArrayList<>();
   private Thread thread;
   private boolean isOpen;
   private boolean isDurabilityWanted;
 
   /// Of the writing thread.
-  private boolean isMoreToRemove;
+  private boolean isUntidy;
 
   private HistoryException failure;
   private volatile boolean isClosing;
@@ -96,23 +86,14 @@ final class PartitionIndex implements AutoCloseable {
 
   private record Waiting(long position, boolean durable, CompletableFuture<Void> ready) {}
 
-  /// @param postgres takes what is not kept here any more; `null` if it is deleted
   PartitionIndex(
-      int partitionId,
-      Database database,
-      HistorySettings settings,
-      SearchThreads threads,
-      PostgresHistory postgres) {
+      int partitionId, Database database, HistorySettings settings, SearchThreads threads) {
     this.settings = settings;
     this.partitionId = partitionId;
     this.database = database;
     this.threads = threads;
     this.searchers = new SearcherPool(database);
     this.copy = new DatabaseCopy(database);
-    this.departures =
-        postgres == null
-            ? null
-            : new Departures(partitionId, postgres, this::readEach, queue::hurry);
   }
 
   void startAfter(long position, Survey now) {
@@ -250,8 +231,7 @@ final class PartitionIndex implements AutoCloseable {
         gather(writer);
         if (writer.isIncomplete()) writer.survey();
         write(writer);
-        removeOld(writer);
-        if (writer.removeBatches()) isMoreToRemove = true;
+        isUntidy = writer.tidy();
       }
       if (hasFailed) return;
       gather(writer);
@@ -267,8 +247,7 @@ final class PartitionIndex implements AutoCloseable {
   private void gather(IndexWriter writer) throws InterruptedException, SQLException {
     long endNanos = System.nanoTime() + GATHER_MS * 1_000_000;
     do {
-      boolean isIdle =
-          writer.isClean() && isNobodyWaiting() && !isRemovalDue() && !writer.isIncomplete();
+      boolean isIdle = writer.isClean() && isNobodyWaiting() && !isUntidy && !writer.isIncomplete();
       long leftMs = Math.max(1, (endNanos - System.nanoTime()) / 1_000_000);
       if (writer.isIncomplete()) leftMs = 1;
       for (Turn turn : queue.take(isIdle && !isClosing ? IDLE_MS : leftMs, isIdle))
@@ -295,10 +274,6 @@ final class PartitionIndex implements AutoCloseable {
     release(durably, writer.isIncomplete());
   }
 
-  private boolean isRemovalDue() {
-    return isMoreToRemove || (departures != null && departures.haveArrived());
-  }
-
   void readEach(Entity entity, String column, Collection<Long> keys, Searcher.Taker taker)
       throws SQLException {
     searchers.use(
@@ -306,17 +281,6 @@ final class PartitionIndex implements AutoCloseable {
           searcher.each(entity, column, keys, taker);
           return null;
         });
-  }
-
-  private void removeOld(IndexWriter writer) throws SQLException {
-    if (departures != null) {
-      isMoreToRemove = departures.step(writer);
-      return;
-    }
-    int left = REMOVALS;
-    do {
-      isMoreToRemove = writer.removeSome(REMOVED_AT_ONCE);
-    } while (isMoreToRemove && --left > 0);
   }
 
   /// Lets those go on whose position is written.

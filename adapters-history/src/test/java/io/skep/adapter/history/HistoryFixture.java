@@ -2,25 +2,33 @@ package io.skep.adapter.history;
 
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.EngineFixture.Step;
+import io.skep.domain.engine.history.Expiry;
+import io.skep.domain.engine.history.HistoryCommand;
 import io.skep.domain.search.Condition;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Hit;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
+import io.skep.port.out.HistoryRetention;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /// A partition whose turns are given to a history in files.
 final class HistoryFixture implements AutoCloseable {
   private static final int PARTITION = 1;
 
   final EngineFixture engine = new EngineFixture();
-  private final HistorySettings settings;
+  private HistorySettings settings;
   private LocalHistory history;
+  private LocalRetention retention;
+
+  /// The look for old rows that is under way, `null` if none is.
+  private CompletableFuture<HistoryRetention.Due> look;
 
   HistoryFixture(Path directory) {
     this(new HistorySettings(true, directory, Duration.ofDays(36_500), 1_000));
@@ -29,6 +37,8 @@ final class HistoryFixture implements AutoCloseable {
   HistoryFixture(HistorySettings settings) {
     this.settings = settings;
     history = new LocalHistory(settings);
+    retention = new LocalRetention(settings, history);
+    look = null;
     engine.onStep(step -> tell(step, position()));
   }
 
@@ -46,8 +56,36 @@ final class HistoryFixture implements AutoCloseable {
 
   /// Goes on with what the files have.
   void restart() {
+    restart(settings);
+  }
+
+  /// Likewise, with other settings.
+  void restart(HistorySettings changed) {
+    settings = changed;
     history.stop();
     history = new LocalHistory(settings);
+    retention = new LocalRetention(settings, history);
+    look = null;
+  }
+
+  /// Does what a leader does about old rows, until there are none.
+  void expire() {
+    while (true) {
+      all(Entity.PROCESS_DEFINITION);
+      Expiry expiry =
+          retention.due(PARTITION, 0, engine.nowMs()).toCompletableFuture().join().expiry();
+      if (expiry.isEmpty()) return;
+      engine.process(new HistoryCommand.ExpireHistory(expiry));
+    }
+  }
+
+  /// One step of that, which does not wait for PostgreSQL.
+  void expireSome() {
+    if (look != null && !look.isDone()) return;
+    if (look != null && !look.join().expiry().isEmpty())
+      engine.process(new HistoryCommand.ExpireHistory(look.join().expiry()));
+    all(Entity.PROCESS_DEFINITION);
+    look = retention.due(PARTITION, 0, engine.nowMs()).toCompletableFuture();
   }
 
   Hits search(Search search) {

@@ -84,9 +84,12 @@ class MovedInstancesTest {
     return key;
   }
 
-  private static void await(String what, Callable<Boolean> state) throws Exception {
+  private void await(String what, Callable<Boolean> state) throws Exception {
     // The test's own time-out ends this.
-    while (!state.call()) Thread.sleep(20);
+    while (!state.call()) {
+      fixture.expireSome();
+      Thread.sleep(20);
+    }
     assertTrue(state.call(), what);
   }
 
@@ -115,10 +118,8 @@ class MovedInstancesTest {
   }
 
   private void awaitMoved(long count) throws Exception {
-    // Has the writer look once more.
-    engine.cancel(4711);
-    fixture.all(Entity.PROCESS_DEFINITION);
-    await("all moved", () -> inFiles("history") == 0);
+    fixture.expire();
+    assertEquals(0, inFiles("history"));
     assertEquals(count, moved());
   }
 
@@ -343,7 +344,6 @@ class MovedInstancesTest {
     await(
         "moved by both",
         () -> {
-          engine.cancel(4711);
           return inFiles("other") == 0;
         });
 
@@ -365,14 +365,16 @@ class MovedInstancesTest {
           other.accept(PARTITION, fixture.position(), engine.nowMs(), step.events());
         });
     complete("{}");
+    // The other one lags behind.
+    long position = fixture.position();
+    engine.onStep(step -> fixture.tell(step, fixture.position()));
 
     // when
     awaitMoved(1);
 
     // then
     var all = new Search(Entity.PROCESS_INSTANCE, Condition.ALWAYS, List.of(), Page.first(9), true);
-    assertEquals(
-        1, other.search(PARTITION, fixture.position(), all).toCompletableFuture().join().total());
+    assertEquals(1, other.search(PARTITION, position, all).toCompletableFuture().join().total());
     assertEquals(1, inFiles("other"));
     other.stop();
   }
@@ -462,9 +464,7 @@ class MovedInstancesTest {
     var settings =
         new HistorySettings(
             true, directory.resolve("history"), LONG, 0, server.settings(Duration.ofDays(1)));
-    var again = new LocalHistory(settings);
-    engine.onStep(
-        step -> again.accept(PARTITION, fixture.position(), engine.nowMs(), step.events()));
+    fixture.restart(settings);
     engine.setClock(System.currentTimeMillis());
     long next = complete("{\"n\":2}");
 
@@ -474,6 +474,5 @@ class MovedInstancesTest {
         () -> server.number("SELECT min(processInstanceKey) FROM process_instance") == next);
     assertEquals(1, server.number("SELECT count(*) FROM variable"));
     assertNotEquals(0, next);
-    again.stop();
   }
 }

@@ -1,6 +1,7 @@
 package io.skep.adapter.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.ModelBuilder;
@@ -9,6 +10,8 @@ import io.skep.domain.engine.batch.BatchCommand.CreateBatch;
 import io.skep.domain.engine.batch.BatchItem;
 import io.skep.domain.engine.batch.BatchType;
 import io.skep.domain.engine.batch.BatchWork;
+import io.skep.domain.engine.history.Expiry;
+import io.skep.domain.engine.history.HistoryCommand;
 import io.skep.domain.search.Entity;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,20 +35,125 @@ class RetentionTest {
     engine.deploy(ModelBuilder.process("order").start("start").task("pay").end("end"));
   }
 
-  /// Has the writer look once more: what is old goes after what is new has been written.
-  private static List<Object> instances(HistoryFixture fixture) throws InterruptedException {
-    List<Object> before = List.of();
-    for (int same = 0; same < 3; ) {
-      fixture.engine.cancel(4711);
-      List<Object> now =
-          fixture.all(Entity.PROCESS_INSTANCE).stream()
-              .map(instance -> instance.get("processInstanceKey"))
-              .toList();
-      same = now.equals(before) ? same + 1 : 0;
-      before = now;
-      Thread.sleep(50);
+  private static List<Object> instances(HistoryFixture fixture) {
+    fixture.expire();
+    return fixture.all(Entity.PROCESS_INSTANCE).stream()
+        .map(instance -> instance.get("processInstanceKey"))
+        .toList();
+  }
+
+  private static void delete(EngineFixture engine, long key) {
+    var work = BatchWork.of(BatchType.DELETE_PROCESS_INSTANCE);
+    engine.process(new CreateBatch(1, 0, work, List.of(new BatchItem(key, key))));
+    engine.process(new ContinueBatches());
+  }
+
+  /// A root that waits after its call activity has ended.
+  private static long call(EngineFixture engine) {
+    engine.deploy(
+        ModelBuilder.process("root").start("start").call("call", "order").task("ship").end("end"));
+    long root = engine.create("root");
+    engine.work("pay");
+    return root;
+  }
+
+  @Test
+  void shouldKeepCalledInstancesAsLongAsTheirRoot() {
+    try (var fixture = fixture(Duration.ofHours(1), 1_000)) {
+      // given
+      deploy(fixture.engine);
+      call(fixture.engine);
+      fixture.engine.pass(Duration.ofHours(2));
+      assertEquals(2, instances(fixture).size());
+      fixture.engine.work("ship");
+      fixture.engine.pass(Duration.ofMinutes(59));
+      assertEquals(2, instances(fixture).size());
+
+      // when
+      fixture.engine.pass(Duration.ofMinutes(2));
+
+      // then
+      assertEquals(List.of(), instances(fixture));
+      assertEquals(List.of(), fixture.all(Entity.JOB));
     }
-    return before;
+  }
+
+  @Test
+  void shouldNotCountWhatARunningRootHolds() {
+    try (var fixture = fixture(Duration.ofDays(36_500), 1)) {
+      // given
+      deploy(fixture.engine);
+      call(fixture.engine);
+      long first = fixture.engine.create("order");
+      fixture.engine.work("pay");
+
+      // when
+      long second = fixture.engine.create("order");
+      fixture.engine.work("pay");
+
+      // then
+      List<Object> left = instances(fixture);
+      assertEquals(3, left.size());
+      assertFalse(left.contains(first));
+      assertEquals(second, left.getLast());
+    }
+  }
+
+  @Test
+  void shouldLetACalledInstanceGoWhoseRootWasDeleted() {
+    try (var fixture = fixture(Duration.ofHours(1), 1_000)) {
+      // given
+      deploy(fixture.engine);
+      long root = call(fixture.engine);
+      fixture.engine.work("ship");
+      delete(fixture.engine, root);
+      assertEquals(1, instances(fixture).size());
+
+      // when
+      fixture.engine.pass(Duration.ofMinutes(61));
+
+      // then
+      assertEquals(List.of(), instances(fixture));
+    }
+  }
+
+  @Test
+  void shouldFindNothingOfADeletedInstanceAtOnce() {
+    try (var fixture = fixture(Duration.ofDays(36_500), 1_000)) {
+      // given
+      deploy(fixture.engine);
+      long key = fixture.engine.create("order", "{\"a\":1}");
+      fixture.engine.work("pay");
+      assertEquals(1, fixture.all(Entity.VARIABLE).size());
+
+      // when
+      delete(fixture.engine, key);
+
+      // then
+      assertEquals(List.of(), fixture.all(Entity.PROCESS_INSTANCE));
+      for (Entity entity : BELONGING) assertEquals(List.of(), fixture.all(entity));
+    }
+  }
+
+  @Test
+  void shouldKeepWhatEndsInTheSameMillisecondWhileAnExpiryIsOnItsWay() {
+    try (var fixture = fixture(Duration.ofDays(36_500), 1_000)) {
+      // given
+      deploy(fixture.engine);
+      long late = fixture.engine.create("order");
+      long early = fixture.engine.create("order");
+      fixture.engine.cancel(early);
+      var cut = new Expiry.Cut(fixture.engine.nowMs(), List.of(early));
+      fixture.engine.cancel(late);
+
+      // when
+      fixture.engine.process(
+          new HistoryCommand.ExpireHistory(
+              new Expiry(cut, Expiry.Cut.NONE, Expiry.Cut.NONE, true, 0, List.of())));
+
+      // then
+      assertEquals(List.of(late), instances(fixture));
+    }
   }
 
   @Test

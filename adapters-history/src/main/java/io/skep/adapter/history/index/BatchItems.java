@@ -18,7 +18,6 @@ import io.skep.domain.view.BatchOperationItemFields;
 import io.skep.domain.view.BatchOperationItemState;
 import io.skep.domain.view.BatchOperationState;
 import io.skep.domain.view.BatchOperationType;
-import io.skep.domain.view.ProcessInstanceFields;
 import java.util.List;
 
 /// Batch operations and what they deal with. Each partition knows its own part of one.
@@ -115,13 +114,8 @@ final class BatchItems {
                 isDone ? BatchOperationItemState.COMPLETED : BatchOperationItemState.FAILED)
             .set(BatchOperationItemFields.PROCESSED_DATE, timeMs);
     if (!isDone) row.set(BatchOperationItemFields.ERROR_MESSAGE, ended.failure());
-    // As one that ended long ago it goes with all that belongs to it.
-    if (isDone && ended.type() == BatchType.DELETE_PROCESS_INSTANCE) {
-      batch
-          .change(Entity.PROCESS_INSTANCE, ended.item().key())
-          .set(ProcessInstanceFields.END_DATE, 0);
+    if (isDone && ended.type() == BatchType.DELETE_PROCESS_INSTANCE)
       batch.delete(Removal.Kind.PROCESS_INSTANCE, ended.item().key());
-    }
     if (isDone && ended.type() == BatchType.DELETE_DECISION_INSTANCE) {
       batch.remove(Entity.DECISION_INSTANCE, ended.item().key());
       batch.delete(Removal.Kind.DECISION_INSTANCE, ended.item().key());

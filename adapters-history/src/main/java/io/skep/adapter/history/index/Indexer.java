@@ -14,6 +14,7 @@ import io.skep.domain.engine.condition.ConditionEvent;
 import io.skep.domain.engine.decision.DecisionEvent;
 import io.skep.domain.engine.deployment.DeploymentEvent;
 import io.skep.domain.engine.element.ElementEvent;
+import io.skep.domain.engine.history.Expiry;
 import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
@@ -145,6 +146,7 @@ public final class Indexer {
         batch.delete(Removal.Kind.ENDED_BY, timeMs);
         places.purge();
       }
+      case HistoryEvent.HistoryExpired(_, Expiry expiry) -> batch.expire(expiry);
       case BatchEvent e -> batches.apply(e, timeMs);
       case ClusterVariableEvent e -> clusterVariables.apply(e);
       case TimerEvent e -> events.apply(e);
@@ -166,7 +168,7 @@ public final class Indexer {
           ClockEvent _,
           GlobalListenersChanged _,
           BackupEvent _,
-          HistoryEvent _,
+          HistoryEvent.HistoryAdopted _,
           ScaleEvent _ -> {}
     }
   }

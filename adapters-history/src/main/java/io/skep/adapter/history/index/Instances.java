@@ -79,7 +79,7 @@ final class Instances {
           .set(
               ProcessInstanceFields.STATE,
               isCompleted ? ProcessInstanceState.COMPLETED : ProcessInstanceState.TERMINATED);
-      batch.countEnd();
+
     } else {
       row.set(ElementInstanceFields.END_DATE, timeMs)
           .set(

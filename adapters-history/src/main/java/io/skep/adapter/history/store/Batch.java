@@ -1,5 +1,6 @@
 package io.skep.adapter.history.store;
 
+import io.skep.domain.engine.history.Expiry;
 import io.skep.domain.search.Entity;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -12,9 +13,13 @@ import org.agrona.collections.Long2ObjectHashMap;
 public final class Batch {
   private final Map<Entity, Part> parts = new EnumMap<>(Entity.class);
   private int size;
-  private int ended;
+
   private boolean isPurged;
   private final List<Removal> removals = new ArrayList<>();
+  private final List<Expired> expiries = new ArrayList<>();
+
+  /// @param removalsBefore how many of the batch's removals came before it in the log
+  record Expired(Expiry expiry, int removalsBefore) {}
 
   /// Of one table. Rows are kept in the order in which they came, which is that of their numbers
   /// for new ones: the end of a table is the cheapest place to write to.
@@ -73,14 +78,18 @@ public final class Batch {
     change(entity, id).remove();
   }
 
-  /// A process instance has ended.
-  public void countEnd() {
-    ended++;
+  /// Old rows are to be dropped.
+  public void expire(Expiry expiry) {
+    expiries.add(new Expired(expiry, removals.size()));
   }
 
-  /// How many process instances have ended.
-  public int ended() {
-    return ended;
+  List<Expired> expiries() {
+    return expiries;
+  }
+
+  /// Whether rows go that were written before.
+  public boolean isDropping() {
+    return isPurged || !removals.isEmpty() || !expiries.isEmpty();
   }
 
   /// Something was deleted by a user, wherever it is by now.
@@ -110,7 +119,7 @@ public final class Batch {
   /// Forgets everything, and keeps the room that it took.
   public void clear() {
     size = 0;
-    ended = 0;
+    expiries.clear();
     isPurged = false;
     removals.clear();
     for (Part part : parts.values()) {

@@ -57,6 +57,8 @@ public final class Database {
     try (Statement statement = connection.createStatement()) {
       // In this order: the size is fixed by the first thing that is written.
       statement.execute("PRAGMA page_size = " + PAGE_BYTES);
+      statement.execute("PRAGMA auto_vacuum = INCREMENTAL");
+      statement.execute("PRAGMA secure_delete = ON");
       statement.execute("PRAGMA journal_mode = WAL");
       statement.execute("PRAGMA wal_autocheckpoint = " + LOG_PAGES);
     }
@@ -71,6 +73,12 @@ public final class Database {
     config.setCacheSize(-READER_CACHE_KB);
     config.setBusyTimeout(BUSY_MS);
     return config.createConnection("jdbc:sqlite:" + file);
+  }
+
+  /// As [#openForReading], where nobody may have opened the file before.
+  public Connection openAlone() throws SQLException, IOException {
+    NativeLibrary.load(file.getParent());
+    return openForReading();
   }
 
   /// SQLite gives the files beside it the same permissions.

@@ -10,17 +10,11 @@ public record Leaving(List<Instance> instances, List<Long> decisions) {
 
   /// A process instance that has ended.
   ///
-  /// @param startMs epoch milliseconds, as is `endMs`
-  /// @param endMs 0 if it was deleted
+  /// @param startMs epoch milliseconds, as is `endMs`; 0 if it is not known
   public record Instance(long key, long startMs, long endMs) {}
 
   public boolean isEmpty() {
     return instances.isEmpty() && decisions.isEmpty();
-  }
-
-  /// Whether there are as many as there may be at once.
-  boolean isFull(int limit) {
-    return instances.size() == limit || decisions.size() == limit;
   }
 
   public List<Long> instanceKeys() {

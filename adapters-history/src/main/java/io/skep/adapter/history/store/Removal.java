@@ -1,5 +1,6 @@
 package io.skep.adapter.history.store;
 
+import io.skep.domain.engine.history.Expiry;
 import io.skep.domain.engine.store.Numbered;
 import java.util.List;
 
@@ -36,5 +37,15 @@ public record Removal(Kind kind, long what) {
         .filter(removal -> removal.kind == kind)
         .map(Removal::what)
         .toArray(Long[]::new);
+  }
+
+  /// One that comes from the log.
+  static Removal of(Expiry.Erased erased) {
+    return new Removal(Numbered.of(erased.kind(), Kind.values()), erased.what());
+  }
+
+  /// For the log, once it is done.
+  public Expiry.Erased erased() {
+    return new Expiry.Erased(kind.number(), what);
   }
 }

@@ -1,8 +1,8 @@
 package io.skep.adapter.history.store;
 
+import io.skep.domain.engine.history.Expiry;
 import io.skep.domain.search.Entity;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -10,151 +10,133 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 
-/// Removes process instances that ended long ago, or first among too many, with all that belongs to
-/// them, and old batch operations. What runs stays.
+/// Drops rows as the log says: what users have deleted, and what a leader has found to be due, see
+/// [DueRows]. It asks no clock and no setting, so all replicas drop the same.
 public final class Retention {
-  private static final String BY_END =
-      "SELECT id, endDate, startDate FROM process_instance WHERE endDate IS NOT NULL"
-          + " ORDER BY endDate, id LIMIT ?";
+  /// Of a process instance `p` that goes by its own end: a root, or one whose root is gone.
+  static final String IS_ON_ITS_OWN =
+      "(p.rootProcessInstanceKey IS NULL OR NOT EXISTS("
+          + "SELECT 1 FROM process_instance r WHERE r.id = p.rootProcessInstanceKey))";
 
-  private static final String DELETED =
-      "SELECT id, endDate, startDate FROM process_instance WHERE endDate = 0 LIMIT ?";
-
-  /// Decisions that no process has asked for end at once.
-  private static final String DECISIONS_ALONE =
-      "SELECT id, evaluationDate, 0 FROM decision_instance WHERE processInstanceKey IS NULL"
-          + " ORDER BY id LIMIT ?";
-
-  private static final String BATCHES =
-      "SELECT id, operationsTotalCount FROM batch_operation WHERE endDate < ? ORDER BY endDate LIMIT 1000";
-
-  /// No further batch operation is removed in a transaction that has so many items.
-  private static final int BATCH_ITEMS_AT_ONCE = 10_000;
+  /// So many keys go into one statement.
+  private static final int TOGETHER = 2_000;
 
   private final Connection connection;
   private final ValueCleaning values;
-  private final long keepMs;
-  private final long keepInstances;
   private final boolean isMoving;
-  private long ended;
 
-  /// @param keepMs how long after their end
-  /// @param keepInstances how many that have ended
-  /// @param isMoving whether instances go elsewhere from here; their items of batch operations then
-  ///   go with them, and else stay as long as the batch does
-  public Retention(Connection connection, long keepMs, long keepInstances, boolean isMoving)
-      throws SQLException {
-    this.isMoving = isMoving;
+  /// @param isMoving whether instances go elsewhere from here, so that deletions have to be noted
+  ///   until they are done there, too
+  public Retention(Connection connection, boolean isMoving) throws SQLException {
     this.connection = connection;
     this.values = new ValueCleaning(connection);
-    this.keepMs = keepMs;
-    this.keepInstances = keepInstances;
-    try (Statement statement = connection.createStatement();
-        ResultSet count =
-            statement.executeQuery(
-                "SELECT count(*) FROM process_instance WHERE endDate IS NOT NULL")) {
-      ended = count.next() ? count.getLong(1) : 0;
+    this.isMoving = isMoving;
+  }
+
+  /// Removes the instances that former versions have marked as deleted, by an end in 1970.
+  public void removeMarked() throws SQLException {
+    removeInstances(ids("SELECT id FROM process_instance WHERE endDate = 0"));
+  }
+
+  /// Does what a batch says of dropped rows, in its order, after its own rows were written and
+  /// within the same transaction.
+  public void apply(Batch batch) throws SQLException {
+    int done = 0;
+    for (Batch.Expired each : batch.expiries()) {
+      delete(batch.removals().subList(done, each.removalsBefore()));
+      done = each.removalsBefore();
+      expire(each.expiry());
     }
+    delete(batch.removals().subList(done, batch.removals().size()));
   }
 
-  /// So many more instances have ended and are written.
-  public void ended(long instances) {
-    ended += instances;
+  private void delete(List<Removal> removals) throws SQLException {
+    removeInstances(List.of(Removal.of(Removal.Kind.PROCESS_INSTANCE, removals)));
+    if (isMoving) Removals.add(connection, removals);
   }
 
-  /// Everything was purged.
-  public void purged() {
-    ended = 0;
-  }
-
-  /// Removes some of what need not be kept any more.
-  ///
-  /// @param nowMs epoch milliseconds
-  /// @param limit of instances, and of decisions
-  /// @return whether there may be more
-  public boolean removeSome(long nowMs, int limit) throws SQLException {
-    Leaving leaving = next(nowMs, limit);
-    remove(leaving);
-    return leaving.isFull(limit);
-  }
-
-  /// The first of what need not be kept any more.
-  ///
-  /// @param nowMs epoch milliseconds
-  /// @param limit of instances, and of decisions
-  public Leaving next(long nowMs, int limit) throws SQLException {
-    long tooMany = ended - keepInstances;
-    return new Leaving(
-        old(BY_END, limit, nowMs - keepMs, tooMany),
-        old(DECISIONS_ALONE, limit, nowMs - keepMs, 0).stream()
-            .map(Leaving.Instance::key)
-            .toList());
-  }
-
-  /// Some of what was deleted by a user.
-  public Leaving deleted(int limit) throws SQLException {
-    return new Leaving(old(DELETED, limit, 1, 0), List.of());
-  }
-
-  /// The first of what a statement gives, as far as they are older or more than wanted.
-  private List<Leaving.Instance> old(String sql, int limit, long beforeMs, long tooMany)
-      throws SQLException {
-    var old = new ArrayList<Leaving.Instance>();
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      statement.setInt(1, limit);
-      try (ResultSet first = statement.executeQuery()) {
-        while (first.next() && (first.getLong(2) < beforeMs || old.size() < tooMany))
-          old.add(new Leaving.Instance(first.getLong(1), first.getLong(3), first.getLong(2)));
-      }
+  private void expire(Expiry expiry) throws SQLException {
+    String ended = "SELECT id FROM process_instance p WHERE ";
+    List<Long> instances =
+        ids(
+            expiry.isMoved() ? ended : ended + IS_ON_ITS_OWN + " AND ",
+            "endDate",
+            expiry.instances());
+    if (expiry.isMoved()) {
+      // Items of later batch operations have not been moved.
+      remove(
+          Entity.BATCH_OPERATION_ITEM,
+          "NOT EXISTS(SELECT 1 FROM batch_operation b WHERE b.id = batch_operation_item.batchOperationKey AND b.startDate > %d) AND processInstanceKey"
+              .formatted(expiry.atMs()),
+          instances);
+    } else {
+      for (String roots : lists(List.copyOf(instances)))
+        instances.addAll(ids(ended + "endDate IS NOT NULL AND rootProcessInstanceKey IN " + roots));
     }
-    return old;
+    removeInstances(instances);
+    String alone = "SELECT id FROM decision_instance WHERE processInstanceKey IS NULL AND ";
+    remove(Entity.DECISION_INSTANCE, "id", ids(alone, "evaluationDate", expiry.decisions()));
+    List<Long> batches = ids("SELECT id FROM batch_operation WHERE ", "endDate", expiry.batches());
+    remove(Entity.BATCH_OPERATION_ITEM, "batchOperationKey", batches);
+    remove(Entity.BATCH_OPERATION, "id", batches);
+    Removals.done(connection, expiry.erased().stream().map(Removal::of).toList());
   }
 
-  /// Removes them with all that belongs to them.
-  public void remove(Leaving leaving) throws SQLException {
-    if (leaving.isEmpty()) return;
-    List<Long> instances = leaving.instanceKeys();
+  /// Items of batch operations stay: they tell what was done to the instance.
+  private void removeInstances(List<Long> keys) throws SQLException {
+    if (keys.isEmpty()) return;
     for (Entity entity : Entity.values()) {
-      Table table = Table.of(entity);
-      if (!table.isOfInstances()) continue;
-      if (entity == Entity.BATCH_OPERATION_ITEM && !isMoving) continue;
-      int removed = remove(table, "processInstanceKey", instances);
+      if (!Table.of(entity).isOfInstances() || entity == Entity.BATCH_OPERATION_ITEM) continue;
+      int removed = remove(entity, "processInstanceKey", keys);
       if (entity == Entity.VARIABLE) values.removed(removed);
     }
-    ended -= remove(Table.of(Entity.PROCESS_INSTANCE), "id", instances);
-    remove(Table.of(Entity.DECISION_INSTANCE), "id", leaving.decisions());
+    remove(Entity.PROCESS_INSTANCE, "id", keys);
   }
 
-  /// The keys of the first batch operations that ended before a time, epoch milliseconds.
-  public List<Long> oldBatches(long beforeMs) throws SQLException {
-    var keys = new ArrayList<Long>();
-    try (PreparedStatement statement = connection.prepareStatement(BATCHES)) {
-      statement.setLong(1, beforeMs);
-      try (ResultSet old = statement.executeQuery()) {
-        long items = 0;
-        while (items < BATCH_ITEMS_AT_ONCE && old.next()) {
-          keys.add(old.getLong(1));
-          items += old.getLong(2);
-        }
-      }
+  /// The rows of a cut.
+  ///
+  /// @param select ends where a condition can follow
+  private List<Long> ids(String select, String time, Expiry.Cut cut) throws SQLException {
+    if (cut.isEmpty()) return new ArrayList<>();
+    List<Long> ids = ids(select + time + " < " + cut.beforeMs());
+    for (String named : lists(cut.ids()))
+      ids.addAll(ids("%s+%s = %d AND id IN %s".formatted(select, time, cut.beforeMs(), named)));
+    return ids;
+  }
+
+  private List<Long> ids(String sql) throws SQLException {
+    var ids = new ArrayList<Long>();
+    try (Statement statement = connection.createStatement();
+        ResultSet found = statement.executeQuery(sql)) {
+      while (found.next()) ids.add(found.getLong(1));
     }
-    return keys;
-  }
-
-  /// Removes batch operations with their items.
-  public void removeBatches(List<Long> keys) throws SQLException {
-    remove(Table.of(Entity.BATCH_OPERATION_ITEM), "batchOperationKey", keys);
-    remove(Table.of(Entity.BATCH_OPERATION), "id", keys);
+    return ids;
   }
 
   /// Removes rows, and tells how many.
-  private int remove(Table table, String column, List<Long> keys) throws SQLException {
-    if (keys.isEmpty()) return 0;
-    var list = new StringJoiner(",");
-    for (long key : keys) list.add(Long.toString(key));
-    try (Statement statement = connection.createStatement()) {
-      return statement.executeUpdate(
-          "DELETE FROM %s WHERE %s IN (%s)".formatted(table.name(), column, list));
+  ///
+  /// @param column may have conditions and `AND` before it
+  private int remove(Entity entity, String column, List<Long> keys) throws SQLException {
+    int removed = 0;
+    for (String list : lists(keys)) {
+      try (Statement statement = connection.createStatement()) {
+        removed +=
+            statement.executeUpdate(
+                "DELETE FROM %s WHERE %s IN %s".formatted(Table.of(entity).name(), column, list));
+      }
     }
+    return removed;
+  }
+
+  /// Keys as lists of SQL, none of which is too long.
+  static List<String> lists(List<Long> keys) {
+    var lists = new ArrayList<String>();
+    for (int from = 0; from < keys.size(); from += TOGETHER) {
+      var list = new StringJoiner(",", "(", ")");
+      for (long key : keys.subList(from, Math.min(keys.size(), from + TOGETHER)))
+        list.add(Long.toString(key));
+      lists.add(list.toString());
+    }
+    return lists;
   }
 }

@@ -40,6 +40,8 @@ public final class Schema {
           "process_instance_place ON process_instance(place)",
           "process_instance_parent ON process_instance(parentProcessInstanceKey)"
               + " WHERE parentProcessInstanceKey IS NOT NULL",
+          "process_instance_root ON process_instance(rootProcessInstanceKey)"
+              + " WHERE rootProcessInstanceKey IS NOT NULL",
           "process_instance_running ON process_instance(startDate) WHERE state IN ("
               + RUNNING
               + ")",
@@ -59,6 +61,8 @@ public final class Schema {
           "message_subscription_instance ON message_subscription(processInstanceKey)",
           "correlated_instance ON correlated_message_subscription(processInstanceKey)",
           "decision_instance_instance ON decision_instance(processInstanceKey)",
+          "decision_instance_alone ON decision_instance(processInstanceKey, evaluationDate)"
+              + " WHERE processInstanceKey IS NULL",
           "decision_instance_key ON decision_instance(decisionEvaluationInstanceKey)",
           "process_definition_id ON process_definition(processDefinitionId)",
           "process_definition_draining ON process_definition(state) WHERE "

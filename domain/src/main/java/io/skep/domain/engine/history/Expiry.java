@@ -15,6 +15,9 @@ import java.util.List;
 public record Expiry(
     Cut instances, Cut decisions, Cut batches, boolean isMoved, long atMs, List<Erased> erased) {
 
+  /// Drops nothing.
+  public static final Expiry NONE = new Expiry(Cut.NONE, Cut.NONE, Cut.NONE, false, 0, List.of());
+
   /// The oldest rows of a table. More rows may get the last millisecond while this is on its way
   /// through the log, so those of that one are named.
   ///

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.history;
 
+import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
@@ -32,12 +33,13 @@ public sealed interface HistoryCommand extends Command {
     }
   }
 
-  /// States the fact, for the history to act on.
+  /// States the fact, for the history to act on, and answers with its position.
   static void process(HistoryCommand command, Turn turn) {
     turn.append(
         switch (command) {
           case ExpireHistory(Expiry expiry) -> new HistoryEvent.HistoryExpired(-1, expiry);
           case AdoptHistory(byte[] rows) -> new HistoryEvent.HistoryAdopted(-1, rows);
         });
+    turn.answer(new Answer.Done(turn.position()));
   }
 }

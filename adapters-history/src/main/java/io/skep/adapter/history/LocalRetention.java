@@ -1,0 +1,133 @@
+package io.skep.adapter.history;
+
+import io.skep.adapter.history.postgres.LocalRows;
+import io.skep.adapter.history.postgres.PostgresHistory;
+import io.skep.adapter.history.search.Searcher;
+import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.DueRows;
+import io.skep.adapter.history.store.DueRows.Found;
+import io.skep.adapter.history.store.Leaving;
+import io.skep.adapter.history.store.Removal;
+import io.skep.adapter.history.store.Removals;
+import io.skep.domain.engine.history.Expiry;
+import io.skep.domain.engine.timer.DueIndex.Due;
+import io.skep.port.out.HistoryException;
+import io.skep.port.out.HistoryRetention;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+
+/// Looks for what is due in the files of the partitions that this broker leads, and brings it to
+/// PostgreSQL if there is one. Reads by connections of its own, beside writer and searches.
+@Singleton
+final class LocalRetention implements HistoryRetention {
+  /// So many instances are dropped by one entry of the log, in some hundred milliseconds.
+  private static final int DROPPED_AT_ONCE = 10_000;
+
+  /// So many are moved in one transaction, and as many deleted.
+  private static final int MOVED_AT_ONCE = 2_000;
+
+  private static final Due NOTHING = new Due(Expiry.NONE, false, 0);
+  private static final Due LATER = new Due(Expiry.NONE, true, 0);
+
+  private final HistorySettings settings;
+  private final LocalHistory history;
+
+  /// Its threads end when they are idle.
+  private final Executor threads =
+      Executors.newCachedThreadPool(
+          Thread.ofPlatform().daemon().name("history-retention-", 1).factory());
+
+  /// By partition, the look under way or the last one.
+  private final Map<Integer, CompletableFuture<Due>> looks = new HashMap<>();
+
+  /// By partition, a position at which the instances were not too many.
+  private final Map<Integer, Long> counted = new ConcurrentHashMap<>();
+
+  @Inject
+  LocalRetention(HistorySettings settings, LocalHistory history) {
+    this.settings = settings;
+    this.history = history;
+  }
+
+  /// One look at a time, also over changes of the lead: deletions and moves keep their order.
+  @Override
+  public synchronized CompletionStage<Due> due(int partitionId, long position, long nowMs) {
+    if (!settings.enabled()) return CompletableFuture.completedFuture(NOTHING);
+    CompletableFuture<Due> last = looks.get(partitionId);
+    if (last != null && !last.isDone()) return last;
+    CompletableFuture<Due> next =
+        CompletableFuture.completedFuture(null)
+            .thenComposeAsync(_ -> look(partitionId, position, nowMs), threads);
+    looks.put(partitionId, next);
+    return next;
+  }
+
+  private CompletableFuture<Due> look(int partitionId, long position, long nowMs) {
+    Database database = history.database(partitionId);
+    if (!database.exists()) return CompletableFuture.completedFuture(NOTHING);
+    try (Connection connection = database.openAlone()) {
+      connection.setAutoCommit(false);
+      long written = new DueRows(connection).position();
+      if (written < position) return CompletableFuture.completedFuture(LATER);
+      if (written == 0) return CompletableFuture.completedFuture(NOTHING);
+      return look(partitionId, connection, written, nowMs);
+    } catch (SQLException | IOException e) {
+      throw new HistoryException(
+          "Expected to read '%s' for what need not be kept, but: %s"
+              .formatted(database, e.getMessage()),
+          e);
+    }
+  }
+
+  private CompletableFuture<Due> look(
+      int partitionId, Connection connection, long written, long nowMs) throws SQLException {
+    long startNanos = System.nanoTime();
+    var rows = new DueRows(connection);
+    PostgresHistory postgres = history.postgres();
+    boolean isMoved = postgres != null;
+    int limit = isMoved ? MOVED_AT_ONCE : DROPPED_AT_ONCE;
+    long beforeMs = nowMs - settings.keepFor().toMillis();
+    boolean isCounted = counted.getOrDefault(partitionId, 0L) == written;
+    long surplus = isCounted ? 0 : rows.surplus(settings.keepInstances(), !isMoved);
+    if (surplus <= 0) counted.put(partitionId, written);
+    Found instances = rows.instances(beforeMs, surplus, !isMoved, limit);
+    Found decisions = rows.decisions(beforeMs, limit);
+    Found batches = rows.batches(nowMs - settings.keepAnywhereMs());
+    List<Removal> removals = isMoved ? Removals.read(connection, limit) : List.of();
+    var expiry =
+        new Expiry(
+            instances.cut(),
+            decisions.cut(),
+            batches.cut(),
+            isMoved,
+            nowMs,
+            removals.stream().map(Removal::erased).toList());
+    boolean isMore =
+        instances.isFull() || decisions.isFull() || batches.isFull() || removals.size() == limit;
+    var due = new Due(expiry, isMore, (System.nanoTime() - startNanos) / 1_000_000);
+    var leaving = new Leaving(instances.rows(), decisions.ids());
+    if (!isMoved || (leaving.isEmpty() && removals.isEmpty()))
+      return CompletableFuture.completedFuture(due);
+    return postgres.move(partitionId, leaving, removals, reading(partitionId)).thenApply(_ -> due);
+  }
+
+  /// PostgreSQL may be away for long, and a reader that stays keeps the files from being tidied.
+  private LocalRows reading(int partitionId) {
+    return (entity, column, keys, taker) -> {
+      try (Connection connection = history.database(partitionId).openForReading()) {
+        new Searcher(connection).each(entity, column, keys, taker);
+      }
+    };
+  }
+}

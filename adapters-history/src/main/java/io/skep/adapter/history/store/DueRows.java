@@ -1,0 +1,126 @@
+package io.skep.adapter.history.store;
+
+import io.skep.domain.engine.history.Expiry;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Finds what need not be kept in the files any more, oldest first. Changes nothing: the leader
+/// puts what it finds into the log, and [Retention] drops it.
+public final class DueRows {
+  /// No further batch operation is taken once there are so many items.
+  private static final int BATCH_ITEMS = 10_000;
+
+  private static final String ENDED = "SELECT count(*) FROM process_instance WHERE endDate > 0";
+
+  private static final String HELD =
+      "SELECT count(*) FROM process_instance r CROSS JOIN process_instance c"
+          + " WHERE r.endDate IS NULL AND c.rootProcessInstanceKey = r.id AND c.endDate IS NOT NULL";
+
+  private static final String FAMILIES =
+      "SELECT id, endDate, startDate, 1 + (SELECT count(*) FROM process_instance c"
+          + " WHERE c.rootProcessInstanceKey = p.id) FROM process_instance p"
+          + " WHERE endDate > 0 AND endDate < ? AND "
+          + Retention.IS_ON_ITS_OWN
+          + " ORDER BY endDate, id";
+
+  private static final String INSTANCES =
+      "SELECT id, endDate, startDate, 1 FROM process_instance"
+          + " WHERE endDate > 0 AND endDate < ? ORDER BY endDate, id";
+
+  private static final String DECISIONS =
+      "SELECT id, evaluationDate, 0, 1 FROM decision_instance"
+          + " WHERE processInstanceKey IS NULL AND evaluationDate < ? ORDER BY evaluationDate, id";
+
+  private static final String BATCHES =
+      "SELECT id, endDate, 0, 1 + operationsTotalCount FROM batch_operation"
+          + " WHERE endDate < ? ORDER BY endDate, id";
+
+  private final Connection connection;
+
+  /// The first rows of a table.
+  ///
+  /// @param rows each with the time by which it goes as its end
+  /// @param isFull whether there may be more that are due
+  public record Found(List<Leaving.Instance> rows, boolean isFull) {
+    public List<Long> ids() {
+      return rows.stream().map(Leaving.Instance::key).toList();
+    }
+
+    /// The same rows, for the log.
+    public Expiry.Cut cut() {
+      if (rows.isEmpty()) return Expiry.Cut.NONE;
+      long lastMs = rows.getLast().endMs();
+      return new Expiry.Cut(
+          lastMs,
+          rows.stream().filter(row -> row.endMs() == lastMs).map(Leaving.Instance::key).toList());
+    }
+  }
+
+  /// @param connection within a transaction, so that all answers fit together
+  public DueRows(Connection connection) {
+    this.connection = connection;
+  }
+
+  /// Up to which position the files have everything; 0 while they are built from the state.
+  public long position() throws SQLException {
+    if (number("SELECT count(*) FROM sqlite_master WHERE name = 'progress'") == 0) return 0;
+    return number("SELECT position FROM progress WHERE id = 1");
+  }
+
+  /// By how many the instances that have ended are more than wanted. Reads an index of all of them.
+  ///
+  /// @param withRoots whether called instances stay as long as their root; those of a root that
+  ///   runs do not count then
+  public long surplus(long keepInstances, boolean withRoots) throws SQLException {
+    long surplus = number(ENDED) - keepInstances;
+    return surplus > 0 && withRoots ? surplus - number(HELD) : surplus;
+  }
+
+  /// Process instances that ended before a time, and further ones until a surplus is gone.
+  ///
+  /// @param beforeMs epoch milliseconds
+  /// @param withRoots whether called instances are left out, and counted with their roots
+  /// @param limit of instances; the last root may bring more
+  public Found instances(long beforeMs, long surplus, boolean withRoots, int limit)
+      throws SQLException {
+    return first(withRoots ? FAMILIES : INSTANCES, beforeMs, surplus, limit);
+  }
+
+  /// Decisions that no process has asked for, from before a time in epoch milliseconds.
+  public Found decisions(long beforeMs, int limit) throws SQLException {
+    return first(DECISIONS, beforeMs, 0, limit);
+  }
+
+  /// Batch operations that ended before a time in epoch milliseconds.
+  public Found batches(long beforeMs) throws SQLException {
+    return first(BATCHES, beforeMs, 0, BATCH_ITEMS);
+  }
+
+  private Found first(String sql, long beforeMs, long surplus, int limit) throws SQLException {
+    var rows = new ArrayList<Leaving.Instance>();
+    long weight = 0;
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      statement.setLong(1, surplus > 0 ? Long.MAX_VALUE : beforeMs);
+      try (ResultSet found = statement.executeQuery()) {
+        while (weight < limit && found.next()) {
+          if (found.getLong(2) >= beforeMs && weight >= surplus) break;
+          rows.add(new Leaving.Instance(found.getLong(1), found.getLong(3), found.getLong(2)));
+          weight += found.getLong(4);
+        }
+      }
+    }
+    return new Found(rows, weight >= limit);
+  }
+
+  private long number(String sql) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet found = statement.executeQuery(sql)) {
+      return found.next() ? found.getLong(1) : 0;
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package io.skep.adapter.history;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.batch.BatchCommand;
+import io.skep.domain.engine.batch.BatchItem;
+import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.engine.batch.BatchWork;
+import io.skep.domain.search.Entity;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What is dropped cannot be read in the files, and takes no room.
+@Timeout(120)
+class DroppedBytesTest {
+  @TempDir private Path directory;
+
+  private HistoryFixture fixture(long keepInstances) {
+    var fixture =
+        new HistoryFixture(
+            new HistorySettings(true, directory, Duration.ofDays(36_500), keepInstances));
+    fixture.engine.deploy(ModelBuilder.process("order").start("start").task("pay").end("end"));
+    return fixture;
+  }
+
+  private static long complete(HistoryFixture fixture, String text) {
+    long key = fixture.engine.create("order", "{\"text\":\"%s\"}".formatted(text));
+    fixture.engine.work("pay");
+    return key;
+  }
+
+  private Path file() {
+    return directory.resolve("partition-1.db");
+  }
+
+  private boolean filesHave(String text) throws IOException {
+    for (Path each : List.of(file(), Path.of(file() + "-wal")))
+      if (Files.exists(each) && Files.readString(each, StandardCharsets.ISO_8859_1).contains(text))
+        return true;
+    return false;
+  }
+
+  /// The test's own time-out ends this.
+  private static void await(Callable<Boolean> state) throws Exception {
+    while (!state.call()) Thread.sleep(20);
+  }
+
+  @Test
+  void shouldOverwriteWhatAUserDeletes() throws Exception {
+    try (var fixture = fixture(1_000)) {
+      // given
+      var secrets = new ArrayList<BatchItem>();
+      for (int i = 0; i < 60; i++) {
+        long key = complete(fixture, (i % 3 == 0 ? "secret " : "public ").repeat(1 + i * i));
+        if (i % 3 == 0) secrets.add(new BatchItem(key, key));
+      }
+      fixture.all(Entity.VARIABLE);
+      assertTrue(filesHave("secret"));
+
+      // when
+      var work = BatchWork.of(BatchType.DELETE_PROCESS_INSTANCE);
+      fixture.engine.process(new BatchCommand.CreateBatch(1, 0, work, secrets));
+      fixture.engine.process(new BatchCommand.ContinueBatches());
+
+      // then
+      await(() -> !filesHave("secret"));
+      assertEquals(40, fixture.all(Entity.VARIABLE).size());
+    }
+  }
+
+  @Test
+  void shouldGiveBackTheRoomOfWhatHasExpired() throws Exception {
+    try (var fixture = fixture(0)) {
+      // given
+      for (int i = 0; i < 50; i++) complete(fixture, "secret ".repeat(20_000));
+
+      // when
+      fixture.expire();
+
+      // then
+      await(() -> !filesHave("secret") && Files.size(file()) < 2_000_000);
+    }
+  }
+
+  @Test
+  void shouldCleanAFileOfAFormerVersion() throws Exception {
+    try (var fixture = fixture(1_000)) {
+      // given: one was dropped, and one is marked as deleted
+      long dropped = complete(fixture, "secret ".repeat(500_000));
+      long marked = complete(fixture, "secret");
+      long kept = complete(fixture, "public");
+      fixture.all(Entity.VARIABLE);
+      fixture.restart();
+      try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file());
+          Statement statement = connection.createStatement()) {
+        statement.executeUpdate("PRAGMA secure_delete = OFF; PRAGMA auto_vacuum = NONE; VACUUM");
+        statement.executeUpdate("DELETE FROM variable WHERE processInstanceKey = " + dropped);
+        statement.executeUpdate("DELETE FROM process_instance WHERE id = " + dropped);
+        statement.executeUpdate("UPDATE process_instance SET endDate = 0 WHERE id = " + marked);
+      }
+      assertTrue(filesHave("secret secret"));
+
+      // when
+      long running = fixture.engine.create("order");
+
+      // then
+      assertEquals(
+          List.of(kept, running),
+          fixture.all(Entity.PROCESS_INSTANCE).stream()
+              .map(each -> each.get("processInstanceKey"))
+              .toList());
+      await(() -> !filesHave("secret") && Files.size(file()) < 2_000_000);
+    }
+  }
+}
