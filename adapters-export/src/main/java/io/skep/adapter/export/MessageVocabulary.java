@@ -44,7 +44,9 @@ final class MessageVocabulary {
                       .text("correlationKey", started.content().correlationKey())
                       .number("messageKey", started.messageKey())
                       .json("variables", started.content().variables().toString()));
-      case MessageEvent.StartReleased _ -> null;
+      case MessageEvent.SubscriptionMigrated(_, var waiting) ->
+          subscription("MIGRATED", waiting, NO_MESSAGE, _ -> {});
+      case MessageEvent.StartReleased _, MessageEvent.StartMigrated _, MessageEvent.MessageMigrated _ -> null;
     };
   }
 

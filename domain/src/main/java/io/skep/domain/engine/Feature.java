@@ -130,6 +130,32 @@ public enum Feature {
 
   // Logic version 4: migration.
 
+  /// An instance is migrated whatever it is doing: steps under way, elements that begin or end,
+  /// running compensation, a suspension.
+  MIGRATION_AT_ANY_STEP(4),
+
+  /// A migration recognises execution and task listeners that are under way by their job types.
+  LISTENERS_MIGRATED_BY_TYPE(4),
+
+  /// A migration drops completed activities whose compensation event is gone.
+  DROPPED_COMPENSATION(4),
+
+  /// A migration adapts output collections, the list of an ad-hoc sub-process' activities and its
+  /// worker's job, and renames the elements after which an instance ends.
+  MIGRATED_CONTAINERS(4),
+
+  /// A migration to another process id takes message subscriptions and the start lock along.
+  MIGRATED_MESSAGES(4),
+
+  /// A migration makes a native user task of one with a job.
+  JOB_TO_NATIVE_USER_TASK(4),
+
+  /// An active element remembers which events it does not wait for because of an incident.
+  DEFERRED_EVENTS(4),
+
+  /// A migration or modification can be tried without changing anything.
+  DRY_RUNS(4),
+
   // Logic version 4: history, backups and documents.
 
   /// Element instances and batch operations keep the time of their start, and process instances the

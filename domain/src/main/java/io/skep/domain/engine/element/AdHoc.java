@@ -35,7 +35,7 @@ import java.util.List;
 /// How ad-hoc sub-processes run: which activities begin, what becomes of their results, when all is
 /// done.
 public final class AdHoc {
-  private static final String ACTIVITIES = "adHocSubProcessElements";
+  static final String ACTIVITIES = "adHocSubProcessElements";
 
   private AdHoc() {}
 

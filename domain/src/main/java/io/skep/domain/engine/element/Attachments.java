@@ -76,6 +76,9 @@ final class Attachments implements Cloneable {
 
   /// Whether this activity has applied its outputs and does not count as completed yet.
   boolean isUncounted;
+  /// The key of an incident, then the indexes of the events that wait for it to be resolved; empty
+  /// if there is none. See [DeferredEvents].
+  long[] deferred = NO_KEYS;
 
   /// Its parts but for the first, in the order in which they came.
   private long[] partKeys = NO_KEYS;
@@ -108,6 +111,7 @@ final class Attachments implements Cloneable {
     long incident = keptRead == null ? 0 : fields.number(18, stoppedBy);
     int then = fields.laterInteger(19, afterEndings.number());
     boolean uncounted = fields.laterInteger(20, isUncounted ? 1 : 0) != 0;
+    long[] deferredRead = fields.numbers(60, deferred);
     boolean isSame = tokens == countedTokens && event == endedBy && variables == endedWith;
     isSame =
         isSame
@@ -116,6 +120,7 @@ final class Attachments implements Cloneable {
             && givenRead == given
             && doneRead == done
             && keptRead == kept
+            && deferredRead == deferred
             && brought == occurredWith
             && (progress.length == 0) == (loop == null)
             && then == afterEndings.number()
@@ -131,6 +136,7 @@ final class Attachments implements Cloneable {
     read.stoppedBy = incident;
     read.afterEndings = Numbered.of(then, AfterEndings.ALL);
     read.isUncounted = uncounted;
+    read.deferred = deferredRead;
     read.occurredWith = brought;
     read.calledKey = called;
     read.callerKey = caller;

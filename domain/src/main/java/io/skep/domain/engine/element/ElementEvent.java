@@ -114,6 +114,19 @@ public sealed interface ElementEvent extends Event {
       long userTaskKey)
       implements LifeEvent {}
 
+  /// An instance that was migrated goes on with this event of its new definition, once it or
+  /// everything in it has ended.
+  record EndingMigrated(long key, int event) implements ElementEvent {}
+
+  /// A suspended process instance was migrated, and takes these steps when it is resumed.
+  record HeldStepsMigrated(long key, List<Command> steps) implements ElementEvent {}
+
+  /// An active element instance begins to wait for some events when an incident is resolved.
+  ///
+  /// @param incidentKey 0 if nothing is deferred any more
+  /// @param events their indexes
+  record EventsDeferred(long key, long incidentKey, List<Integer> events) implements ElementEvent {}
+
   /// @param subscriptionKey of the waiting
   /// @param event index of the event
   record MovedEvent(long subscriptionKey, int event) {}

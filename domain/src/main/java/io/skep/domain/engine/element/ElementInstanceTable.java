@@ -122,10 +122,19 @@ public final class ElementInstanceTable {
           rows.edit(key).attach().afterEndings = then;
       case CountDeferred(long key) -> rows.edit(key).attach().isUncounted = true;
       case ElementMigrated migrated -> migrate(migrated);
+      case ElementEvent.EndingMigrated(long key, int by) -> rows.edit(key).attach().endedBy = by;
+      case ElementEvent.HeldStepsMigrated(long key, List<Command> steps) -> {
+        HeldSteps held = HeldSteps.NONE;
+        for (Command step : steps) held = held.and(step);
+        rows.edit(key).attach().held = held;
+      }
+      case ElementEvent.EventsDeferred deferred ->
+          rows.edit(deferred.key()).attach().deferred = DeferredEvents.stored(deferred);
       case OccurrenceKept(long key, JsonObject variables) ->
           rows.edit(key).attach().occurredWith = variables;
       case DetailsGiven(long key, InstanceDetails details) -> {
         ElementInstance root = rows.edit(key);
+        detailed.remove(root);
         root.attach().details = details;
         detailed.add(root);
       }

@@ -275,12 +275,15 @@ public final class Elements {
       else TaskListeners.resume(self, turn);
     }
     if (isDoomed(self, turn)) return;
+    if (self.isActive() && DeferredEvents.resume(self, turn)) return;
     if (self.isActive() && turn.has(Feature.SUBSCRIPTIONS_BEFORE_RESUMING)) {
       boolean hasOwnSteps =
           self.element() instanceof MultiInstance
               || self.element() instanceof AdHocSubProcess
               || self.element() instanceof NativeUserTask;
-      if (!self.isInterrupted()) Subscriptions.openMissing(self, !hasOwnSteps, turn);
+      // Incidents from before deferred events were remembered.
+      if (!self.isInterrupted() && !DeferredEvents.exist(self))
+        Subscriptions.openMissing(self, !hasOwnSteps, turn);
       if (!hasOwnSteps) return;
       self = turn.state().elements().get(key);
     }

@@ -110,7 +110,8 @@ public final class Insertions {
   }
 
   private static void holdOpen(Place place, Turn turn) {
-    Subscriptions.open(turn.state().elements().get(place.key()), turn);
+    ElementInstance self = turn.state().elements().get(place.key());
+    DeferredEvents.open(self, Subscriptions.awaitedEvents(self), turn);
     turn.append(new ElementActivated(place));
   }
 }

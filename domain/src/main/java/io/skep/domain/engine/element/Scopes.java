@@ -53,7 +53,7 @@ public final class Scopes {
 
   /// Whether there is a token for the first element of a scope: only if something may happen in the
   /// scope before that is entered. Nearly always nothing can.
-  private static boolean isCounted(Element scope) {
+  static boolean isCounted(Element scope) {
     return !(scope instanceof Container container)
         || !container.handlers().isEmpty()
         || scope instanceof EventSubProcess;

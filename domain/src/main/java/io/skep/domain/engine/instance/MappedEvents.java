@@ -1,5 +1,9 @@
 package io.skep.domain.engine.instance;
 
+import io.skep.domain.engine.condition.ConditionCommand.CheckCondition;
+import io.skep.domain.engine.element.event.ConditionDefinition;
+import io.skep.domain.engine.element.DeferredEvents;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.condition.ConditionSubscription;
 import io.skep.domain.engine.condition.Conditions;
@@ -68,20 +72,47 @@ final class MappedEvents {
     return null;
   }
 
-  /// Indexes of the events of the new element that are not to be waited for: timers that are mapped
-  /// and have run out, and all event sub-processes of a scope that one of them has taken over.
+  /// Indexes of the events of the new element that are not to be waited for: those that are mapped
+  /// and have occurred, and all event sub-processes of a scope that one of them has taken over.
   Set<Integer> spent(ElementInstance instance, Element to, Turn turn) {
     var spent = new HashSet<Integer>();
     if (!instance.isActive()) return spent;
+    boolean atAnyStep = turn.has(Feature.MIGRATION_AT_ANY_STEP);
+    List<Integer> deferred = DeferredEvents.of(instance);
     for (AwaitedEvent missing : Subscriptions.missing(instance, turn.state().elements())) {
       AwaitedEvent moved = targetOf(missing, instance, to);
-      if (moved != null && missing.definition() instanceof TimerDefinition)
-        spent.add(moved.index());
+      if (moved == null || deferred.contains(missing.index())) continue;
+      if (atAnyStep || missing.definition() instanceof TimerDefinition) spent.add(moved.index());
     }
-    if (!Subscriptions.isTakenOver(instance, turn)) return spent;
-    for (AwaitedEvent each : Subscriptions.awaitedEvents(to, target))
-      if (target.element(each.index()) instanceof HandlerStartEvent) spent.add(each.index());
+    if (instance.isInterrupted() || Subscriptions.isTakenOver(instance, turn))
+      spent.addAll(handlersOf(to));
     return spent;
+  }
+
+  /// Indexes of the start events of the event sub-processes in an element of the target.
+  List<Integer> handlersOf(Element to) {
+    return Subscriptions.awaitedEvents(to, target).stream()
+        .map(AwaitedEvent::index)
+        .filter(index -> target.element(index) instanceof HandlerStartEvent)
+        .toList();
+  }
+
+  /// A condition that reads differently in the target may be true already.
+  ///
+  /// @param kept of an element instance that was migrated
+  /// @param before the events of those subscriptions in the source, in the same order
+  static void checkChangedConditions(List<MovedEvent> kept, List<Element> before, Turn turn) {
+    for (int i = 0; i < kept.size(); i++) {
+      ConditionSubscription waiting = turn.state().conditions().get(kept.get(i).subscriptionKey());
+      if (waiting == null) continue;
+      Element now = waiting.place().definition().model().element(waiting.event());
+      if (!conditionOf(now).equals(conditionOf(before.get(i))))
+        turn.then(new CheckCondition(waiting.key()));
+    }
+  }
+
+  private static String conditionOf(Element event) {
+    return ((ConditionDefinition) Subscriptions.definition(event)).condition().text();
   }
 
   /// A waiting that was to end with the first time goes on behind it, if its event does not

@@ -24,7 +24,8 @@ final class Migrations {
   static void migrate(MigrateProcessInstance command, Turn turn) {
     ElementInstance root =
         turn.sender().visible(turn.state().elements().get(command.processInstanceKey()));
-    if (root == null || root.scopeKey() != 0 || !root.isActive()) {
+    boolean atAnyStep = turn.has(Feature.MIGRATION_AT_ANY_STEP);
+    if (root == null || root.scopeKey() != 0 || !(atAnyStep || root.isActive())) {
       turn.reject(
           Reason.NOT_FOUND,
           "Expected to migrate process instance but no process instance found with key '%d'"
@@ -45,7 +46,8 @@ final class Migrations {
       return;
     }
     long outermostKey = Instances.rootOf(root, turn);
-    if (turn.state().elements().get(outermostKey).isStopped()) {
+    ElementInstance outermost = turn.state().elements().get(outermostKey);
+    if (outermost.isStopped() && !atAnyStep) {
       // The steps that it has left name elements by their places in the former definition.
       String stopped =
           "process instance '%d' was stopped with steps left. Resolve its incident first."
@@ -53,8 +55,8 @@ final class Migrations {
       reject(root, Reason.INVALID_STATE, stopped, turn);
       return;
     }
-    var plan = new MigrationPlan(target, targets(command), turn);
-    String problem = plan.add(root);
+    var plan = new MigrationPlan(root, outermost, target, targets(command), turn);
+    String problem = plan.prepare();
     if (problem != null) {
       reject(root, Reason.INVALID_STATE, problem, turn);
       return;

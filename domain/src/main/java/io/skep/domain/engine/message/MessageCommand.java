@@ -1,5 +1,6 @@
 package io.skep.domain.engine.message;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.cluster.Destination.OfCorrelationKey;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
@@ -71,6 +72,17 @@ public sealed interface MessageCommand extends Command {
 
   record CloseSubscription(long subscriptionKey) implements MessageCommand {
     private static final CommandKind KIND = CommandKind.ofMembers("MESSAGE_SUBSCRIPTION", "DELETE");
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// The instance was migrated to a process with another id.
+  record MigrateSubscription(long subscriptionKey, String bpmnProcessId) implements MessageCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers("MESSAGE_SUBSCRIPTION", "MIGRATE").needing(Feature.MIGRATED_MESSAGES);
 
     @Override
     public CommandKind kind() {

@@ -47,4 +47,18 @@ public sealed interface MessageEvent extends Event {
   ///
   /// @param key of the instance
   record StartReleased(long key) implements MessageEvent {}
+
+  /// An instance that holds no start lock any more was migrated, and holds that of its new process.
+  ///
+  /// @param key of the instance
+  record StartMigrated(long key, StartLockTable.Subject subject) implements MessageEvent {}
+
+  /// The instance that waits is of another process now.
+  ///
+  /// @param key of the subscription on this partition
+  record SubscriptionMigrated(long key, Waiting waiting) implements MessageEvent {}
+
+  /// A message counts as given to a process, since an instance that may have had it was migrated
+  /// there.
+  record MessageMigrated(long key, String bpmnProcessId) implements MessageEvent {}
 }

@@ -6,7 +6,7 @@ import io.skep.domain.json.JsonObject;
 /// An instance's waiting for a message, on the partition of the correlation key.
 public final class MessageSubscription extends Row {
   private final long key;
-  private final Waiting waiting;
+  private Waiting waiting;
 
   /// The message that is on its way to the instance, 0 if there is none.
   long messageKey;
@@ -38,6 +38,10 @@ public final class MessageSubscription extends Row {
 
   public Waiting waiting() {
     return waiting;
+  }
+
+  void migrate(Waiting migrated) {
+    waiting = migrated;
   }
 
   public long messageKey() {

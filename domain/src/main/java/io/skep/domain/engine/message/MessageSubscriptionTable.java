@@ -113,6 +113,13 @@ public final class MessageSubscriptionTable {
           rows.edit(key).closing = true;
         }
       }
+      case MessageEvent.SubscriptionMigrated(long key, Waiting waiting) -> {
+        MessageSubscription row = rows.edit(key);
+        if (row.isFree()) unindex(row.waiting(), key);
+        row.migrate(waiting);
+        if (row.isFree()) byAddress.add(waiting.address(), waiting.bpmnProcessId(), key);
+      }
+      case MessageEvent.MessageMigrated _, MessageEvent.StartMigrated _ -> {}
       case MessagePublished _, MessageExpired _, InstanceStarted _, StartReleased _ -> {}
     }
   }

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.message;
 
+import java.util.ArrayList;
 import io.skep.domain.engine.message.MessageEvent.*;
 import io.skep.domain.engine.store.Aggregate;
 import io.skep.domain.engine.store.Aggregate.Kind;
@@ -65,6 +66,18 @@ public final class MessageTable {
     return null;
   }
 
+  /// Keys of the kept messages at an address that one process has had and another has not.
+  List<Long> givenToOnly(Address address, String bpmnProcessId, String otherId) {
+    var keys = new ArrayList<Long>();
+    for (long key = 0; (key = nextFor(otherId, address, key)) != 0; ) {
+      Message message = rows.get(key);
+      if (!message.isFor(bpmnProcessId)
+          && message.isFor(otherId)
+          && message.content().address().equals(address)) keys.add(key);
+    }
+    return keys;
+  }
+
   private long nextFor(String bpmnProcessId, Address address, long above) {
     return byAddress.after(address, takers -> !takers.contains(bpmnProcessId), above);
   }
@@ -112,6 +125,9 @@ public final class MessageTable {
           changeTakers(
               started.messageKey(),
               message -> message.take(started.subscription().bpmnProcessId()));
+      case MessageEvent.MessageMigrated(long key, String bpmnProcessId) ->
+          changeTakers(key, message -> message.take(bpmnProcessId));
+      case MessageEvent.SubscriptionMigrated _, MessageEvent.StartMigrated _ -> {}
       case SubscriptionCreated _, MessageCorrelated _, SubscriptionDeleted _, StartReleased _ -> {}
     }
   }

@@ -24,6 +24,7 @@ public final class Messages {
           startNext(new Subject(tenantId, processId, correlationKey), turn);
       case OpenSubscription(Waiting waiting) -> MessageSubscriptions.open(waiting, turn);
       case CloseSubscription(long key) -> MessageSubscriptions.close(key, turn);
+      case MessageCommand.MigrateSubscription migrate -> MigratedMessages.migrate(migrate, turn);
       case AcceptMessage(long key, long messageKey) ->
           MessageSubscriptions.accept(key, messageKey, turn);
       case RejectMessage(long key, long messageKey) ->

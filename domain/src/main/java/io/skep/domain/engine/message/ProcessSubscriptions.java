@@ -48,7 +48,7 @@ public final class ProcessSubscriptions {
     open(self, start, turn);
   }
 
-  private static int partitionOf(Start start, Turn turn) {
+  static int partitionOf(Start start, Turn turn) {
     return new Routing(turn.messagePartitionCount()).ofCorrelationKey(start.correlationKey());
   }
 

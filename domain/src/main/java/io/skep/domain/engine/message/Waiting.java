@@ -15,6 +15,12 @@ public record Waiting(
     Address address,
     boolean interrupting) {
 
+  /// The same in an instance that was migrated to another process.
+  public Waiting of(String otherProcessId) {
+    return new Waiting(
+        subscriptionKey, processInstanceKey, elementInstanceKey, otherProcessId, address, interrupting);
+  }
+
   public void write(StateWriter out) {
     out.writeLong(subscriptionKey)
         .writeLong(processInstanceKey)

@@ -1,0 +1,51 @@
+package io.skep.domain.engine.usertask;
+
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.element.Element;
+import io.skep.domain.engine.element.ElementInstance;
+import io.skep.domain.engine.element.Listener;
+import io.skep.domain.engine.element.ListenerProgress;
+import io.skep.domain.engine.element.PartKind;
+import io.skep.domain.engine.element.task.NativeUserTask;
+import java.util.List;
+
+/// Keeps the place of a user task among its listeners when the task is migrated.
+public final class MigratedTaskListeners {
+  private MigratedTaskListeners() {}
+
+  /// Why an instance cannot become one of another element now, `null` if it can.
+  public static String problemOf(ElementInstance self, Element to, Turn turn) {
+    UserTask task = waitingTask(self, turn);
+    if (task == null) return null;
+    return progress(task.waiting(), self.element(), to).problem(self.element().id());
+  }
+
+  /// @param self as it is in its new definition
+  /// @param from what it was in its old one
+  public static void move(ElementInstance self, Element from, Turn turn) {
+    UserTask task = waitingTask(self, turn);
+    if (task == null) return;
+    UserTaskTransition step = task.waiting();
+    int place = progress(step, from, self.element()).place();
+    if (place != step.listener()) turn.append(new UserTaskWaiting(task.key(), step.at(place)));
+  }
+
+  private static UserTask waitingTask(ElementInstance self, Turn turn) {
+    long key = self.part(PartKind.USER_TASK);
+    UserTask task = key == 0 ? null : turn.state().userTasks().get(key);
+    return task == null || task.waiting() == null ? null : task;
+  }
+
+  /// Places count global listeners too: first those before the model's, last those after them.
+  private static ListenerProgress progress(UserTaskTransition step, Element from, Element to) {
+    List<Listener> before = ((NativeUserTask) from).listeners();
+    List<Listener> now = ((NativeUserTask) to).listeners();
+    int first = (int) step.global().stream().filter(each -> !each.afterOthers()).count();
+    int reached = step.listener() - first;
+    if (reached < 0) return new ListenerProgress(step.listener(), null);
+    if (reached >= before.size())
+      return new ListenerProgress(step.listener() + now.size() - before.size(), null);
+    ListenerProgress own = ListenerProgress.of(reached, before, now);
+    return new ListenerProgress(first + own.place(), own.overtaken());
+  }
+}
