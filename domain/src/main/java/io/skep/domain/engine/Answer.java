@@ -1,5 +1,7 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.dryrun.InstanceFate;
+import io.skep.domain.engine.dryrun.Effect;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.backup.KnownBackup;
 import io.skep.domain.engine.clock.ClockSetting;
@@ -21,6 +23,7 @@ public sealed interface Answer
         Answer.ResourcesDeployed,
         Answer.InstanceCreated,
         Answer.InstanceCompleted,
+        Answer.ChangeTried,
         Answer.DecisionEvaluated,
         Answer.ExpressionEvaluated,
         Answer.ConditionsEvaluated,
@@ -87,6 +90,21 @@ public sealed interface Answer
   }
 
   record InstanceCompleted(InstanceCreated instance, JsonObject variables) implements Answer {}
+
+  /// What a migration or a modification would do.
+  ///
+  /// @param effects in their order, the first [io.skep.domain.engine.dryrun.Effects#MAX_LISTED]
+  /// @param omittedEffects how many more there are
+  /// @param newIncidents how many incidents would be there that are not now, listed or not
+  /// @param isUnfinished whether more steps would follow than one turn takes; they were not tried
+  record ChangeTried(
+      long processInstanceKey,
+      InstanceFate fate,
+      List<Effect> effects,
+      int omittedEffects,
+      int newIncidents,
+      boolean isUnfinished)
+      implements Answer {}
 
   record DecisionEvaluated(DecisionResult result) implements Answer {}
 

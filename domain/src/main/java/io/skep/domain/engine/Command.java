@@ -1,5 +1,6 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.dryrun.DryRun;
 import io.skep.domain.cluster.AppendEntries;
 import io.skep.domain.engine.backup.BackupCommand;
 import io.skep.domain.engine.batch.BatchCommand;
@@ -40,6 +41,7 @@ public sealed interface Command
     permits DeploymentCommand,
         BatchCommand,
         DecisionCommand,
+        DryRun,
         EvaluationCommand,
         InstanceCommand,
         ConditionCommand,

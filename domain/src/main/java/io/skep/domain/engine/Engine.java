@@ -1,5 +1,7 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.dryrun.Effects;
+import io.skep.domain.engine.dryrun.DryRun;
 import io.skep.domain.cluster.AppendEntries;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Rejection.Reason;
@@ -227,7 +229,39 @@ public final class Engine {
       turn.refer(reference);
       own = referenced;
     }
-    run(own, seed, request, -1);
+    if (own instanceof DryRun dryRun) tryOut(dryRun, seed);
+    else run(own, seed, request, -1);
+  }
+
+  /// Runs a change as far as one turn goes, and takes the turn back.
+  private void tryOut(DryRun dryRun, long seed) {
+    long lastKey = state.lastKey();
+    Answer answer;
+    begin(seed, -1, -1);
+    try {
+      decide(dryRun.isPossible() ? dryRun.change() : dryRun);
+      int decided = outcome.events.size();
+      drain(null);
+      List<Event> events = outcome.events;
+      boolean isUnfinished = events.size() > decided && events.getLast() instanceof FollowUpsLeft;
+      answer =
+          outcome.answer instanceof Rejection rejection
+              ? rejection
+              : Effects.of(dryRun.processInstanceKey(), events, state, lastKey, isUnfinished);
+    } catch (ArchiveException e) {
+      throw e;
+    } catch (RuntimeException bug) {
+      outcome.fault = bug;
+      answer =
+          new Rejection(
+              Reason.PROCESSING_ERROR,
+              "Expected to try a change, but met a fault in the engine: %s".formatted(bug));
+    }
+    state.undoTurn();
+    outcome.rollback();
+    outcome.availableJobTypes.clear();
+    outcome.hasMail = false;
+    outcome.answer = answer;
   }
 
   /// @param cause position of the command that brought this one about, -1 if none did
@@ -393,6 +427,10 @@ public final class Engine {
       case AttributedCommand c ->
           throw new IllegalArgumentException(
               "Expected a command itself, but it comes with a name: " + c);
+      case DryRun _ ->
+          turn.reject(
+              Reason.INVALID_ARGUMENT,
+              "Expected a dry run of a migration or a modification, but it is of something else");
       case AppendEntries _ ->
           throw new IllegalArgumentException("Expected a command, but got entries for the log");
       case ClockCommand c -> Clocks.process(c, turn);

@@ -1,5 +1,8 @@
 package io.skep.domain.engine;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import io.skep.domain.engine.dryrun.Effects;
+import io.skep.domain.engine.dryrun.DryRun;
 import static io.skep.domain.engine.EngineFixture.TENANT;
 import static io.skep.domain.engine.EngineFixture.json;
 
@@ -80,15 +83,31 @@ final class RandomClient {
     changes = true;
   }
 
+  /// Tries a change first: that leaves nothing behind, and tells what the change itself then does.
+  private void change(Command change) {
+    long digest = partition.digest();
+    var dryRun = new DryRun(change);
+    Answer tried = partition.process(dryRun).answer();
+    assertEquals(digest, partition.digest(), "after a dry run");
+    long lastKey = partition.state().lastKey();
+    EngineFixture.Step step = partition.process(change);
+    if (step.fault() != null) throw new AssertionError("fault", step.fault());
+    if (step.answer() instanceof Rejection) {
+      assertEquals(step.answer(), tried);
+      return;
+    }
+    var told = (Answer.ChangeTried) tried;
+    long key = dryRun.processInstanceKey();
+    assertEquals(Effects.of(key, step.events(), partition.state(), lastKey, told.isUnfinished()), told);
+  }
+
   void step() {
     if (random.nextInt(6) == 0) {
       letTimePass();
       return;
     }
     if (changes && random.nextInt(4) == 0) {
-      EngineFixture.Step step =
-          partition.process(new RandomChange(random, partition).of(instance()));
-      if (step.fault() != null) throw new AssertionError("fault", step.fault());
+      change(new RandomChange(random, partition).of(instance()));
       return;
     }
     Command command = command();

@@ -1,5 +1,6 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.dryrun.DryRun;
 import static io.skep.domain.engine.EngineFixture.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -109,6 +110,7 @@ class RestrictedCommandTest {
         new SetVariables(instance, json("{\"x\":1}"), false),
         new ModifyProcessInstance(instance, List.of(), List.of(), List.of(), List.of()),
         new MigrateProcessInstance(instance, definition, List.of()),
+        new DryRun(new MigrateProcessInstance(instance, definition, List.of())),
         new SuspendProcessInstance(instance),
         new ResumeProcessInstance(instance),
         new FailJob(job, 3, 0, "", json("{}")),

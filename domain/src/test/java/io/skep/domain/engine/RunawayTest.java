@@ -1,5 +1,6 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.instance.ModificationCommand;
 import static io.skep.domain.engine.EngineFixture.TENANT;
 import static io.skep.domain.engine.EngineFixture.createCommand;
 import static io.skep.domain.engine.EngineFixture.json;
@@ -200,9 +201,29 @@ class RunawayTest {
     assertStopped(
         instance, "element instances and tokens without waiting, and was stopped at 'again'");
     long definitionKey = engine.state().elements().get(instance).definition().key();
-    Answer answer = process(new MigrateProcessInstance(instance, definitionKey, List.of()));
+    var migrate = new MigrateProcessInstance(instance, definitionKey, List.of());
+    Answer answer = engine.process(migrate, 3, 1, 1, 1).answer();
     assertTrue(answer.toString().contains("Resolve its incident first"), answer::toString);
     assertCancels(instance);
+  }
+
+  @Test
+  void shouldLetAMigrationEndALoopThatWasStopped() {
+    // given
+    deploy(ModelBuilder.process("order").start("start").pass("again").to("again"));
+    long instance = create("order", "{}");
+    settle();
+    deploy(ModelBuilder.process("order").start("start").pass("added").pass("again"));
+    long target = engine.state().processes().version("order", 2, EngineFixture.TENANT).key();
+
+    // when
+    var again = new ModificationCommand.Mapping("again", "again");
+    assertInstanceOf(Answer.Done.class, process(new MigrateProcessInstance(instance, target, List.of(again))));
+    process(new ResolveIncident(incidents.getFirst().key()));
+    settle();
+
+    // then
+    assertEquals(instance, lastCompleted);
   }
 
   @Test

@@ -136,8 +136,6 @@ final class ScriptedRun {
   }
 
   private void migrate(ElementInstance instance) {
-    // A suspended instance refuses what clients ask of it.
-    if (instance.isSuspended()) return;
     var source = instance.definition();
     var target =
         engine.state().processes().version(source.bpmnProcessId(), 3 - source.version(), TENANT);

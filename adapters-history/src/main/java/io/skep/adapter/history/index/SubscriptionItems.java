@@ -88,6 +88,9 @@ final class SubscriptionItems {
           MessageEvent.MessageCorrelated _,
           MessageEvent.MessageRejected _,
           MessageEvent.SubscriptionDeleted _,
+          MessageEvent.SubscriptionMigrated _,
+          MessageEvent.MessageMigrated _,
+          MessageEvent.StartMigrated _,
           MessageEvent.StartReleased _ -> {}
     }
   }

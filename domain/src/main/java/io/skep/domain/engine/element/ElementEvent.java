@@ -116,16 +116,16 @@ public sealed interface ElementEvent extends Event {
 
   /// An instance that was migrated goes on with this event of its new definition, once it or
   /// everything in it has ended.
-  record EndingMigrated(long key, int event) implements ElementEvent {}
+  record EndingMigrated(long key, int event) implements Internal {}
 
   /// A suspended process instance was migrated, and takes these steps when it is resumed.
-  record HeldStepsMigrated(long key, List<Command> steps) implements ElementEvent {}
+  record HeldStepsMigrated(long key, List<Command> steps) implements Internal {}
 
   /// An active element instance begins to wait for some events when an incident is resolved.
   ///
   /// @param incidentKey 0 if nothing is deferred any more
   /// @param events their indexes
-  record EventsDeferred(long key, long incidentKey, List<Integer> events) implements ElementEvent {}
+  record EventsDeferred(long key, long incidentKey, List<Integer> events) implements Internal {}
 
   /// @param subscriptionKey of the waiting
   /// @param event index of the event

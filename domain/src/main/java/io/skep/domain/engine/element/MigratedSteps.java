@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// The steps that a process instance has yet to take when it is migrated: in the partition's
-/// backlog, held by a suspension, or stopped as a runaway. They name elements and flows by index,
+/// backlog, held by a suspension, or stopped by an incident. They name elements and flows by index,
 /// so each is rewritten for the target and keeps its place in the order.
 public final class MigratedSteps {
   private final ElementInstance root;
@@ -40,6 +40,9 @@ public final class MigratedSteps {
   private final Rewritten backlog;
   private final Rewritten held;
   private final Rewritten stopped;
+
+  /// A runaway is stopped as a whole, with all that it has called.
+  private final Rewritten stoppedAround;
 
   /// Tokens for the first element of a scope, which only some models count.
   private final List<ElementEvent> tokens = new ArrayList<>();
@@ -76,14 +79,15 @@ public final class MigratedSteps {
     this.turn = turn;
     backlog = new Rewritten(turn.state().backlog().commands());
     held = new Rewritten(root.attachments().held);
-    stopped = new Rewritten(outermost.attachments().stopped);
+    stopped = new Rewritten(root.attachments().stopped);
+    stoppedAround = new Rewritten(outermost.key() == root.key() ? null : outermost.attachments().stopped);
   }
 
   /// Works out the new steps. Changes nothing.
   ///
   /// @param targets what takes the place of each element instance, by its key
   public void plan(Map<Long, Element> targets) {
-    for (Rewritten steps : List.of(backlog, held, stopped)) {
+    for (Rewritten steps : List.of(backlog, held, stopped, stoppedAround)) {
       for (Command step : steps.before()) {
         Command rewritten = rewrite(step, targets);
         if (rewritten != null) steps.after().add(rewritten);
@@ -110,11 +114,15 @@ public final class MigratedSteps {
         turn.append(new FollowUpsLeft(-1, List.copyOf(backlog.after())));
     }
     if (held.isChanged()) turn.append(new HeldStepsMigrated(root.key(), List.copyOf(held.after())));
-    if (stopped.isChanged()) {
-      long incidentKey = outermost.attachments().stoppedBy;
-      turn.append(new StepsReleased(outermost.key()));
-      turn.append(new StepsStopped(outermost.key(), incidentKey, List.copyOf(stopped.after())));
-    }
+    stopAgain(root, stopped);
+    stopAgain(outermost, stoppedAround);
+  }
+
+  private void stopAgain(ElementInstance holder, Rewritten steps) {
+    if (!steps.isChanged()) return;
+    long incidentKey = holder.attachments().stoppedBy;
+    turn.append(new StepsReleased(holder.key()));
+    turn.append(new StepsStopped(holder.key(), incidentKey, List.copyOf(steps.after())));
   }
 
   /// @return `null` if the step would do nothing, or cannot be rewritten

@@ -101,6 +101,7 @@ class MigrationTest {
     partition.work("book");
 
     // when
+    partition.follow(3);
     assertRejected(Reason.INVALID_STATE, answer(instance, without, new Mapping("wait", "wait")));
     migrate(instance, target, new Mapping("wait", "wait"));
     partition.work("wait");

@@ -13,7 +13,6 @@ import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.element.PartKind;
 import io.skep.domain.engine.element.task.Assignment;
-import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.instance.SuspensionCommand.ResumeProcessInstance;
 import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
@@ -329,7 +328,6 @@ class SuspensionTest {
         List.of(
             new SuspendProcessInstance(instance),
             new ModifyProcessInstance(instance, List.of(), List.of()),
-            new MigrateProcessInstance(instance, 1, List.of()),
             new UpdateJobRetries(job.key(), 1),
             new UpdateJobTimeout(job.key(), 1)))
       assertRejected(Reason.INVALID_STATE, partition.process(command).answer());

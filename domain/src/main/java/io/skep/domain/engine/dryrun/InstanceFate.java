@@ -1,0 +1,24 @@
+package io.skep.domain.engine.dryrun;
+
+import io.skep.domain.engine.store.Numbered;
+
+/// What a process instance would be after a migration or a modification.
+public enum InstanceFate implements Numbered {
+  ACTIVE(1),
+  SUSPENDED(2),
+  /// It is terminated once listeners or called instances are done.
+  TERMINATING(3),
+  TERMINATED(4),
+  COMPLETED(5);
+
+  private final int number;
+
+  InstanceFate(int number) {
+    this.number = number;
+  }
+
+  @Override
+  public int number() {
+    return number;
+  }
+}
