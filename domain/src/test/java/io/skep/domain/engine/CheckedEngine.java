@@ -1,5 +1,6 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.dryrun.DryRun;
 import static io.skep.domain.engine.EngineFixture.assertRejected;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -54,7 +55,9 @@ final class CheckedEngine {
   Step process(Command command, long nowMs, long request) {
     Outcome outcome;
     try {
-      outcome = engine.process(command, logicVersion, nowMs, seed++, request);
+      // What follows a dry run draws the same random numbers.
+      long own = command instanceof DryRun ? seed : seed++;
+      outcome = engine.process(command, logicVersion, nowMs, own, request);
     } finally {
       faults.disarm();
     }

@@ -35,7 +35,7 @@ import java.util.List;
 /// How ad-hoc sub-processes run: which activities begin, what becomes of their results, when all is
 /// done.
 public final class AdHoc {
-  static final String ACTIVITIES = "adHocSubProcessElements";
+  private static final String ACTIVITIES = "adHocSubProcessElements";
 
   private AdHoc() {}
 
@@ -65,7 +65,7 @@ public final class AdHoc {
     count(self, adHoc, turn);
   }
 
-  private static void describeActivities(ElementInstance self, AdHocSubProcess adHoc, Turn turn) {
+  static void describeActivities(ElementInstance self, AdHocSubProcess adHoc, Turn turn) {
     boolean hasPaths = turn.has(Feature.AD_HOC_PARAMETER_PATHS);
     setLocal(self, ACTIVITIES, hasPaths ? adHoc.activities() : adHoc.formerActivities(), turn);
   }

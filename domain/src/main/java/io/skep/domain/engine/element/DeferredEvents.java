@@ -59,8 +59,8 @@ public final class DeferredEvents {
             .toList();
     drop(self, turn);
     open(turn.state().elements().get(self.key()), events, turn);
-    // Its worker is not asked while it has an incident.
-    if (self.element() instanceof AdHocSubProcess adHoc && !self.isInterrupted())
+    // Its worker is not asked while it has an incident. What still runs in it asks when it ends.
+    if (self.element() instanceof AdHocSubProcess adHoc && !self.isInterrupted() && self.isEmpty())
       AdHocJobs.resume(turn.state().elements().get(self.key()), adHoc, turn);
     return true;
   }

@@ -58,7 +58,7 @@ public final class MigratedContainers {
 
   private static void adaptAdHoc(
       ElementInstance whole, AdHocSubProcess from, AdHocSubProcess adHoc, Turn turn) {
-    set(whole, AdHoc.ACTIVITIES, adHoc.activities(), turn);
+    AdHoc.describeActivities(whole, adHoc, turn);
     moveResults(whole, from, 0, turn);
     long job = whole.part(PartKind.JOB);
     if (adHoc.work() == null && job != 0) Jobs.cancel(job, turn);

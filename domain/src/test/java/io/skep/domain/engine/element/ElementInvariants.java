@@ -74,11 +74,11 @@ public final class ElementInvariants {
           () -> "tokens on their way in " + scope.element().id());
   }
 
-  /// Tasks for people that an event ends, once those who listen have said something.
+  /// Elements that an event ends or a link leaves, once those who listen have said something.
   private int ending(ElementInstance scope) {
     int ending = 0;
     for (long key = scope.firstChild(); key != 0; key = elements.get(key).nextSibling())
-      if (elements.get(key).state() == ElementState.TERMINATING && elements.get(key).endedBy() >= 0)
+      if (!elements.get(key).isActive() && elements.get(key).endedBy() >= 0)
         ending++;
     return ending;
   }

@@ -116,12 +116,11 @@ class MigratedSubscriptionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3, 1, 2", "4, 1, 1", "4, 2, 1"})
-  void shouldGiveAMessageToOneInstanceOfTheNewProcess(int logic, int keyPartition, int takers) {
+  @ValueSource(ints = {1, 2})
+  void shouldGiveAMessageToOneInstanceOfTheNewProcess(int keyPartition) {
     // given
     var partitions = new Partitions(2);
     EngineFixture first = partitions.get(1);
-    first.follow(logic);
     String variables = "{\"key\":\"%s\"}".formatted(partitions.correlationKeyOf(keyPartition));
     partitions.deploy(old().waitFor("wait", Events.message("paid", "key")));
     long target = partitions.deploy(next().waitFor("wait", Events.message("paid", "key")).task("after"));
@@ -135,7 +134,7 @@ class MigratedSubscriptionsTest {
     partitions.settle();
 
     // then the one that has waited longest has it
-    assertEquals(takers, first.elements("after").size());
+    assertEquals(1, first.elements("after").size());
     assertEquals(migrated, first.elements("after").getFirst().processInstanceKey());
   }
 

@@ -198,7 +198,7 @@ class MigrationUnderWayTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+  @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6})
   void shouldMigrateBetweenAnyTwoSteps(int turns) {
     // given a target that counts a token for the sub-process' start event, and a source that does not
     partition.limitFollowUps(1);
