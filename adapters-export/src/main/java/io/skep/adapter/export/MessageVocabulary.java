@@ -46,7 +46,10 @@ final class MessageVocabulary {
                       .json("variables", started.content().variables().toString()));
       case MessageEvent.SubscriptionMigrated(_, var waiting) ->
           subscription("MIGRATED", waiting, NO_MESSAGE, _ -> {});
-      case MessageEvent.StartReleased _, MessageEvent.StartMigrated _, MessageEvent.MessageMigrated _ -> null;
+      case MessageEvent.StartReleased _,
+          MessageEvent.StartMigrated _,
+          MessageEvent.MessageMigrated _ ->
+          null;
     };
   }
 

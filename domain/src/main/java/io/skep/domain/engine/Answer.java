@@ -1,13 +1,13 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.dryrun.InstanceFate;
-import io.skep.domain.engine.dryrun.Effect;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.backup.KnownBackup;
 import io.skep.domain.engine.clock.ClockSetting;
 import io.skep.domain.engine.decision.DecisionResult;
 import io.skep.domain.engine.deployment.DeployedProcess;
 import io.skep.domain.engine.deployment.DeployedResource;
+import io.skep.domain.engine.dryrun.Effect;
+import io.skep.domain.engine.dryrun.InstanceFate;
 import io.skep.domain.engine.job.ActivatedJob;
 import io.skep.domain.engine.listener.GlobalListener;
 import io.skep.domain.engine.purge.PurgeCommand.SentUpTo;

@@ -1,6 +1,5 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.dryrun.DryRun;
 import io.skep.domain.cluster.AppendEntries;
 import io.skep.domain.engine.backup.BackupCommand;
 import io.skep.domain.engine.batch.BatchCommand;
@@ -9,6 +8,7 @@ import io.skep.domain.engine.clustervariable.ClusterVariableCommand;
 import io.skep.domain.engine.condition.ConditionCommand;
 import io.skep.domain.engine.decision.DecisionCommand;
 import io.skep.domain.engine.deployment.DeploymentCommand;
+import io.skep.domain.engine.dryrun.DryRun;
 import io.skep.domain.engine.element.AdHocCommand;
 import io.skep.domain.engine.element.ElementCommand;
 import io.skep.domain.engine.evaluation.EvaluationCommand;

@@ -1,7 +1,5 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.dryrun.Effects;
-import io.skep.domain.engine.dryrun.DryRun;
 import io.skep.domain.cluster.AppendEntries;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Rejection.Reason;
@@ -23,6 +21,8 @@ import io.skep.domain.engine.decision.DecisionCommand;
 import io.skep.domain.engine.decision.Decisions;
 import io.skep.domain.engine.deployment.DeploymentCommand;
 import io.skep.domain.engine.deployment.Deployments;
+import io.skep.domain.engine.dryrun.DryRun;
+import io.skep.domain.engine.dryrun.Effects;
 import io.skep.domain.engine.element.AdHoc;
 import io.skep.domain.engine.element.AdHocCommand;
 import io.skep.domain.engine.element.Efforts;

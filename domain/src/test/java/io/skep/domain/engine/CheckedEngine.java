@@ -1,11 +1,11 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.dryrun.DryRun;
 import static io.skep.domain.engine.EngineFixture.assertRejected;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.engine.EngineFixture.Shared;
 import io.skep.domain.engine.EngineFixture.Step;
+import io.skep.domain.engine.dryrun.DryRun;
 import io.skep.domain.engine.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.store.Fingerprints;
 import io.skep.domain.engine.store.Presence;

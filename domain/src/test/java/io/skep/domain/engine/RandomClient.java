@@ -1,12 +1,12 @@
 package io.skep.domain.engine;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.skep.domain.engine.dryrun.Effects;
-import io.skep.domain.engine.dryrun.DryRun;
 import static io.skep.domain.engine.EngineFixture.TENANT;
 import static io.skep.domain.engine.EngineFixture.json;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.engine.condition.ConditionCommand.EvaluateConditional;
+import io.skep.domain.engine.dryrun.DryRun;
+import io.skep.domain.engine.dryrun.Effects;
 import io.skep.domain.engine.element.AdHocCommand.ActivateActivities;
 import io.skep.domain.engine.element.AdHocCommand.Activity;
 import io.skep.domain.engine.element.Element;
@@ -98,7 +98,8 @@ final class RandomClient {
     }
     var told = (Answer.ChangeTried) tried;
     long key = dryRun.processInstanceKey();
-    assertEquals(Effects.of(key, step.events(), partition.state(), lastKey, told.isUnfinished()), told);
+    assertEquals(
+        Effects.of(key, step.events(), partition.state(), lastKey, told.isUnfinished()), told);
   }
 
   void step() {

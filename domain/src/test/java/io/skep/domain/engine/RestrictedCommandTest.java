@@ -1,6 +1,5 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.dryrun.DryRun;
 import static io.skep.domain.engine.EngineFixture.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -19,6 +18,7 @@ import io.skep.domain.engine.batch.BatchType;
 import io.skep.domain.engine.batch.BatchWork;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeleteResource;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.dryrun.DryRun;
 import io.skep.domain.engine.element.AdHocCommand.ActivateActivities;
 import io.skep.domain.engine.element.AdHocCommand.Activity;
 import io.skep.domain.engine.element.PartKind;

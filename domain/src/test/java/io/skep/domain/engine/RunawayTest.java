@@ -1,6 +1,5 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.instance.ModificationCommand;
 import static io.skep.domain.engine.EngineFixture.TENANT;
 import static io.skep.domain.engine.EngineFixture.createCommand;
 import static io.skep.domain.engine.EngineFixture.json;
@@ -17,6 +16,7 @@ import io.skep.domain.engine.element.ProcessModel;
 import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.incident.IncidentEvent.IncidentCreated;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
+import io.skep.domain.engine.instance.ModificationCommand;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
@@ -218,7 +218,8 @@ class RunawayTest {
 
     // when
     var again = new ModificationCommand.Mapping("again", "again");
-    assertInstanceOf(Answer.Done.class, process(new MigrateProcessInstance(instance, target, List.of(again))));
+    assertInstanceOf(
+        Answer.Done.class, process(new MigrateProcessInstance(instance, target, List.of(again))));
     process(new ResolveIncident(incidents.getFirst().key()));
     settle();
 

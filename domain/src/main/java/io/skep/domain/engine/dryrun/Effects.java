@@ -64,7 +64,8 @@ public final class Effects {
     var effects = new Effects(state, processInstanceKey, lastKeyBefore);
     effects.isUnfinished = isUnfinished;
     for (Event event : events)
-      if (event instanceof ElementEvent.LifeEvent life) effects.places.put(life.key(), life.place());
+      if (event instanceof ElementEvent.LifeEvent life)
+        effects.places.put(life.key(), life.place());
     events.forEach(effects::read);
     return effects.answer();
   }

@@ -76,6 +76,7 @@ final class Attachments implements Cloneable {
 
   /// Whether this activity has applied its outputs and does not count as completed yet.
   boolean isUncounted;
+
   /// The key of an incident, then the indexes of the events that wait for it to be resolved; empty
   /// if there is none. See [DeferredEvents].
   long[] deferred = NO_KEYS;

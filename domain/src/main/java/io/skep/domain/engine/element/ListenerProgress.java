@@ -43,7 +43,10 @@ public record ListenerProgress(int place, Listener overtaken) {
     for (int i = 0; i < sources.length; i++) {
       String type = before.get(sources[i]).jobType().text();
       matches[i] =
-          free.stream().filter(j -> now.get(j).jobType().text().equals(type)).findFirst().orElse(-1);
+          free.stream()
+              .filter(j -> now.get(j).jobType().text().equals(type))
+              .findFirst()
+              .orElse(-1);
       free.remove(Integer.valueOf(matches[i]));
     }
     for (int i = 0; i < Math.min(sources.length, targets.length); i++)

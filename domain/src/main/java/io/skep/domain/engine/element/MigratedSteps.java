@@ -80,7 +80,8 @@ public final class MigratedSteps {
     backlog = new Rewritten(turn.state().backlog().commands());
     held = new Rewritten(root.attachments().held);
     stopped = new Rewritten(root.attachments().stopped);
-    stoppedAround = new Rewritten(outermost.key() == root.key() ? null : outermost.attachments().stopped);
+    stoppedAround =
+        new Rewritten(outermost.key() == root.key() ? null : outermost.attachments().stopped);
   }
 
   /// Works out the new steps. Changes nothing.

@@ -1,18 +1,18 @@
 package io.skep.domain.engine.instance;
 
-import io.skep.domain.engine.condition.ConditionCommand.CheckCondition;
-import io.skep.domain.engine.element.event.ConditionDefinition;
-import io.skep.domain.engine.element.DeferredEvents;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.condition.ConditionCommand.CheckCondition;
 import io.skep.domain.engine.condition.ConditionSubscription;
 import io.skep.domain.engine.condition.Conditions;
+import io.skep.domain.engine.element.DeferredEvents;
 import io.skep.domain.engine.element.Element;
 import io.skep.domain.engine.element.ElementEvent.MovedEvent;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.ProcessModel;
 import io.skep.domain.engine.element.event.AttachedEvent;
 import io.skep.domain.engine.element.event.AwaitedEvent;
+import io.skep.domain.engine.element.event.ConditionDefinition;
 import io.skep.domain.engine.element.event.HandlerStartEvent;
 import io.skep.domain.engine.element.event.Subscriptions;
 import io.skep.domain.engine.element.event.TimerDefinition;

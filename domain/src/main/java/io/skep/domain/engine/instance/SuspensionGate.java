@@ -26,8 +26,8 @@ import io.skep.domain.engine.usertask.UserTaskCommand;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 
 /// Keeps commands from suspended process instances: steps wait until the instance is resumed, and
-/// what clients ask is refused, but for setting variables outside of user tasks, migrating, cancelling and
-/// resuming. To be asked only if an instance is suspended.
+/// what clients ask is refused, but for setting variables outside of user tasks, migrating,
+/// cancelling and resuming. To be asked only if an instance is suspended.
 ///
 /// Elements can always be terminated, so that an instance can be cancelled, and so that a call
 /// activity ends whose process, which is not suspended, throws an error.
@@ -59,7 +59,8 @@ public final class SuspensionGate {
       case ResolveIncident(long key) -> refuses(holderOf(PartKind.INCIDENT, key, turn), turn);
       case ActivateActivities asked -> refuses(asked.elementInstanceKey(), turn);
       case ModifyProcessInstance modify -> refuses(modify.processInstanceKey(), turn);
-      case MigrateProcessInstance migrate -> !turn.has(Feature.MIGRATION_AT_ANY_STEP) && refuses(migrate.processInstanceKey(), turn);
+      case MigrateProcessInstance migrate ->
+          !turn.has(Feature.MIGRATION_AT_ANY_STEP) && refuses(migrate.processInstanceKey(), turn);
       default -> false;
     };
   }

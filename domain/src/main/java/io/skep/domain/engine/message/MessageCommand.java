@@ -1,9 +1,9 @@
 package io.skep.domain.engine.message;
 
-import io.skep.domain.engine.Feature;
 import io.skep.domain.cluster.Destination.OfCorrelationKey;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.json.JsonObject;
 
 /// How messages come to those who wait for them.

@@ -1,6 +1,5 @@
 package io.skep.domain.engine.message;
 
-import java.util.ArrayList;
 import io.skep.domain.engine.message.MessageEvent.*;
 import io.skep.domain.engine.store.Aggregate;
 import io.skep.domain.engine.store.Aggregate.Kind;
@@ -12,6 +11,7 @@ import io.skep.domain.engine.store.StateReader;
 import io.skep.domain.engine.store.StateWriter;
 import io.skep.domain.engine.store.Table;
 import io.skep.domain.engine.timer.DueIndex;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -88,7 +88,8 @@ public final class StartLockTable {
       }
       case StartReleased(long instanceKey) ->
           holders.remove(fingerprintOf(rows.remove(instanceKey).subject), instanceKey);
-      case MessageEvent.StartMigrated(long instanceKey, Subject subject) -> hold(instanceKey, subject);
+      case MessageEvent.StartMigrated(long instanceKey, Subject subject) ->
+          hold(instanceKey, subject);
       case MessagePublished _,
           MessageEvent.SubscriptionMigrated _,
           MessageEvent.MessageMigrated _,

@@ -18,7 +18,12 @@ public record Waiting(
   /// The same in an instance that was migrated to another process.
   public Waiting of(String otherProcessId) {
     return new Waiting(
-        subscriptionKey, processInstanceKey, elementInstanceKey, otherProcessId, address, interrupting);
+        subscriptionKey,
+        processInstanceKey,
+        elementInstanceKey,
+        otherProcessId,
+        address,
+        interrupting);
   }
 
   public void write(StateWriter out) {

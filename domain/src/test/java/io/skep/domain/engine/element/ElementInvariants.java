@@ -78,8 +78,7 @@ public final class ElementInvariants {
   private int ending(ElementInstance scope) {
     int ending = 0;
     for (long key = scope.firstChild(); key != 0; key = elements.get(key).nextSibling())
-      if (!elements.get(key).isActive() && elements.get(key).endedBy() >= 0)
-        ending++;
+      if (!elements.get(key).isActive() && elements.get(key).endedBy() >= 0) ending++;
     return ending;
   }
 

@@ -1,30 +1,30 @@
 package io.skep.domain.engine.instance;
 
-import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
-import io.skep.domain.engine.Command;
-import io.skep.domain.engine.dryrun.DryRun;
-import io.skep.domain.engine.Each;
-import io.skep.domain.engine.dryrun.Effect;
-import io.skep.domain.engine.dryrun.Effects;
-import io.skep.domain.engine.EngineFixture;
-import io.skep.domain.engine.Events;
-import io.skep.domain.engine.dryrun.InstanceFate;
-import java.util.List;
-import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
-import io.skep.domain.engine.instance.ModificationCommand.Move;
-import io.skep.domain.engine.Rejection.Reason;
-import io.skep.domain.engine.RestrictedCommand;
-import org.junit.jupiter.api.Test;
+import static io.skep.domain.engine.EngineFixture.assertRejected;
+import static io.skep.domain.engine.instance.MigrationFixture.next;
+import static io.skep.domain.engine.instance.MigrationFixture.old;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static io.skep.domain.engine.EngineFixture.assertRejected;
-import static io.skep.domain.engine.instance.MigrationFixture.old;
-import static io.skep.domain.engine.instance.MigrationFixture.next;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.ChangeTried;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Each;
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.Events;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.RestrictedCommand;
+import io.skep.domain.engine.dryrun.DryRun;
+import io.skep.domain.engine.dryrun.Effect;
+import io.skep.domain.engine.dryrun.Effects;
+import io.skep.domain.engine.dryrun.InstanceFate;
+import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
+import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.instance.ModificationCommand.Move;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /// Migrations and modifications that are tried. That a dry run agrees with the command itself on
 /// drawn models is checked by `RandomChangesTest`.
@@ -36,10 +36,16 @@ class DryRunTest {
   void shouldTellWhatAMigrationWouldDo() {
     // given
     migration.begin(
-        old().task("work").interruptedBy("paid", Events.message("payment", "key"))
-            .at("work").interruptedBy("gone", Events.signal("stop")),
-        next().task("labour").interruptedBy("paid", Events.message("payment", "key"))
-            .at("labour").interruptedBy("late", Events.after("PT1H")));
+        old()
+            .task("work")
+            .interruptedBy("paid", Events.message("payment", "key"))
+            .at("work")
+            .interruptedBy("gone", Events.signal("stop")),
+        next()
+            .task("labour")
+            .interruptedBy("paid", Events.message("payment", "key"))
+            .at("labour")
+            .interruptedBy("late", Events.after("PT1H")));
 
     // when
     ChangeTried tried = tried(migration.command("work>labour", "paid"));
@@ -66,7 +72,8 @@ class DryRunTest {
   void shouldTellOfAnIncidentThatWouldCome() {
     // given
     migration.begin(
-        old().task("work"), next().task("work").interruptedBy("paid", Events.message("p", "missing")));
+        old().task("work"),
+        next().task("work").interruptedBy("paid", Events.message("p", "missing")));
 
     // when
     ChangeTried tried = tried(migration.command("work"));
@@ -84,7 +91,9 @@ class DryRunTest {
     // when
     ChangeTried moved = tried(move("work", "end"));
     ChangeTried ended =
-        tried(new ModifyProcessInstance(migration.instance, List.of(), List.of(), List.of("work"), List.of()));
+        tried(
+            new ModifyProcessInstance(
+                migration.instance, List.of(), List.of(), List.of("work"), List.of()));
 
     // then
     assertEquals(
@@ -137,7 +146,8 @@ class DryRunTest {
     migration.begin(old().task("work"), next().task("work"));
 
     // then
-    assertEquals(partition.process(migration.command()).answer(), answer(new DryRun(migration.command())));
+    assertEquals(
+        partition.process(migration.command()).answer(), answer(new DryRun(migration.command())));
     var ofOthers = new RestrictedCommand(new DryRun(migration.command("work")), List.of("other"));
     assertRejected(Reason.NOT_FOUND, answer(ofOthers));
     assertRejected(
@@ -146,7 +156,8 @@ class DryRunTest {
 
   private ModifyProcessInstance move(String from, String to) {
     var move = new Move(from, -1, to, Ancestry.INFERRED, -1, List.of());
-    return new ModifyProcessInstance(migration.instance, List.of(), List.of(), List.of(), List.of(move));
+    return new ModifyProcessInstance(
+        migration.instance, List.of(), List.of(), List.of(), List.of(move));
   }
 
   private ChangeTried tried(Command change) {
@@ -161,7 +172,8 @@ class DryRunTest {
     EngineFixture.Step step = partition.process(command);
     assertEquals(digest, partition.digest());
     assertEquals(position, partition.engine().position());
-    assertEquals(new EngineFixture.Step(step.answer(), List.of(), List.of(), false, List.of(), null), step);
+    assertEquals(
+        new EngineFixture.Step(step.answer(), List.of(), List.of(), false, List.of(), null), step);
     return step.answer();
   }
 

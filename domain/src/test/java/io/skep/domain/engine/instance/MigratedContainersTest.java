@@ -1,23 +1,24 @@
 package io.skep.domain.engine.instance;
 
-import io.skep.domain.engine.element.AdHocCommand.ActivateActivities;
-import io.skep.domain.engine.element.AdHocCommand.Activity;
+import static io.skep.domain.engine.EngineFixture.json;
+import static io.skep.domain.engine.instance.MigrationFixture.next;
+import static io.skep.domain.engine.instance.MigrationFixture.old;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.skep.domain.engine.AdHocDraft;
-import org.junit.jupiter.params.provider.CsvSource;
 import io.skep.domain.engine.Each;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Events;
-import java.util.List;
 import io.skep.domain.engine.ModelBuilder;
-import org.junit.jupiter.params.ParameterizedTest;
+import io.skep.domain.engine.element.AdHocCommand.ActivateActivities;
+import io.skep.domain.engine.element.AdHocCommand.Activity;
 import io.skep.domain.expression.StaticText;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static io.skep.domain.engine.EngineFixture.json;
-import static io.skep.domain.engine.instance.MigrationFixture.old;
-import static io.skep.domain.engine.instance.MigrationFixture.next;
 
 /// Multi-instance activities and ad-hoc sub-processes whose definition changes while they run.
 class MigratedContainersTest {
@@ -28,7 +29,12 @@ class MigratedContainersTest {
   private final EngineFixture partition = migration.partition;
 
   @ParameterizedTest
-  @CsvSource({"false, '', '[null,2,3]'", "true, '', '[null,2,3]'", "false, before, '[1,2,3]'", "true, before, '[1,2,3]'"})
+  @CsvSource({
+    "false, '', '[null,2,3]'",
+    "true, '', '[null,2,3]'",
+    "false, before, '[1,2,3]'",
+    "true, before, '[1,2,3]'"
+  })
   void shouldCollectIntoAListThatIsNewOrRenamed(boolean inSequence, String before, String results) {
     // given
     Each each = inSequence ? Each.times(3).inSequence() : Each.times(3);
@@ -50,7 +56,8 @@ class MigratedContainersTest {
   }
 
   private void weigh(int weight) {
-    partition.complete(partition.activate("work", 1).getFirst(), "{\"weight\":%d}".formatted(weight));
+    partition.complete(
+        partition.activate("work", 1).getFirst(), "{\"weight\":%d}".formatted(weight));
   }
 
   @Test
@@ -147,6 +154,7 @@ class MigratedContainersTest {
 
   private void activate() {
     var work = new Activity("work", json("{}"));
-    partition.process(new ActivateActivities(partition.element("tools").key(), List.of(work), false));
+    partition.process(
+        new ActivateActivities(partition.element("tools").key(), List.of(work), false));
   }
 }

@@ -1,32 +1,33 @@
 package io.skep.domain.engine.instance;
 
-import java.util.ArrayList;
-import io.skep.domain.engine.element.task.Assignment;
-import io.skep.domain.engine.deployment.Binding;
-import io.skep.domain.engine.listener.GlobalListenerCommand.CreateGlobalListener;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.skep.domain.engine.EngineFixture;
-import io.skep.domain.expression.Expression;
-import io.skep.domain.expression.FakeExpression;
-import io.skep.domain.engine.listener.GlobalListener;
-import io.skep.domain.engine.job.JobKind;
-import java.util.List;
-import io.skep.domain.engine.listener.ListenerSource;
-import io.skep.domain.engine.ModelBuilder;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.skep.domain.engine.element.PartKind;
-import io.skep.domain.expression.ProcessReader;
-import io.skep.domain.engine.deployment.ResourceKind;
-import io.skep.domain.expression.StaticText;
-import io.skep.domain.engine.listener.TaskStep;
-import org.junit.jupiter.api.Test;
-import io.skep.domain.engine.element.task.UserJobTask;
-import io.skep.domain.engine.usertask.UserTaskDetails;
-import org.junit.jupiter.params.provider.ValueSource;
+import static io.skep.domain.engine.instance.MigrationFixture.next;
+import static io.skep.domain.engine.instance.MigrationFixture.old;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static io.skep.domain.engine.instance.MigrationFixture.old;
-import static io.skep.domain.engine.instance.MigrationFixture.next;
+
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.deployment.Binding;
+import io.skep.domain.engine.deployment.ResourceKind;
+import io.skep.domain.engine.element.PartKind;
+import io.skep.domain.engine.element.task.Assignment;
+import io.skep.domain.engine.element.task.UserJobTask;
+import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.listener.GlobalListener;
+import io.skep.domain.engine.listener.GlobalListenerCommand.CreateGlobalListener;
+import io.skep.domain.engine.listener.ListenerSource;
+import io.skep.domain.engine.listener.TaskStep;
+import io.skep.domain.engine.usertask.UserTaskDetails;
+import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.FakeExpression;
+import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.expression.StaticText;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Listeners that are under way in a migration, and user tasks that become native ones.
 class MigratedListenersTest {
@@ -38,11 +39,19 @@ class MigratedListenersTest {
   /// Of the listeners `a b c`, the job of `b` is open when the instance is migrated.
   @ParameterizedTest
   @CsvSource({
-    "a b c, b c", "b c, b c", "c, b c", "a c, b c", "x a b c, b c", "a b x c, b x c",
-    "a renamed c, b c", "a b, b", "'', b"
+    "a b c, b c",
+    "b c, b c",
+    "c, b c",
+    "a c, b c",
+    "x a b c, b c",
+    "a b x c, b x c",
+    "a renamed c, b c",
+    "a b, b",
+    "'', b"
   })
   void shouldAskEachListenerOnce(String inTarget, String asked) {
-    for (JobKind kind : List.of(JobKind.START_LISTENER, JobKind.END_LISTENER, JobKind.COMPLETING_LISTENER)) {
+    for (JobKind kind :
+        List.of(JobKind.START_LISTENER, JobKind.END_LISTENER, JobKind.COMPLETING_LISTENER)) {
       // given
       var run = new MigrationFixture();
       run.begin(heard(old(), kind, "a b c"), heard(next(), kind, inTarget));
@@ -88,8 +97,11 @@ class MigratedListenersTest {
     partition.follow(logic);
     var kind = JobKind.COMPLETING_LISTENER;
     migration.begin(
-        old().userTask("ask", NOBODY).heardBy(JobKind.ASSIGNING_LISTENER, "assign")
-            .heardBy(kind, "form").heardBy(kind, "limit"),
+        old()
+            .userTask("ask", NOBODY)
+            .heardBy(JobKind.ASSIGNING_LISTENER, "assign")
+            .heardBy(kind, "form")
+            .heardBy(kind, "limit"),
         heard(next(), kind, "form limit"));
     migration.completeTask("ask");
 
@@ -129,7 +141,9 @@ class MigratedListenersTest {
 
   private void global(String id, boolean afterOthers) {
     int priority = id.equals("last") ? 10 : 50;
-    var listener = new GlobalListener(id, List.of(TaskStep.COMPLETING), id, 3, afterOthers, priority, ListenerSource.API);
+    var listener =
+        new GlobalListener(
+            id, List.of(TaskStep.COMPLETING), id, 3, afterOthers, priority, ListenerSource.API);
     partition.process(new CreateGlobalListener(listener));
   }
 
@@ -154,11 +168,23 @@ class MigratedListenersTest {
   void shouldMakeANativeUserTaskOfOneWithAJob() {
     // given
     var before =
-        new Assignment(text("ada"), FakeExpression.texts("groups", List.of("sales")), null,
-            text("2026-04-01T09:00:00Z"), null, null, new Assignment.Form(text("https://forms/1"), null));
+        new Assignment(
+            text("ada"),
+            FakeExpression.texts("groups", List.of("sales")),
+            null,
+            text("2026-04-01T09:00:00Z"),
+            null,
+            null,
+            new Assignment.Form(text("https://forms/1"), null));
     var after =
-        new Assignment(text("grace"), FakeExpression.texts("groups", List.of("other")), null,
-            null, null, StaticText.of("90"), new Assignment.Form(text("https://forms/2"), null));
+        new Assignment(
+            text("grace"),
+            FakeExpression.texts("groups", List.of("other")),
+            null,
+            null,
+            null,
+            StaticText.of("90"),
+            new Assignment.Form(text("https://forms/2"), null));
     migration.begin(old().ask("ask", before), next().userTask("ask", after).task("after"));
     partition.follow(3);
     migration.assertRefused("implemented in another way", "ask");
@@ -171,7 +197,14 @@ class MigratedListenersTest {
     assertEquals(List.of(), migration.jobs());
     assertEquals(
         new UserTaskDetails(
-            "grace", List.of("sales"), List.of(), "2026-04-01T09:00Z", "", -1, "https://forms/1", 90),
+            "grace",
+            List.of("sales"),
+            List.of(),
+            "2026-04-01T09:00Z",
+            "",
+            -1,
+            "https://forms/1",
+            90),
         details());
     migration.migrate("ask");
     migration.completeTask("ask");
@@ -185,13 +218,15 @@ class MigratedListenersTest {
         old().ask("ask", withForm("camunda-forms:bpmn:inside", null)),
         next().userTask("ask", withForm("review", Binding.LATEST)));
     migration.assertRefused("no form with id 'review'", "ask");
-    partition.deploy(partition.file("a.form", new ProcessReader.Document(ResourceKind.FORM, "review", "")));
+    partition.deploy(
+        partition.file("a.form", new ProcessReader.Document(ResourceKind.FORM, "review", "")));
 
     // when
     migration.migrate("ask");
 
     // then
-    var form = partition.state().resources().latest(ResourceKind.FORM, "review", EngineFixture.TENANT);
+    var form =
+        partition.state().resources().latest(ResourceKind.FORM, "review", EngineFixture.TENANT);
     assertEquals(form.key(), details().formKey());
     assertEquals(UserTaskDetails.USUAL_PRIORITY, details().priority());
   }
@@ -209,11 +244,16 @@ class MigratedListenersTest {
   }
 
   private UserTaskDetails details() {
-    return partition.state().userTasks().get(partition.element("ask").part(PartKind.USER_TASK)).details();
+    return partition
+        .state()
+        .userTasks()
+        .get(partition.element("ask").part(PartKind.USER_TASK))
+        .details();
   }
 
   private static Assignment withForm(String reference, Binding binding) {
-    return new Assignment(null, null, null, null, null, null, new Assignment.Form(text(reference), binding));
+    return new Assignment(
+        null, null, null, null, null, null, new Assignment.Form(text(reference), binding));
   }
 
   private static Expression text(String text) {

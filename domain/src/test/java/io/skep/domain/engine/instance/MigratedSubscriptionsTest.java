@@ -1,24 +1,24 @@
 package io.skep.domain.engine.instance;
 
-import io.skep.domain.engine.element.task.Assignment;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.Duration;
+import static io.skep.domain.engine.instance.MigrationFixture.next;
+import static io.skep.domain.engine.instance.MigrationFixture.old;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.skep.domain.engine.Each;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Events;
-import io.skep.domain.expression.FakeExpression;
-import io.skep.domain.engine.job.JobKind;
-import java.util.List;
+import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.Partitions;
+import io.skep.domain.engine.element.task.Assignment;
 import io.skep.domain.engine.instance.ModificationCommand.Mapping;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
-import io.skep.domain.engine.ModelBuilder;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.skep.domain.engine.Partitions;
+import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.expression.FakeExpression;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static io.skep.domain.engine.instance.MigrationFixture.old;
-import static io.skep.domain.engine.instance.MigrationFixture.next;
 
 /// Timers whose expression fails, and messages in a migration to another process id.
 class MigratedSubscriptionsTest {
@@ -123,12 +123,14 @@ class MigratedSubscriptionsTest {
     EngineFixture first = partitions.get(1);
     String variables = "{\"key\":\"%s\"}".formatted(partitions.correlationKeyOf(keyPartition));
     partitions.deploy(old().waitFor("wait", Events.message("paid", "key")));
-    long target = partitions.deploy(next().waitFor("wait", Events.message("paid", "key")).task("after"));
+    long target =
+        partitions.deploy(next().waitFor("wait", Events.message("paid", "key")).task("after"));
     long migrated = first.create("old", variables);
     first.create("new", variables);
 
     // when
-    first.process(new MigrateProcessInstance(migrated, target, List.of(new Mapping("wait", "wait"))));
+    first.process(
+        new MigrateProcessInstance(migrated, target, List.of(new Mapping("wait", "wait"))));
     partitions.settle();
     partitions.publish("paid", partitions.correlationKeyOf(keyPartition), "{}", Duration.ZERO);
     partitions.settle();

@@ -1,20 +1,21 @@
 package io.skep.domain.engine.instance;
 
+import static io.skep.domain.engine.EngineFixture.json;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.skep.domain.engine.Answer;
-import java.util.Arrays;
-import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.engine.EngineFixture;
-import java.util.List;
+import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.element.PartKind;
 import io.skep.domain.engine.instance.ModificationCommand.Mapping;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
-import io.skep.domain.engine.ModelBuilder;
-import io.skep.domain.engine.element.PartKind;
-import io.skep.domain.engine.Rejection.Reason;
-import io.skep.domain.engine.Rejection;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static io.skep.domain.engine.EngineFixture.json;
+import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
+import java.util.Arrays;
+import java.util.List;
 
 /// One instance, and the definition to which it is migrated.
 final class MigrationFixture {

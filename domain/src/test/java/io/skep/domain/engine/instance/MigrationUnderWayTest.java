@@ -1,30 +1,31 @@
 package io.skep.domain.engine.instance;
 
-import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.element.task.Assignment;
-import io.skep.domain.engine.element.ElementCommand.ContinueFollowUps;
-import io.skep.domain.engine.instance.InstanceCommand.CreateWithDetails;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.Duration;
-import io.skep.domain.engine.EngineFixture;
-import io.skep.domain.engine.Events;
-import io.skep.domain.expression.Expression;
-import io.skep.domain.expression.FakeExpression;
-import io.skep.domain.engine.element.InstanceDetails;
-import io.skep.domain.engine.job.JobKind;
-import java.util.List;
-import io.skep.domain.engine.ModelBuilder;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.skep.domain.engine.Rejection.Reason;
-import io.skep.domain.engine.instance.SuspensionCommand.ResumeProcessInstance;
-import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
+import static io.skep.domain.engine.EngineFixture.assertRejected;
+import static io.skep.domain.engine.instance.MigrationFixture.next;
+import static io.skep.domain.engine.instance.MigrationFixture.old;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static io.skep.domain.engine.EngineFixture.assertRejected;
-import static io.skep.domain.engine.instance.MigrationFixture.old;
-import static io.skep.domain.engine.instance.MigrationFixture.next;
+
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.Events;
+import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.element.ElementCommand.ContinueFollowUps;
+import io.skep.domain.engine.element.InstanceDetails;
+import io.skep.domain.engine.element.task.Assignment;
+import io.skep.domain.engine.instance.InstanceCommand.CreateWithDetails;
+import io.skep.domain.engine.instance.SuspensionCommand.ResumeProcessInstance;
+import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
+import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.FakeExpression;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Migrations of instances that are not at rest: they begin, end, compensate, or have steps left.
 class MigrationUnderWayTest {
@@ -55,14 +56,19 @@ class MigrationUnderWayTest {
   }
 
   private static ModelBuilder withHandler(ModelBuilder model, String key) {
-    return model.task("work").handler("stop", Events.message("stop", key), true).task("tidy").endHandler();
+    return model
+        .task("work")
+        .handler("stop", Events.message("stop", key), true)
+        .task("tidy")
+        .endHandler();
   }
 
   @Test
   void shouldRefuseAProcessThatCouldNotBeginInTheTarget() {
     // given
     migration.begin(
-        withHandler(old(), "tpyo"), ModelBuilder.process("new").startOnSignal("go", "go").task("work"));
+        withHandler(old(), "tpyo"),
+        ModelBuilder.process("new").startOnSignal("go", "go").task("work"));
 
     // then
     migration.assertRefused("none start event");
@@ -107,8 +113,13 @@ class MigrationUnderWayTest {
     // given
     Expression failing = FakeExpression.failing("no");
     migration.begin(
-        old().task("work").handler("stop", Events.signal("stop"), true)
-            .task("tidy").endHandler().at("stop").inputs(failing),
+        old()
+            .task("work")
+            .handler("stop", Events.signal("stop"), true)
+            .task("tidy")
+            .endHandler()
+            .at("stop")
+            .inputs(failing),
         next().task("work").handler("halt", Events.signal("stop"), true).task("tidy").endHandler());
     partition.broadcast("stop", "{}");
 
@@ -126,9 +137,15 @@ class MigrationUnderWayTest {
     // given
     var kind = JobKind.CANCELING_LISTENER;
     migration.begin(
-        old().userTask("ask", NOBODY).heardBy(kind, "tell").interruptedBy("stop", Events.signal("s")),
-        next().userTask("ask", NOBODY).heardBy(kind, "tell")
-            .interruptedBy("halt", Events.signal("s")).task("tidy"));
+        old()
+            .userTask("ask", NOBODY)
+            .heardBy(kind, "tell")
+            .interruptedBy("stop", Events.signal("s")),
+        next()
+            .userTask("ask", NOBODY)
+            .heardBy(kind, "tell")
+            .interruptedBy("halt", Events.signal("s"))
+            .task("tidy"));
     partition.broadcast("s", "{}");
 
     // when
@@ -145,7 +162,11 @@ class MigrationUnderWayTest {
     // given
     migration.begin(
         old().link("from", "to").task("before").at("from").heardBy(JobKind.END_LISTENER, "tell"),
-        next().link("from", "other").task("after").at("from").heardBy(JobKind.END_LISTENER, "tell"));
+        next()
+            .link("from", "other")
+            .task("after")
+            .at("from")
+            .heardBy(JobKind.END_LISTENER, "tell"));
 
     // when
     migration.migrate("from");
@@ -200,12 +221,20 @@ class MigrationUnderWayTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6})
   void shouldMigrateBetweenAnyTwoSteps(int turns) {
-    // given a target that counts a token for the sub-process' start event, and a source that does not
+    // given a target that counts a token for the sub-process' start event, and a source that does
+    // not
     partition.limitFollowUps(1);
     migration.begin(
         old().subProcess("sub").start("s").pass("pass").task("work").endSubProcess(),
-        next().subProcess("sub").start("s").pass("pass").task("work")
-            .handler("stop", Events.signal("stop"), true).endHandler().endSubProcess().task("after"));
+        next()
+            .subProcess("sub")
+            .start("s")
+            .pass("pass")
+            .task("work")
+            .handler("stop", Events.signal("stop"), true)
+            .endHandler()
+            .endSubProcess()
+            .task("after"));
     for (int i = 0; i < turns; i++) partition.process(new ContinueFollowUps());
     assertTrue(partition.engine().hasBacklog());
 
@@ -227,8 +256,14 @@ class MigrationUnderWayTest {
     // given
     partition.deploy(old().task("first").task("second"));
     migration.target =
-        partition.deploy(next().task("first").task("renamed")
-                .accompaniedBy("late", Events.after("PT1H")).task("remind")).key();
+        partition
+            .deploy(
+                next()
+                    .task("first")
+                    .task("renamed")
+                    .accompaniedBy("late", Events.after("PT1H"))
+                    .task("remind"))
+            .key();
     migration.instance = partition.create("old");
     partition.limitFollowUps(1);
     partition.complete(partition.activate("first"), "{}");
@@ -275,8 +310,10 @@ class MigrationUnderWayTest {
     partition.deploy(old().task("work").task("more"));
     migration.target = partition.deploy(next().task("renamed").task("more")).key();
     var details = new InstanceDetails(List.of(), "b", List.of("work"));
-    var create = new CreateWithDetails(EngineFixture.createCommand("old", "{}"), List.of(), details, false);
-    migration.instance = ((Answer.InstanceCreated) partition.process(create).answer()).processInstanceKey();
+    var create =
+        new CreateWithDetails(EngineFixture.createCommand("old", "{}"), List.of(), details, false);
+    migration.instance =
+        ((Answer.InstanceCreated) partition.process(create).answer()).processInstanceKey();
 
     // when
     migration.migrate("work>renamed");
