@@ -52,6 +52,8 @@ public final class Effects {
     this.lastKeyBefore = lastKeyBefore;
   }
 
+  /// What the sender of the dry run is told.
+  ///
   /// @param state as the events have left it
   /// @param lastKeyBefore higher keys were given out in this turn, and will be given out again
   /// @param isUnfinished whether the turn has left steps for a later one

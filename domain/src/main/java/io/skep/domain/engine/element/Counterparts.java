@@ -24,7 +24,7 @@ public record Counterparts(ProcessModel target, Map<String, String> ids) {
     return null;
   }
 
-  /// @return `null` if there is none, or it does not end at a join
+  /// The counterpart of a flow; `null` if there is none, or it does not end at a join.
   public Flow flowToJoin(Flow source) {
     String id = idOf(source.id());
     for (Flow flow : target.flows())

@@ -14,6 +14,8 @@ import java.util.stream.IntStream;
 ///   before one that has; `null` if there is none
 public record ListenerProgress(int place, Listener overtaken) {
 
+  /// Finds the place in the target.
+  ///
   /// @param reached place in `before` of the listener that was asked last
   public static ListenerProgress of(int reached, List<Listener> before, List<Listener> now) {
     JobKind kind = before.get(reached).kind();
@@ -35,7 +37,7 @@ public record ListenerProgress(int place, Listener overtaken) {
         .toArray();
   }
 
-  /// @return for each of the sources its place in `now`, -1 if it is gone
+  /// For each of the sources its place in `now`, -1 if it is gone.
   private static int[] match(int[] sources, List<Listener> before, List<Listener> now) {
     int[] targets = placesOf(before.get(sources[0]).kind(), now);
     var free = new ArrayList<>(Arrays.stream(targets).boxed().toList());

@@ -83,7 +83,7 @@ public final class MigratedContainers {
     set(whole, name, collected == null ? JsonArray.ofNulls(size) : collected, turn);
   }
 
-  /// @return `null` if the instance has no such variable of its own
+  /// The value as JSON; `null` if the instance has no such variable of its own.
   private static byte[] local(ElementInstance self, String name, Turn turn) {
     if (name.isEmpty()) return null;
     JsonObject found = Variables.local(self.key(), List.of(name), turn);

@@ -64,6 +64,8 @@ public final class MigratedSteps {
     }
   }
 
+  /// Takes the steps as they are now.
+  ///
   /// @param outermost the process instance that has called all others, perhaps `root` itself
   /// @param next keeps the reason if a step cannot be rewritten
   public MigratedSteps(
@@ -126,7 +128,7 @@ public final class MigratedSteps {
     turn.append(new StepsStopped(holder.key(), incidentKey, List.copyOf(steps.after())));
   }
 
-  /// @return `null` if the step would do nothing, or cannot be rewritten
+  /// The step for the target; `null` if it would do nothing, or cannot be rewritten.
   private Command rewrite(Command step, Map<Long, Element> targets) {
     if (step instanceof OpenSubscription(var waiting) && waiting.processInstanceKey() == root.key())
       return new OpenSubscription(waiting.of(counterparts.target().bpmnProcessId()));

@@ -92,8 +92,9 @@ public final class NextElements {
         || (scope instanceof AdHocSubProcess adHoc && around == adHoc.inner());
   }
 
+  /// Keeps why an element has no counterpart, and gives `null` in its place.
+  ///
   /// @param reason about the target, with a place for an id
-  /// @return `null`
   Element refuse(Element source, String reason, String id) {
     if (problem == null)
       problem =

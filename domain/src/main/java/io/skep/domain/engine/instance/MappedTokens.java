@@ -20,6 +20,8 @@ final class MappedTokens {
     this.turn = turn;
   }
 
+  /// Finds the flows of the target on which the tokens of a scope wait.
+  ///
   /// @param to what takes the place of the scope's element
   /// @param counted takes flows of the target and how many tokens wait on them, in pairs
   /// @return why the tokens cannot be migrated, `null` if they can

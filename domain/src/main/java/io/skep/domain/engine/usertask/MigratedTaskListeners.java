@@ -20,6 +20,8 @@ public final class MigratedTaskListeners {
     return progress(task.waiting(), self.element(), to).problem(self.element().id());
   }
 
+  /// Moves a task that waits for a listener to its place among the new ones.
+  ///
   /// @param self as it is in its new definition
   /// @param from what it was in its old one
   public static void move(ElementInstance self, Element from, Turn turn) {

@@ -39,6 +39,8 @@ final class MigrationFixture {
     instance = partition.create("old", "{\"key\":\"k\"}");
   }
 
+  /// The command that migrates the instance to the target.
+  ///
   /// @param mappings `source>target`, or an id that stays
   MigrateProcessInstance command(String... mappings) {
     List<Mapping> plan =

@@ -35,6 +35,8 @@ public final class ConvertedUserTask {
   private String externalForm = "";
   private String problem;
 
+  /// Works out the task.
+  ///
   /// @param self active, with its job
   public ConvertedUserTask(
       ElementInstance self, NativeUserTask to, ProcessDefinition target, Turn turn) {
@@ -103,7 +105,7 @@ public final class ConvertedUserTask {
     return text == null ? "" : Json.unquote(text);
   }
 
-  /// @return `null` if there is none
+  /// The value as JSON, `null` if there is none.
   private byte[] value(String attribute, Expression expression, ValueType expected) {
     if (expression == null) return null;
     Evaluation evaluation = turn.evaluate(expression, self.key());
