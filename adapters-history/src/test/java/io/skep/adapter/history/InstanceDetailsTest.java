@@ -17,6 +17,8 @@ import io.skep.domain.engine.instance.InstanceCommand.CreateWithDetails;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.Condition;
 import io.skep.domain.search.Entity;
+import io.skep.domain.search.Operator;
+import io.skep.domain.view.UserTaskFields;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -72,7 +74,7 @@ class InstanceDetailsTest {
 
     // then
     assertEquals(List.of("vip"), fixture.all(Entity.USER_TASK).getFirst().get("tags"));
-    var vip = Condition.equal(Entity.USER_TASK, "tags", "vip");
+    var vip = Condition.compare(UserTaskFields.TAGS, Operator.EQUAL, "vip");
     assertEquals(1, fixture.all(Entity.USER_TASK, vip).size());
   }
 

@@ -12,6 +12,8 @@ import io.skep.domain.search.Entity;
 import io.skep.domain.search.Operator;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
+import io.skep.domain.view.ElementInstanceFields;
+import io.skep.domain.view.ProcessInstanceFields;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -96,8 +98,8 @@ class InstanceStateTest {
     engine.deploy(ModelBuilder.process("caller").start("start").call("call", "order").end("end"));
     engine.deploy(ModelBuilder.process("outer").start("start").call("call", "caller").end("end"));
     engine.create("outer");
-    var stuck = Condition.equal(INSTANCE, "hasIncident", true);
-    var stuckElement = Condition.equal(ELEMENT, "hasIncident", true);
+    var stuck = ProcessInstanceFields.HAS_INCIDENT.equalTo(true);
+    var stuckElement = ElementInstanceFields.HAS_INCIDENT.equalTo(true);
     assertEquals(List.of(), of(INSTANCE, "processDefinitionId", stuck));
 
     // when
@@ -116,7 +118,7 @@ class InstanceStateTest {
             INSTANCE,
             "processInstanceKey",
             Condition.all(
-                Condition.equal(INSTANCE, "hasIncident", false),
-                Condition.equal(INSTANCE, "processDefinitionId", "outer"))));
+                ProcessInstanceFields.HAS_INCIDENT.equalTo(false),
+                ProcessInstanceFields.PROCESS_DEFINITION_ID.equalTo("outer"))));
   }
 }

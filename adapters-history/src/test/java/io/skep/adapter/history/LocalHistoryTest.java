@@ -11,9 +11,9 @@ import io.skep.domain.engine.EngineFixture.Step;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.job.ActivatedJob;
 import io.skep.domain.engine.purge.PurgeCommand.PurgePartition;
-import io.skep.domain.search.Condition;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Search;
+import io.skep.domain.view.ElementInstanceFields;
 import io.skep.port.out.HistoryException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,7 +93,7 @@ class LocalHistoryTest {
         instances.getFirst());
     assertHas(Map.of("processInstanceKey", runningKey, "state", "ACTIVE"), instances.getLast());
     assertFalse(instances.getLast().containsKey("endDate"));
-    var ofEnded = Condition.equal(Entity.ELEMENT_INSTANCE, "processInstanceKey", endedKey);
+    var ofEnded = ElementInstanceFields.PROCESS_INSTANCE_KEY.equalTo(endedKey);
     assertEquals(
         List.of("start COMPLETED", "pay COMPLETED", "end COMPLETED"),
         fixture.all(Entity.ELEMENT_INSTANCE, ofEnded).stream()
@@ -139,7 +139,7 @@ class LocalHistoryTest {
             "processInstanceKey", instanceKey),
         incident);
     assertEquals(true, fixture.all(Entity.PROCESS_INSTANCE).getFirst().get("hasIncident"));
-    var pay = Condition.equal(Entity.ELEMENT_INSTANCE, "elementId", "pay");
+    var pay = ElementInstanceFields.ELEMENT_ID.equalTo("pay");
     assertHas(
         Map.of("hasIncident", true, "incidentKey", incident.get("incidentKey")),
         fixture.all(Entity.ELEMENT_INSTANCE, pay).getFirst());

@@ -25,6 +25,8 @@ import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
+import io.skep.domain.view.ElementInstanceFields;
+import io.skep.domain.view.VariableFields;
 import io.skep.port.in.HistoryMoves.MoveReport;
 import io.skep.port.out.HistoryException;
 import java.nio.file.Path;
@@ -124,7 +126,7 @@ class MovedInstancesTest {
   }
 
   private static Condition of(Entity entity, long instanceKey) {
-    return Condition.equal(entity, "processInstanceKey", instanceKey);
+    return Condition.compare(entity.processInstanceField(), Operator.EQUAL, instanceKey);
   }
 
   private static List<Object> keys(List<Hit> hits) {
@@ -209,14 +211,12 @@ class MovedInstancesTest {
             Entity.VARIABLE,
             Entity.VARIABLE.field("processInstanceKey"),
             Entity.PROCESS_INSTANCE.key(),
-            Condition.all(
-                Condition.equal(Entity.VARIABLE, "name", "n"),
-                Condition.equal(Entity.VARIABLE, "value", "1")));
+            Condition.all(VariableFields.NAME.equalTo("n"), VariableFields.VALUE.equalTo("1")));
     assertEquals(7, fixture.all(Entity.PROCESS_INSTANCE, withOne).size());
     var byState =
         new Tally(
             Entity.ELEMENT_INSTANCE,
-            Condition.equal(Entity.ELEMENT_INSTANCE, "elementId", "start"),
+            ElementInstanceFields.ELEMENT_ID.equalTo("start"),
             List.of(Entity.ELEMENT_INSTANCE.field("state")),
             null);
     assertEquals(
@@ -322,8 +322,7 @@ class MovedInstancesTest {
     assertEquals(
         incidents.getFirst().get("errorMessage"),
         fixture.all(Entity.INCIDENT).getFirst().get("errorMessage"));
-    assertEquals(
-        1, fixture.all(Entity.VARIABLE, Condition.equal(Entity.VARIABLE, "name", name)).size());
+    assertEquals(1, fixture.all(Entity.VARIABLE, VariableFields.NAME.equalTo(name)).size());
     var pattern = Condition.compare(Entity.VARIABLE.field("name"), Operator.LIKE, "it's*?😀*");
     assertEquals(1, fixture.all(Entity.VARIABLE, pattern).size());
   }

@@ -20,6 +20,10 @@ import io.skep.domain.search.Entity;
 import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
+import io.skep.domain.view.ElementInstanceFields;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.ProcessInstanceState;
+import io.skep.domain.view.VariableFields;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -61,14 +65,15 @@ class PageTimesTest {
 
       // when, then
       long key = newest("the newest", Condition.ALWAYS, INSTANCES);
-      newest("of a process", Condition.equal(INSTANCE, "processDefinitionId", "order"), INSTANCES);
-      newest("running", Condition.equal(INSTANCE, "state", "ACTIVE"), STUCK);
-      newest("with an incident", Condition.equal(INSTANCE, "hasIncident", true), STUCK);
+      newest(
+          "of a process", ProcessInstanceFields.PROCESS_DEFINITION_ID.equalTo("order"), INSTANCES);
+      newest("running", ProcessInstanceFields.STATE.equalTo(ProcessInstanceState.ACTIVE), STUCK);
+      newest("with an incident", ProcessInstanceFields.HAS_INCIDENT.equalTo(true), STUCK);
       newest("a value that one has", with(1), 1);
       newest("a value that one in a hundred has", with(0), INSTANCES / 100);
       newest("a value that half have", with(-1), INSTANCES / 2 - 1);
       Entity element = Entity.ELEMENT_INSTANCE;
-      Condition its = Condition.equal(element, "processInstanceKey", key);
+      Condition its = ElementInstanceFields.PROCESS_INSTANCE_KEY.equalTo(key);
       measure(
           "elements of an instance",
           new Search(element, its, List.of(), Page.first(PAGE), false),
@@ -83,8 +88,8 @@ class PageTimesTest {
         INSTANCE.key(),
         new Condition.All(
             List.of(
-                Condition.equal(VARIABLE, "name", "customer"),
-                Condition.equal(VARIABLE, "value", Integer.toString(value)))));
+                VariableFields.NAME.equalTo("customer"),
+                VariableFields.VALUE.equalTo(Integer.toString(value)))));
   }
 
   private long newest(String what, Condition condition, int expected) throws SQLException {

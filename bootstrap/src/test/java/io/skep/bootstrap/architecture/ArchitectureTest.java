@@ -1,5 +1,6 @@
 package io.skep.bootstrap.architecture;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
@@ -8,6 +9,9 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.EvaluationResult;
+import io.skep.domain.search.Entity;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -46,6 +50,7 @@ class ArchitectureTest {
         "adapter.rest",
         "adapter.bpmn",
         "adapter.export",
+        "adapter.history",
         "load",
         "bootstrap"
       })
@@ -57,6 +62,17 @@ class ArchitectureTest {
   @Test
   void shouldNotSeeTests() {
     assertFalse(PROJECT.stream().anyMatch(type -> type.getSimpleName().endsWith("Test")));
+  }
+
+  /// All others name a constant of `domain.view`, which the compiler checks.
+  @Test
+  void shouldLookFieldsUpByNameInParsersOnly() {
+    var byName = PROJECT.get(Entity.class).getMethod("field", String.class);
+
+    var callers = new TreeSet<String>();
+    byName.getCallsOfSelf().forEach(call -> callers.add(call.getOriginOwner().getSimpleName()));
+
+    assertEquals(Set.of("QueryForm"), callers);
   }
 
   @TestFactory

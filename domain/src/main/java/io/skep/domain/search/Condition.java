@@ -38,11 +38,6 @@ public sealed interface Condition {
     return new Compare(field, operator, List.of(values));
   }
 
-  /// A field of this entity has a value.
-  static Condition equal(Entity entity, String field, Object value) {
-    return compare(entity.field(field), Operator.EQUAL, value);
-  }
-
   /// All of these.
   static Condition all(Condition... conditions) {
     return new All(List.of(conditions));

@@ -14,6 +14,9 @@ import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
+import io.skep.domain.view.JobFields;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.ProcessInstanceState;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -44,7 +47,7 @@ class MemoryHistoryTest {
   @Test
   void shouldFindWhatFulfilsTheCondition() {
     assertEquals(List.of(2L, 1L, 3L), ids(Condition.ALWAYS));
-    assertEquals(List.of(1L, 3L), ids(Condition.equal(JOB, "type", "pay")));
+    assertEquals(List.of(1L, 3L), ids(JobFields.TYPE.equalTo("pay")));
     assertEquals(
         List.of(1L, 3L), ids(Condition.compare(JOB.field("worker"), Operator.NOT_EQUAL, "w")));
     assertEquals(List.of(2L), ids(Condition.compare(JOB.field("worker"), Operator.EXISTS, true)));
@@ -58,7 +61,7 @@ class MemoryHistoryTest {
             Entity.PROCESS_INSTANCE,
             Entity.PROCESS_INSTANCE.field("processInstanceKey"),
             JOB.field("processInstanceKey"),
-            Condition.equal(Entity.PROCESS_INSTANCE, "state", "ACTIVE"));
+            ProcessInstanceFields.STATE.equalTo(ProcessInstanceState.ACTIVE));
 
     // then
     assertEquals(List.of(1L), ids(active));

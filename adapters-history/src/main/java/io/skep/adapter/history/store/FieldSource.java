@@ -24,7 +24,7 @@ import java.util.Set;
 /// one element of a process have in common stands once, in the table `place`; and some things are
 /// known to other tables. An `@` in the expressions here stands for the item's row.
 public final class FieldSource {
-  private static final String ROOT = "rootProcessInstanceKey";
+  private static final String ROOT = ProcessInstanceFields.ROOT_PROCESS_INSTANCE_KEY.name();
 
   /// What is told by the element of a process at which an item is.
   private static final Set<Entity> WITH_PLACE =
@@ -40,16 +40,17 @@ public final class FieldSource {
           Entity.EVENT_SUBSCRIPTION,
           Entity.WAIT_STATE);
 
+  /// The columns of `place`. A field of such a name is read from there.
   private static final Set<String> OF_PLACE =
       Set.of(
-          "processDefinitionKey",
-          "processDefinitionId",
-          "processDefinitionName",
-          "processDefinitionVersion",
-          "processDefinitionVersionTag",
-          "elementId",
-          "elementName",
-          "tenantId");
+          ProcessInstanceFields.PROCESS_DEFINITION_KEY.name(),
+          ProcessInstanceFields.PROCESS_DEFINITION_ID.name(),
+          ProcessInstanceFields.PROCESS_DEFINITION_NAME.name(),
+          ProcessInstanceFields.PROCESS_DEFINITION_VERSION.name(),
+          ProcessInstanceFields.PROCESS_DEFINITION_VERSION_TAG.name(),
+          ElementInstanceFields.ELEMENT_ID.name(),
+          ElementInstanceFields.ELEMENT_NAME.name(),
+          ElementInstanceFields.TENANT_ID.name());
 
   private static final Map<Field, String> OF_PLACE_BY_OTHER_NAME =
       Map.of(

@@ -3,6 +3,7 @@ package io.skep.adapter.history.store;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Field;
 import io.skep.domain.search.FieldType;
+import io.skep.domain.view.ProcessInstanceFields;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -86,7 +87,9 @@ public final class Table {
 
   /// Whether its rows belong to process instances, and are of no use without them.
   public boolean isOfInstances() {
-    return entity != Entity.PROCESS_INSTANCE && !isView() && hasColumn("processInstanceKey");
+    return entity != Entity.PROCESS_INSTANCE
+        && !isView()
+        && hasColumn(ProcessInstanceFields.PROCESS_INSTANCE_KEY.name());
   }
 
   public boolean hasColumn(String name) {
