@@ -34,6 +34,10 @@ import org.slf4j.LoggerFactory;
 /// time. Only what takes too long for that, or comes from elsewhere, is left to the partition's own
 /// thread. Its files are those that Ratis writes.
 public final class SingleReplicaLog implements MemberLog {
+  /// After applying for so long, entries are committed though more wait. A long run proposes its
+  /// next slice with each one, and no answer is released before a commit.
+  private static final long MAX_UNCOMMITTED_NANOS = 2_000_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(SingleReplicaLog.class);
 
   /// While a state grows there is a checkpoint each time.
@@ -214,7 +218,8 @@ public final class SingleReplicaLog implements MemberLog {
     if (waiting.isEmpty()) return;
     turn.lock();
     try {
-      while (mayApply()) applyNext();
+      long start = System.nanoTime();
+      while (mayApply() && System.nanoTime() - start < MAX_UNCOMMITTED_NANOS) applyNext();
     } finally {
       turn.unlock();
     }
