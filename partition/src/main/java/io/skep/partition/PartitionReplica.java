@@ -290,7 +290,7 @@ final class PartitionReplica implements Replica {
       environment
           .log()
           .error(
-              "Partition %d undid a %s that met a fault in the engine"
+              "Partition %d undid a step of a %s that met a fault in the engine"
                   .formatted(partitionId, command.itself().getClass().getSimpleName()),
               outcome.fault());
     }

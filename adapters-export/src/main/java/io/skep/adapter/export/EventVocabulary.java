@@ -89,6 +89,8 @@ final class EventVocabulary {
     return switch (event) {
       case VariableEvent.VariableCreated created -> variable("CREATED", created, context);
       case VariableEvent.VariableUpdated updated -> variable("UPDATED", updated, context);
+      // A record has the whole value. The list gets one when its loop hands it on.
+      case VariableEvent.ItemUpdated _ -> null;
       case VariableEvent.VariablesSet(_, long scopeKey) ->
           new Vocabulary(
               "VARIABLE_DOCUMENT",

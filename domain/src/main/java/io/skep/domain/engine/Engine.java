@@ -31,6 +31,7 @@ import io.skep.domain.engine.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.element.ElementEvent.FollowUpsLeft;
 import io.skep.domain.engine.element.ElementEvent.FollowUpsTaken;
 import io.skep.domain.engine.element.Elements;
+import io.skep.domain.engine.element.StepFaults;
 import io.skep.domain.engine.evaluation.EvaluationCommand;
 import io.skep.domain.engine.evaluation.Evaluations;
 import io.skep.domain.engine.export.ExportCommand;
@@ -211,7 +212,7 @@ public final class Engine {
     }
     switch (asked) {
       case TriggerDue _ -> triggerDue(seed);
-      case ContinueFollowUps proposed -> continueFollowUps(proposed, seed);
+      case ContinueFollowUps proposed -> continueFollowUps(proposed, seed, false);
       case ReceiveMessages delivery -> receiveMessages(delivery, seed);
       case ContinueBatches _ -> continueBatches(seed);
       case RestrictedCommand(Command restricted, List<String> tenantIds) -> {
@@ -265,9 +266,14 @@ public final class Engine {
   }
 
   /// @param cause position of the command that brought this one about, -1 if none did
-  /// @return whether it met no fault
+  /// @return whether it took effect; a fault in the command's own step leaves nothing of it
   private boolean run(Command command, long seed, long request, long cause) {
+    return run(command, seed, request, cause, false);
+  }
+
+  private boolean run(Command command, long seed, long request, long cause, boolean isolating) {
     begin(seed, request, cause);
+    if (isolating) turn.isolate();
     try {
       decide(command);
       drain(null);
@@ -280,11 +286,9 @@ public final class Engine {
       state.undoTurn();
       outcome.rollback();
       outcome.fault = bug;
-      outcome.answer =
-          new Rejection(
-              Reason.PROCESSING_ERROR,
-              "Expected to run %s, but met a fault in the engine: %s"
-                  .formatted(command.getClass().getSimpleName(), bug));
+      if (!isolating && turn.has(Feature.FAULTS_AS_INCIDENTS))
+        return run(command, seed, request, cause, true);
+      outcome.answer = rejection(command, bug);
       return false;
     }
   }
@@ -308,10 +312,27 @@ public final class Engine {
         return;
       }
       if (efforts != null) efforts.begin(next);
-      decide(next);
+      if (turn.isIsolating()) decideApart(next);
+      else decide(next);
       if (efforts != null) efforts.end();
     }
     if (efforts != null) efforts.settle(List.of());
+  }
+
+  /// A bug in a follow-up stops its process instance, and nothing else.
+  private void decideApart(Command step) {
+    RuntimeException bug = turn.attempt(() -> decide(step));
+    if (bug == null) return;
+    outcome.fault = bug;
+    turn.noteRejected(step, rejection(step, bug));
+    turn.attempt(() -> StepFaults.stop(step, bug, turn));
+  }
+
+  private static Rejection rejection(Command command, RuntimeException bug) {
+    return new Rejection(
+        Reason.PROCESSING_ERROR,
+        "Expected to run %s, but met a fault in the engine: %s"
+            .formatted(command.getClass().getSimpleName(), bug));
   }
 
   /// Each due thing is a turn of its own: a bug in one keeps none of the others from happening.
@@ -363,15 +384,16 @@ public final class Engine {
     outcome.answer = new Answer.Done(-1);
   }
 
-  private void continueFollowUps(ContinueFollowUps proposed, long seed) {
+  private void continueFollowUps(ContinueFollowUps proposed, long seed, boolean isolating) {
     List<Command> commands = state.backlog().commands();
     begin(seed, -1, -1);
+    if (isolating) turn.isolate();
     try {
       turn.step(proposed);
       turn.append(new FollowUpsTaken(-1));
       turn.continueOthers();
       commands.forEach(turn::then);
-      drain(turn.has(Feature.RUNAWAY_LIMITS) ? new Efforts(turn) : null);
+      drain(turn.has(Feature.RUNAWAY_LIMITS) && !isolating ? new Efforts(turn) : null);
       SignalChains.forgetIfOver(turn);
       position = turn.position();
     } catch (ArchiveException e) {
@@ -379,7 +401,9 @@ public final class Engine {
     } catch (RuntimeException bug) {
       state.undoTurn();
       outcome.rollback();
-      runOneByOne(proposed, commands, seed);
+      if (!isolating && turn.has(Feature.FAULTS_AS_INCIDENTS))
+        continueFollowUps(proposed, seed, true);
+      else runOneByOne(proposed, commands, seed);
       outcome.fault = bug;
     }
     outcome.answer = new Answer.Done(-1);

@@ -164,8 +164,27 @@ public enum Feature {
   /// What the history forgets or takes over from a removed partition goes through the log.
   HISTORY_BY_LOG(4),
 
-// Logic version 4: loops, variables, deployment and faults.
-;
+  // Logic version 4: loops, variables, deployment and faults.
+
+  /// An output mapping to a member changes the variable of the scope that it is written to.
+  MEMBER_TARGETS(4),
+
+  /// A bug in a step is an incident of that step's process instance; the rest of the turn is kept.
+  FAULTS_AS_INCIDENTS(4),
+
+  /// An error message that is cut ends with `...`.
+  MARKED_CUT_OF_MESSAGES(4),
+
+  /// What is bound to the deployment has to be in it, and files with such bindings are duplicates
+  /// only if they came in one deployment before.
+  CHECKED_DEPLOYMENT_BINDINGS(4),
+
+  /// A large output collection changes item by item, and one that is missing is made.
+  ITEMWISE_OUTPUT_COLLECTION(4),
+
+  /// A sequential multi-instance runs over the list of its entry.
+  KEPT_INPUT_COLLECTION(4),
+  ;
 
   private final int sinceLogic;
 

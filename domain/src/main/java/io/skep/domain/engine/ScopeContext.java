@@ -8,6 +8,7 @@ import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 
 /// What expressions see in a scope: its variables and those of the scopes around it, the inner ones
 /// hiding the outer. Where none of them is called `camunda`, that tells about the process instance
@@ -15,6 +16,7 @@ import java.util.SplittableRandom;
 final class ScopeContext implements EvaluationContext {
   private final State state;
   private JsonObject more = JsonObject.empty();
+  private Function<String, byte[]> targets;
   private long scopeKey;
   private long nowMs;
   private long seed;
@@ -61,6 +63,16 @@ final class ScopeContext implements EvaluationContext {
   /// Lets expressions see more, until it is called again.
   void add(JsonObject variables) {
     more = variables;
+  }
+
+  /// @param targets as [#target], until it is called again; `null` for what is visible
+  void writeTo(Function<String, byte[]> targets) {
+    this.targets = targets;
+  }
+
+  @Override
+  public byte[] target(String name) {
+    return targets == null ? variable(name) : targets.apply(name);
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.job.Job;
 import io.skep.domain.engine.job.JobEvent;
 import io.skep.domain.engine.outbox.OutboxEvent;
+import io.skep.domain.engine.store.ArchiveException;
 import io.skep.domain.engine.variable.VariableEvent;
 import io.skep.domain.expression.DecisionOutcome;
 import io.skep.domain.expression.Evaluation;
@@ -16,8 +17,9 @@ import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
-import java.util.Queue;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// The run to completion of one command. What deciders see of the world, and what they may do in
@@ -41,10 +43,10 @@ public final class Turn {
   private final ScopeContext context;
   private final ConditionWatch conditions;
   private final Sender sender = new Sender();
-  private final Queue<Command> followUps = new ArrayDeque<>();
+  private final Deque<Command> followUps = new ArrayDeque<>();
 
   /// Positions of the commands that caused them. Only if there are records.
-  private final Queue<Long> causes = new ArrayDeque<>();
+  private final Deque<Long> causes = new ArrayDeque<>();
 
   private final boolean recording;
   private final RecordContexts contexts;
@@ -56,6 +58,7 @@ public final class Turn {
   private long cause;
   private boolean answered;
   private boolean continuing;
+  private boolean isolating;
   private long keyAtBegin;
   private long bytesMade;
   private RecordOrigin origin = RecordOrigin.NONE;
@@ -83,6 +86,7 @@ public final class Turn {
     this.cause = cause;
     this.answered = false;
     continuing = false;
+    isolating = false;
     keyAtBegin = state.lastKey();
     bytesMade = 0;
     context.begin(nowMs, seed);
@@ -100,6 +104,48 @@ public final class Turn {
   /// Whether it goes on with follow-ups that others have left.
   public boolean isContinuing() {
     return continuing;
+  }
+
+  /// The turn has met a bug and is run again, such that each follow-up can be taken back alone.
+  void isolate() {
+    isolating = true;
+  }
+
+  /// Whether each follow-up can be taken back alone. Then a decider leaves to follow-ups what it
+  /// would do for several process instances in one step.
+  public boolean isIsolating() {
+    return isolating;
+  }
+
+  /// Runs a part of the turn that is taken back if it throws. What came before is kept for good.
+  ///
+  /// @return the bug that it met, `null` if none
+  RuntimeException attempt(Runnable part) {
+    state.beginTurn();
+    outcome.mark();
+    Answer answerBefore = outcome.answer;
+    long positionBefore = position;
+    long sourceBefore = source;
+    int followUpsBefore = followUps.size();
+    try {
+      part.run();
+      return null;
+    } catch (ArchiveException e) {
+      throw e;
+    } catch (RuntimeException bug) {
+      state.undoTurn();
+      outcome.rollback();
+      outcome.answer = answerBefore;
+      position = positionBefore;
+      source = sourceBefore;
+      while (followUps.size() > followUpsBefore) {
+        followUps.removeLast();
+        if (recording) causes.removeLast();
+      }
+      conditions.clear();
+      contexts.beginTurn();
+      return bug;
+    }
   }
 
   /// By which logic version the next commands are run.
@@ -370,6 +416,19 @@ public final class Turn {
       return evaluate(expression, scopeKey);
     } finally {
       context.add(NOTHING);
+    }
+  }
+
+  /// Evaluates output mappings.
+  ///
+  /// @param targets see [io.skep.domain.expression.EvaluationContext#target]
+  public Evaluation evaluateOutputs(
+      Expression mappings, long scopeKey, Function<String, byte[]> targets) {
+    context.writeTo(targets);
+    try {
+      return evaluate(mappings, scopeKey);
+    } finally {
+      context.writeTo(null);
     }
   }
 

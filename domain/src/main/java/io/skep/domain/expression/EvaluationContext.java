@@ -8,6 +8,12 @@ public interface EvaluationContext {
   /// The JSON text of a variable, or `null` when no scope has a variable of this name.
   byte[] variable(String name);
 
+  /// The JSON text of the variable that an output mapping puts a member into, or `null` if there is
+  /// none. A local variable of the same name may hide it from sources.
+  default byte[] target(String name) {
+    return variable(name);
+  }
+
   /// The time of the turn in epoch milliseconds: what `now()` and `today()` must use.
   long nowMs();
 

@@ -2,6 +2,7 @@ package io.skep.domain.engine;
 
 import static io.skep.domain.engine.EngineFixture.assertRejected;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.skep.domain.engine.EngineFixture.Shared;
 import io.skep.domain.engine.EngineFixture.Step;
@@ -36,8 +37,8 @@ final class CheckedEngine {
   private long digestAtCheckpoint;
   private int turns;
 
-  /// A fault among follow-ups that an earlier turn has left costs a follow-up: there is nobody to
-  /// try it again.
+  /// Up to logic version 3, a fault among follow-ups that an earlier turn has left costs a
+  /// follow-up.
   private boolean lossless = true;
 
   CheckedEngine(int partitionId, int partitionCount, Shared shared) {
@@ -80,7 +81,8 @@ final class CheckedEngine {
       messages.check(event);
     }
     history.check(step.records());
-    if (command instanceof ContinueFollowUps && step.fault() != null) lossless = false;
+    boolean isLost = step.fault() != null && !Feature.FAULTS_AS_INCIDENTS.isIn(logicVersion);
+    if (command instanceof ContinueFollowUps && isLost) lossless = false;
     check();
     goOn();
     return step;
@@ -96,7 +98,12 @@ final class CheckedEngine {
     Presence.bringAllBack(engine.state().aggregates());
     faults.arm(looks);
     Step step = process(command, nowMs, request);
-    if (step.fault() != null
+    // The turn is run again, step by step, and a bug on demand does not come twice.
+    if (step.fault() != null && Feature.FAULTS_AS_INCIDENTS.isIn(logicVersion)) {
+      assertFalse(
+          step.answer() instanceof Rejection refused
+              && refused.reason() == Rejection.Reason.PROCESSING_ERROR);
+    } else if (step.fault() != null
         && !(command instanceof TriggerDue)
         && !(command instanceof ContinueFollowUps)) {
       assertRejected(Rejection.Reason.PROCESSING_ERROR, step.answer());

@@ -18,9 +18,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A bug in one turn harms nothing but what the turn was to do.
+/// A bug in one turn harms nothing but what the turn was to do. These are the rules of logs up to
+/// logic version 3; see [StepFaultsTest] for those of today.
 class FaultTest {
   private final EngineFixture partition = new EngineFixture();
+
+  FaultTest() {
+    partition.follow(3);
+  }
 
   /// A bug that is there as long as the variable `bug` is not `false`.
   private static Expression faultyUnlessRepaired() {

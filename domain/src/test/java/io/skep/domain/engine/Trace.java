@@ -44,6 +44,7 @@ final class Trace {
           "VARIABLE " + created.name() + "=" + new String(created.value(), UTF_8) + " CREATED";
       case VariableEvent.VariableUpdated updated ->
           "VARIABLE " + updated.name() + "=" + new String(updated.value(), UTF_8) + " UPDATED";
+      case VariableEvent.ItemUpdated updated -> "VARIABLE " + updated.name() + " ITEM_UPDATED";
       case VariableEvent.VariablesSet _ -> "VARIABLES SET";
       case TimerEvent.TimerCreated created -> "TIMER " + timerOf(created) + " CREATED";
       case TimerEvent timer ->

@@ -35,6 +35,10 @@ record Assignments(List<Assignment> all, boolean merging) implements Exp {
     private final EvalContext context;
     private final Map<String, Object> variables = new LinkedHashMap<>();
 
+    /// What is written where that is not what later sources see: members were put into a variable
+    /// that a local one hides.
+    private final Map<String, Val> hidden = new HashMap<>();
+
     /// What was assigned within variables, by the path to it without the last name.
     private final Map<List<String>, Map<String, Val>> within = new HashMap<>();
 
@@ -49,10 +53,26 @@ record Assignments(List<Assignment> all, boolean merging) implements Exp {
         var path = assignment.path();
         Val value = interpreter.eval(assignment.source(), visible(path));
         if (value instanceof ValError || value instanceof ValFatalError) return value;
-        variables.put(path.getFirst(), put(current(path.getFirst()), path, 1, value));
+        Val current = current(path.getFirst());
+        if (merging) putHidden(current, path, value);
+        variables.put(path.getFirst(), put(current, path, 1, value));
         remember(path, value);
       }
+      variables.putAll(hidden);
       return context(variables);
+    }
+
+    private void putHidden(Val visible, List<String> path, Val value) {
+      String name = path.getFirst();
+      if (path.size() == 1) {
+        hidden.remove(name);
+      } else if (hidden.containsKey(name)) {
+        hidden.put(name, put(hidden.get(name), path, 1, value));
+      } else if (!variables.containsKey(name)) {
+        Val target = context.variable(TurnScope.TARGET + name);
+        boolean hasMembers = target instanceof ValContext || visible instanceof ValContext;
+        if (hasMembers && target != visible) hidden.put(name, put(target, path, 1, value));
+      }
     }
 
     /// The variables so far, and for a target within one what was assigned beside it: Zeebe lets

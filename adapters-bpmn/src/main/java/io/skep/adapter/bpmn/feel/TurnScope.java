@@ -2,6 +2,7 @@ package io.skep.adapter.bpmn.feel;
 
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.json.JsonReader;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import org.camunda.feel.context.Context;
@@ -16,6 +17,9 @@ import scala.collection.immutable.Nil$;
 final class TurnScope implements Context, VariableProvider {
   /// FEEL goes down into values on the stack, and all replicas must come as far.
   static final int MAX_DEPTH = 200;
+
+  /// Before a variable's name, asks for its [EvaluationContext#target]. No name in FEEL has it.
+  static final String TARGET = "\0";
 
   private final EvaluationContext context;
   private final TurnFunctions functions;
@@ -64,11 +68,17 @@ final class TurnScope implements Context, VariableProvider {
 
   @Override
   public Option<Object> getVariable(String name) {
-    return variables.computeIfAbsent(name, this::read);
+    if (name.startsWith(TARGET)) return target(name.substring(TARGET.length()));
+    return variables.computeIfAbsent(name, _ -> read(name, context.variable(name)));
   }
 
-  private Option<Object> read(String name) {
-    byte[] json = context.variable(name);
+  /// The very value that sources see, unless the target is another variable.
+  private Option<Object> target(String name) {
+    byte[] json = context.target(name);
+    return Arrays.equals(json, context.variable(name)) ? getVariable(name) : read(name, json);
+  }
+
+  private static Option<Object> read(String name, byte[] json) {
     if (json == null) return Option.empty();
     if (new JsonReader(json).skip() > MAX_DEPTH) throw new TooDeepException(name);
     Val value = JsonValues.read(json);

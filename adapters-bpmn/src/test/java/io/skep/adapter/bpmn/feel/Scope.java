@@ -17,6 +17,7 @@ public final class Scope implements EvaluationContext {
   private final LongConsumer worked;
   private long nowMs = NOW_MS;
   private boolean isFormer;
+  private Scope outer = this;
 
   private Scope(JsonObject variables, long seed, LongConsumer worked) {
     this.variables = variables;
@@ -35,6 +36,17 @@ public final class Scope implements EvaluationContext {
   /// @param worked is told how many steps an evaluation has taken
   static Scope of(String json, long seed, LongConsumer worked) {
     return new Scope(JsonObject.parse(json.getBytes(StandardCharsets.UTF_8)), seed, worked);
+  }
+
+  /// Output mappings write to a scope with these variables.
+  Scope within(String json) {
+    outer = of(json);
+    return this;
+  }
+
+  @Override
+  public byte[] target(String name) {
+    return outer.variable(name);
   }
 
   Scope at(long nowMs) {

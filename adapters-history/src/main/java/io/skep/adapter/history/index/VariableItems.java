@@ -26,8 +26,22 @@ final class VariableItems {
               .set(VariableFields.PROCESS_INSTANCE_KEY, created.processInstanceKey());
       case VariableEvent.VariableUpdated updated ->
           setValue(batch.change(Entity.VARIABLE, updated.key()), updated);
+      case VariableEvent.ItemUpdated updated ->
+          setList(batch.change(Entity.VARIABLE, updated.key()), updated);
       case VariableEvent.VariablesSet _ -> {}
     }
+  }
+
+  /// A long list is put together once for each transaction, not once for each of its items.
+  private static void setList(Row row, VariableEvent.ItemUpdated updated) {
+    // A character takes three bytes at most.
+    if (updated.list().length() <= 3 * Field.CUT_CHARS) {
+      setValue(row, updated);
+      return;
+    }
+    row.set(VariableFields.NAME, updated.name())
+        .setLater(VariableFields.VALUE, () -> new String(updated.value(), UTF_8))
+        .set(VariableFields.IS_TRUNCATED, true);
   }
 
   private static Row setValue(Row row, VariableEvent.Assignment assignment) {

@@ -7,6 +7,7 @@ import io.skep.domain.view.Choice;
 import io.skep.domain.view.ChoiceField;
 import io.skep.domain.view.TypedField;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// What a batch is going to write of an item: all of a new one, or what has changed of one that is
 /// there.
@@ -18,8 +19,8 @@ public final class Row {
   private final long id;
   private final long[] numbers;
 
-  /// `null` as long as no text is set.
-  private String[] texts;
+  /// Each is a `String` or gives one. `null` as long as no text is set.
+  private Object[] texts;
 
   /// Columns that have been set, a bit each.
   private long set;
@@ -84,7 +85,9 @@ public final class Row {
 
   /// The text that was set, `null` if none was.
   public String text(int column) {
-    return texts == null ? null : texts[column];
+    if (texts == null) return null;
+    if (texts[column] instanceof Supplier<?> later) texts[column] = later.get();
+    return (String) texts[column];
   }
 
   /// Says at which element the item is.
@@ -140,8 +143,16 @@ public final class Row {
 
   /// Sets a text, or takes it away if it is `null`.
   public Row set(int column, String text) {
-    if (text == null) return clear(column);
-    if (texts == null) texts = new String[numbers.length];
+    return text == null ? clear(column) : setText(column, text);
+  }
+
+  /// Sets a text that is made when it is written, unless another one has been set by then.
+  public Row setLater(TypedField<String> field, Supplier<String> text) {
+    return setText(table.column(field), text);
+  }
+
+  private Row setText(int column, Object text) {
+    if (texts == null) texts = new Object[numbers.length];
     texts[column] = text;
     set |= 1L << column;
     empty &= ~(1L << column);

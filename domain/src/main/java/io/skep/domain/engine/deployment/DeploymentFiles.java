@@ -1,5 +1,6 @@
 package io.skep.domain.engine.deployment;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ProcessModel;
 import io.skep.domain.engine.element.task.JobTask;
@@ -10,6 +11,7 @@ import io.skep.domain.expression.ProcessReader.Document;
 import io.skep.domain.expression.ProcessReader.Objection;
 import io.skep.domain.expression.ProcessReader.Readable;
 import io.skep.domain.expression.ProcessReader.Unreadable;
+import io.skep.domain.expression.StaticText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +24,7 @@ final class DeploymentFiles {
   private final List<NewResource> resources = new ArrayList<>();
   private final StringBuilder problems = new StringBuilder();
   private boolean isLater;
+  private boolean belongTogether;
 
   /// Files by the kind and id of what they hold.
   private final Map<String, Resource> taken = new LinkedHashMap<>();
@@ -37,7 +40,30 @@ final class DeploymentFiles {
   static DeploymentFiles read(List<Resource> files, Turn turn) {
     var read = new DeploymentFiles();
     for (Resource file : files) read.add(file, turn);
+    if (turn.has(Feature.CHECKED_DEPLOYMENT_BINDINGS) && read.problems.isEmpty())
+      read.processes.forEach(read::checkBindings);
     return read;
+  }
+
+  private void checkBindings(NewProcess process) {
+    for (DeploymentBindings.Reference bound : DeploymentBindings.of(process.model())) {
+      belongTogether = true;
+      if (!(bound.id() instanceof StaticText id)
+          || taken.containsKey(nameOf(bound.kind(), id.text()))) continue;
+      refuse(
+          process.file(),
+          "Expected %s '%s' in this deployment, since element '%s' has the binding type 'deployment', but no file has it. Deploy them together, or choose another binding type."
+              .formatted(bound.kind(), id.text(), bound.elementId()));
+    }
+  }
+
+  private static String nameOf(String kind, String id) {
+    return kind + " id '" + id + "'";
+  }
+
+  /// Whether a process among them is bound to the deployment that it comes in.
+  boolean belongTogether() {
+    return belongTogether;
   }
 
   private void add(Resource file, Turn turn) {
@@ -73,7 +99,7 @@ final class DeploymentFiles {
   }
 
   private void take(String kind, String id, Resource file) {
-    Resource other = taken.putIfAbsent(kind + " id '" + id + "'", file);
+    Resource other = taken.putIfAbsent(nameOf(kind, id), file);
     if (other == null) return;
     problems.append(
         "\nDuplicated %s id in resources '%s' and '%s': '%s'"

@@ -6,6 +6,7 @@ import io.skep.domain.engine.deployment.DeploymentFiles.NewResource;
 import io.skep.domain.expression.DecisionModel;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /// Gives what is deployed its versions and keys, or finds those that it has already.
 ///
@@ -16,7 +17,22 @@ record Versioning(long deploymentKey, String tenantId, Turn turn) {
 
   boolean isUnchanged(DeploymentFiles files) {
     return files.processes().stream().allMatch(this::isUnchanged)
-        && files.resources().stream().allMatch(this::isUnchanged);
+        && files.resources().stream().allMatch(this::isUnchanged)
+        && (!files.belongTogether() || cameTogether(files));
+  }
+
+  /// Whether the newest versions of all files are of one deployment.
+  private boolean cameTogether(DeploymentFiles files) {
+    LongStream processes =
+        files.processes().stream()
+            .map(
+                process ->
+                    turn.state().processes().latest(process.model().bpmnProcessId(), tenantId))
+            .mapToLong(ProcessDefinition::deploymentKey);
+    LongStream resources =
+        files.resources().stream().mapToLong(file -> latest(file).deploymentKey());
+    long[] deployments = LongStream.concat(processes, resources).distinct().toArray();
+    return deployments.length == 1 && deployments[0] != 0;
   }
 
   private boolean isUnchanged(NewProcess process) {

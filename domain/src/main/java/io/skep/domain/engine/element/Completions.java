@@ -48,13 +48,12 @@ final class Completions {
       return true;
     }
     Variables.setLocal(self.key(), self.processInstanceKey(), variables, turn);
-    JsonObject outputs = Elements.evaluateMapping(node.outputs(), self, turn);
+    var mappings = new OutputMappings(self, turn);
+    JsonObject outputs = mappings.evaluate();
     if (outputs == null) return false;
-    // What one of several gives may be meant for its result, which is a variable of its own.
-    boolean isOwn = Loops.isIteration(self) || self.scopeKey() == 0;
     if (self.element() instanceof AdHocSubProcess adHoc && turn.has(Feature.AD_HOC_RESULTS))
       Variables.merge(self.scopeKey(), AdHoc.results(self, adHoc, turn), turn);
-    Variables.merge(isOwn ? self.key() : self.scopeKey(), outputs, turn);
+    mappings.write(outputs);
     return true;
   }
 

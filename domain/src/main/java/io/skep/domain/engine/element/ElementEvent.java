@@ -162,8 +162,7 @@ public sealed interface ElementEvent extends Event {
   /// A multi-instance activity begins.
   ///
   /// @param key of the whole
-  /// @param items of which activities begin at once, as JSON; `null` if they begin one after
-  ///   another
+  /// @param items as JSON; `null` if there is no list to be kept
   record LoopStarted(long key, int size, byte[] items) implements Internal {}
 
   /// One of several activities begins.

@@ -145,7 +145,14 @@ public final class Elements {
   public static void enterProcess(Place place, InstanceDetails details, Turn turn) {
     turn.append(new ElementActivating(place, Cause.START, turn.startTimeMs()));
     give(place.key(), details, turn);
-    begin(turn.state().elements().get(place.key()), turn);
+    beginScope(place.key(), turn);
+  }
+
+  /// Does the first step of a scope that was made just now. One command may start many process
+  /// instances, and a bug in one of them must not undo the others.
+  static void beginScope(long key, Turn turn) {
+    if (turn.isIsolating()) turn.then(new ResumeElement(key));
+    else begin(turn.state().elements().get(key), turn);
   }
 
   static void give(long processInstanceKey, InstanceDetails details, Turn turn) {
@@ -162,7 +169,8 @@ public final class Elements {
   static void begin(ElementInstance self, Turn turn) {
     Node node = self.element().node();
     if (node.inputs() != null && self.occurredWith() == null) {
-      JsonObject inputs = evaluateMapping(node.inputs(), self, turn);
+      JsonObject inputs =
+          variablesOf(turn.evaluate(node.inputs(), self.key()), node.inputs(), self, turn);
       if (inputs == null) return;
       Variables.setLocal(self.key(), self.processInstanceKey(), inputs, turn);
     }
@@ -302,9 +310,12 @@ public final class Elements {
     else begin(self, turn);
   }
 
-  static JsonObject evaluateMapping(
-      io.skep.domain.expression.Expression mapping, ElementInstance self, Turn turn) {
-    Evaluation evaluation = turn.evaluate(mapping, self.key());
+  /// What mappings have given, `null` if there is an incident.
+  static JsonObject variablesOf(
+      Evaluation evaluation,
+      io.skep.domain.expression.Expression mapping,
+      ElementInstance self,
+      Turn turn) {
     if (evaluation instanceof Evaluation.Value value && value.type() == ValueType.OBJECT) {
       JsonObject variables = JsonObject.ofCanonical(value.json());
       return Sizes.fit(self, variables, turn) ? variables : null;

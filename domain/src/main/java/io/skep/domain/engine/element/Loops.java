@@ -14,8 +14,6 @@ import io.skep.domain.engine.element.ElementEvent.IterationTerminated;
 import io.skep.domain.engine.element.ElementEvent.LoopStarted;
 import io.skep.domain.engine.element.container.MultiInstance;
 import io.skep.domain.engine.element.event.Subscriptions;
-import io.skep.domain.engine.variable.Sizes;
-import io.skep.domain.engine.variable.VariableScope;
 import io.skep.domain.engine.variable.Variables;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonArray;
@@ -33,14 +31,10 @@ public final class Loops {
     if (items == null || !Subscriptions.open(self, turn)) return;
     Elements.activated(self, turn);
     int size = JsonArray.size(items);
-    turn.append(new LoopStarted(self.key(), size, loop.sequential() ? null : items));
-    if (!loop.results().isEmpty()) setResults(self, loop, JsonArray.ofNulls(size), turn);
+    boolean keeps = !loop.sequential() || turn.has(Feature.KEPT_INPUT_COLLECTION);
+    turn.append(new LoopStarted(self.key(), size, keeps ? items : null));
+    if (!loop.results().isEmpty()) OutputCollections.begin(self, loop, size, turn);
     goOn(self.key(), turn);
-  }
-
-  private static void setResults(ElementInstance self, MultiInstance loop, byte[] list, Turn turn) {
-    var results = JsonObject.of(List.of(loop.results()), List.of(list));
-    Variables.setLocal(self.key(), self.processInstanceKey(), results, turn);
   }
 
   /// Begins the next activity, or ends the whole if there is none and none is running. One at a
@@ -51,11 +45,12 @@ public final class Loops {
     var loop = (MultiInstance) self.element();
     Loop state = self.attachments().loop;
     if (state.ends()) return;
-    if (loop.sequential()) {
-      if (self.isEmpty()) startNextInSequence(self, loop, state, turn);
+    if (loop.sequential() && !self.isEmpty()) return;
+    if (loop.sequential() && state.readsAgain()) {
+      startNextInSequence(self, loop, state, turn);
     } else if (state.started() < state.size()) {
       start(self, loop, state.started(), JsonArray.next(state.items(), state.nextAt()), turn);
-      turn.then(new ContinueLoop(key));
+      if (!loop.sequential()) turn.then(new ContinueLoop(key));
     } else if (self.isEmpty()) {
       complete(self, loop, turn);
     }
@@ -67,7 +62,8 @@ public final class Loops {
     if (state.ends())
       Endings.interrupt(
           whole.key(), ((MultiInstance) whole.element()).inner(), Turn.nothing(), turn);
-    else if (state.items() == null) goOn(whole.key(), turn);
+    else if (state.items() == null || ((MultiInstance) whole.element()).sequential())
+      goOn(whole.key(), turn);
   }
 
   /// An activity was terminated by itself, and the others go on.
@@ -146,7 +142,7 @@ public final class Loops {
   static boolean collect(ElementInstance self, Turn turn) {
     ElementInstance whole = turn.state().elements().get(self.scopeKey());
     var loop = (MultiInstance) whole.element();
-    if (loop.result() != null && !collectResult(self, whole, loop, turn)) return false;
+    if (loop.result() != null && !OutputCollections.add(self, whole, loop, turn)) return false;
     boolean ends = false;
     if (loop.completion() != null) {
       Boolean holds =
@@ -155,27 +151,6 @@ public final class Loops {
       ends = holds;
     }
     turn.append(new IterationEnding(whole.key(), ends));
-    return true;
-  }
-
-  private static boolean collectResult(
-      ElementInstance self, ElementInstance whole, MultiInstance loop, Turn turn) {
-    byte[] result = Extraction.any(self, loop.result(), turn);
-    if (result == null) return false;
-    int index = self.attachments().iteration;
-    VariableScope variables = turn.state().variables().get(whole.key());
-    byte[] list = variables.value(variables.indexOf(loop.results()));
-    if (list[0] != '[' || JsonArray.size(list) <= index) {
-      Extraction.raise(
-          self,
-          "Expected '%s' to be a list with a place for result %d, but it is not: it was changed, or there are more items than at the start"
-              .formatted(loop.results(), index + 1),
-          turn);
-      return false;
-    }
-    byte[] results = JsonArray.with(list, index, result);
-    if (!Sizes.fits(self, loop.results(), results, turn)) return false;
-    setResults(whole, loop, results, turn);
     return true;
   }
 

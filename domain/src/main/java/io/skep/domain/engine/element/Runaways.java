@@ -88,12 +88,7 @@ final class Runaways {
 
   private static String describe(String excess, Command step, Turn turn) {
     ElementInstance at = turn.state().elements().get(Steps.elementOf(step, turn));
-    Element element =
-        switch (step) {
-          case ActivateElement next -> at.definition().model().element(next.element());
-          case EnterEvent next -> at.definition().model().element(next.element());
-          default -> at.element();
-        };
+    Element element = Steps.targetOf(step, at);
     return "Expected the process instance to wait or to end, but it has %s without waiting, and was stopped at '%s' of process '%s'. If a loop or a call there has no end, cancel the instance or set the variables that end it. Resolve the incident to let it do as much again."
         .formatted(excess, element.id(), at.definition().bpmnProcessId());
   }
@@ -107,7 +102,8 @@ final class Runaways {
       return false;
     List<Command> steps = attachments.stopped.commands();
     turn.append(new StepsReleased(root.key()));
-    if (root.state() != ElementState.TERMINATING) steps.forEach(turn::then);
+    for (Command step : steps)
+      if (root.state() != ElementState.TERMINATING || !canWait(step)) turn.then(step);
     return true;
   }
 }

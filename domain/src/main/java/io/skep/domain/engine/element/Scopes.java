@@ -35,7 +35,7 @@ public final class Scopes {
     boolean isMapped = place.definition().model().element(startEvent).node().outputs() != null;
     if (place.scopeKey() == 0 && !isMapped)
       Variables.setLocal(place.key(), place.key(), variables, turn);
-    Elements.begin(turn.state().elements().get(place.key()), turn);
+    Elements.beginScope(place.key(), turn);
   }
 
   /// Begins with what lies in a scope.

@@ -34,6 +34,18 @@ public final class Steps {
     };
   }
 
+  /// The element that a step enters, or else the one that it is about.
+  ///
+  /// @param at the instance that [#elementOf] names
+  static Element targetOf(Command step, ElementInstance at) {
+    return switch (step) {
+      case ActivateElement next -> at.definition().model().element(next.element());
+      case EnterEvent next -> at.definition().model().element(next.element());
+      case EnterElement next -> at.definition().model().element(next.element());
+      default -> at.element();
+    };
+  }
+
   private static long elementOf(ElementCommand step) {
     return switch (step) {
       case ActivateElement(long scopeKey, _, _) -> scopeKey;

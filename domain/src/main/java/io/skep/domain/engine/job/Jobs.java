@@ -189,7 +189,7 @@ public final class Jobs {
   private static void fail(FailJob command, Turn turn) {
     Job job = findWorkable(command.jobKey(), "fail", turn);
     if (job == null) return;
-    String message = cut(command.errorMessage());
+    String message = cut(command.errorMessage(), turn);
     boolean backoff = command.retries() > 0 && command.backoffMs() > 0;
     turn.append(
         new JobFailed(
@@ -235,7 +235,7 @@ public final class Jobs {
                   job.origin().place().processInstanceKey()));
       return;
     }
-    String message = cut(command.errorMessage());
+    String message = cut(command.errorMessage(), turn);
     String code = command.errorCode();
     turn.append(new JobErrorThrown(job.origin(), code, message));
     ElementInstance thrower = turn.state().elements().get(job.origin().elementInstanceKey());
@@ -300,7 +300,10 @@ public final class Jobs {
         "Expected to %s job with key '%d', but no such job was found".formatted(verb, key));
   }
 
-  private static String cut(String message) {
-    return message.length() <= MAX_MESSAGE ? message : message.substring(0, MAX_MESSAGE);
+  private static String cut(String message, Turn turn) {
+    if (message.length() <= MAX_MESSAGE) return message;
+    if (!turn.has(Feature.MARKED_CUT_OF_MESSAGES)) return message.substring(0, MAX_MESSAGE);
+    boolean splitsPair = Character.isHighSurrogate(message.charAt(MAX_MESSAGE - 1));
+    return message.substring(0, splitsPair ? MAX_MESSAGE - 1 : MAX_MESSAGE) + "...";
   }
 }

@@ -74,7 +74,12 @@ public final class Signals {
         turn.state()
             .signalSubscriptions()
             .between(to.tenantId(), to.name(), to.afterKey(), to.upToKey(), MAX_REACHED);
-    for (long key : keys) occur(key, to.variables(), turn);
+    boolean isForOne = to.afterKey() + 1 == to.upToKey();
+    for (long key : keys) {
+      if (turn.isIsolating() && !isForOne)
+        turn.then(new ReachListeners(to.name(), to.variables(), to.tenantId(), key - 1, key));
+      else occur(key, to.variables(), turn);
+    }
     if (keys.size() < MAX_REACHED) return;
     turn.then(
         new ReachListeners(to.name(), to.variables(), to.tenantId(), keys.getLast(), to.upToKey()));

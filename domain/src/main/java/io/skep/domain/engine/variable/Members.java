@@ -1,5 +1,6 @@
 package io.skep.domain.engine.variable;
 
+import io.skep.domain.json.ChunkedArray;
 import java.util.Arrays;
 
 /// Names and their values, in the order in which they were added.
@@ -7,7 +8,10 @@ final class Members {
   private static final int INDEX_FROM = 16;
 
   private String[] names;
-  private byte[][] values;
+
+  /// Each is a `byte[]` or a [ChunkedArray].
+  private Object[] values;
+
   private int size;
 
   /// Places by name, if there are many: open addressing, 0 is free, else place + 1.
@@ -16,7 +20,7 @@ final class Members {
   /// @param room how many there will be at least
   Members(int room) {
     names = new String[Math.max(room, 4)];
-    values = new byte[names.length][];
+    values = new Object[names.length];
   }
 
   private Members(Members other) {
@@ -36,7 +40,16 @@ final class Members {
   }
 
   byte[] value(int i) {
-    return values[i];
+    return values[i] instanceof byte[] text ? text : ((ChunkedArray) values[i]).text();
+  }
+
+  int length(int i) {
+    return values[i] instanceof byte[] text ? text.length : ((ChunkedArray) values[i]).length();
+  }
+
+  /// `null` if the value is kept as one text.
+  ChunkedArray array(int i) {
+    return values[i] instanceof ChunkedArray array ? array : null;
   }
 
   /// The place of a name, -1 if it is not here.
@@ -63,6 +76,10 @@ final class Members {
   }
 
   void set(int i, byte[] value) {
+    values[i] = value;
+  }
+
+  void set(int i, ChunkedArray value) {
     values[i] = value;
   }
 

@@ -5,6 +5,7 @@ import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.incident.IncidentType;
 import io.skep.domain.engine.incident.Incidents;
+import io.skep.domain.json.ChunkedArray;
 import io.skep.domain.json.JsonObject;
 
 /// How large the variables may be that a step makes. Each method tells whether they fit; if not,
@@ -20,6 +21,13 @@ public final class Sizes {
   public static boolean fits(ElementInstance self, String name, byte[] value, Turn turn) {
     turn.made(value.length);
     return fits(self, name, value.length, turn);
+  }
+
+  /// @param item all that is new in the list, as JSON
+  public static boolean fits(
+      ElementInstance self, String name, ChunkedArray list, byte[] item, Turn turn) {
+    turn.made(item.length);
+    return fits(self, name, list.length(), turn);
   }
 
   public static boolean fit(ElementInstance self, JsonObject variables, Turn turn) {

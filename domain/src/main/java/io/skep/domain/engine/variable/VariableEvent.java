@@ -1,7 +1,9 @@
 package io.skep.domain.engine.variable;
 
 import io.skep.domain.engine.Event;
+import io.skep.domain.json.ChunkedArray;
 import io.skep.domain.json.JsonObject;
+import java.util.List;
 
 /// What has become of variables.
 public sealed interface VariableEvent extends Event {
@@ -36,6 +38,26 @@ public sealed interface VariableEvent extends Event {
   record VariableUpdated(
       long key, long scopeKey, long processInstanceKey, JsonObject document, int member)
       implements Assignment {}
+
+  /// One item of a long list has another value. The list is put together only for who asks.
+  record ItemUpdated(
+      long key, long scopeKey, long processInstanceKey, String name, ChunkedArray list)
+      implements Assignment {
+    @Override
+    public JsonObject document() {
+      return JsonObject.of(List.of(name), List.of(list.text()));
+    }
+
+    @Override
+    public int member() {
+      return 0;
+    }
+
+    @Override
+    public byte[] value() {
+      return list.text();
+    }
+  }
 
   /// A client has set variables.
   record VariablesSet(long key, long scopeKey) implements VariableEvent {}

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.variable;
 
 import io.skep.domain.engine.store.Row;
+import io.skep.domain.json.ChunkedArray;
 import io.skep.domain.json.JsonObject;
 import java.util.Arrays;
 
@@ -63,7 +64,15 @@ public final class VariableScope extends Row {
 
   /// How many bytes a value has.
   public int length(int i) {
-    return members == null ? document.length(i) : members.value(i).length;
+    return members == null ? document.length(i) : members.length(i);
+  }
+
+  /// A value whose items are to be changed, `null` if it is no array.
+  public ChunkedArray array(int i) {
+    ChunkedArray kept = members == null ? null : members.array(i);
+    if (kept != null) return kept;
+    byte[] value = value(i);
+    return value[0] == '[' ? ChunkedArray.of(value) : null;
   }
 
   /// Whether a variable has the value of a document's member.
@@ -110,6 +119,12 @@ public final class VariableScope extends Row {
   }
 
   void set(int i, byte[] value) {
+    unshare();
+    takeApart();
+    members.set(i, value);
+  }
+
+  void set(int i, ChunkedArray value) {
     unshare();
     takeApart();
     members.set(i, value);

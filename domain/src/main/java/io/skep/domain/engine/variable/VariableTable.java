@@ -53,6 +53,10 @@ public final class VariableTable {
         VariableScope scope = rows.edit(updated.scopeKey());
         scope.set(scope.indexOf(updated.name()), updated.value());
       }
+      case VariableEvent.ItemUpdated updated -> {
+        VariableScope scope = rows.edit(updated.scopeKey());
+        scope.set(scope.indexOf(updated.name()), updated.list());
+      }
       case VariablesSet _ -> {}
     }
   }

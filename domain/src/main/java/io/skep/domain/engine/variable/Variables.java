@@ -56,7 +56,8 @@ public final class Variables {
       setLocal(scopeKey, processInstanceKey, variables, i, turn);
   }
 
-  private static void setLocal(
+  /// As above, for one member of a document.
+  public static void setLocal(
       long scopeKey, long processInstanceKey, JsonObject variables, int member, Turn turn) {
     VariableScope scope = turn.state().variables().get(scopeKey);
     int at = scope == null ? -1 : scope.indexOf(variables.name(member));
@@ -78,7 +79,8 @@ public final class Variables {
     for (int i = 0; i < variables.size(); i++) merge(fromScopeKey, variables, i, turn);
   }
 
-  private static void merge(long fromScopeKey, JsonObject variables, int member, Turn turn) {
+  /// As above, for one member of a document.
+  public static void merge(long fromScopeKey, JsonObject variables, int member, Turn turn) {
     String name = variables.name(member);
     long scopeKey = fromScopeKey;
     while (true) {

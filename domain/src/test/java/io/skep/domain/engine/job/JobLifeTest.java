@@ -134,7 +134,7 @@ class JobLifeTest {
     partition.process(new FailJob(job.key(), 0, 0, "x".repeat(20_000), json("{}")));
 
     // then
-    assertEquals("x".repeat(10_000), partition.incident().message());
+    assertEquals("x".repeat(10_000) + "...", partition.incident().message());
   }
 
   @Test

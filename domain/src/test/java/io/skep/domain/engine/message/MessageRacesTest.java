@@ -209,7 +209,8 @@ class MessageRacesTest {
 
   @Test
   void shouldGiveAMessageToAnotherWhereOneMeetsAFault() {
-    // given
+    // given: later versions keep the message, with an incident
+    here.follow(3);
     partitions.deploy(
         ModelBuilder.process("order")
             .start("start")

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.DeployedResource;
-import io.skep.domain.engine.deployment.ResourceKind;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.Extraction;
 import io.skep.domain.engine.incident.IncidentType;
@@ -48,9 +47,8 @@ final class LinkedFiles {
   private static DeployedResource find(ElementInstance self, LinkedFile linked, Turn turn) {
     String id = Extraction.text(self, linked.id(), turn);
     if (id == null) return null;
-    ResourceKind kind = linked.type().equals("FORM") ? ResourceKind.FORM : ResourceKind.FILE;
     DeployedResource found =
-        turn.state().resources().bound(kind, id, linked.binding(), self.definition());
+        turn.state().resources().bound(linked.kind(), id, linked.binding(), self.definition());
     if (found == null)
       Incidents.raise(
           self,

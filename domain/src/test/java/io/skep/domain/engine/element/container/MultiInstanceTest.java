@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Each;
+import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
@@ -74,10 +75,12 @@ class MultiInstanceTest {
   }
 
   @Test
-  void shouldRunItemsThatWereAddedMeanwhile() {
+  void shouldRunItemsThatWereAddedMeanwhileIfItBeganUnderLogic3() {
     // given
+    partition.follow(3);
     deploy(Each.of("items").inSequence());
     long instance = partition.create("order", "{\"items\":[1]}");
+    partition.follow(Engine.LOGIC_VERSION);
 
     // when
     partition.setVariables(instance, "{\"items\":[1,2]}");
@@ -161,10 +164,12 @@ class MultiInstanceTest {
   }
 
   @Test
-  void shouldTellOfAListThatHasShrunk() {
+  void shouldTellOfAListThatHasShrunkIfItBeganUnderLogic3() {
     // given
+    partition.follow(3);
     deploy(Each.of("items").inSequence());
     long instance = partition.create("order", "{\"items\":[1,2]}");
+    partition.follow(Engine.LOGIC_VERSION);
 
     // when
     partition.work("work");
