@@ -15,6 +15,7 @@ import java.util.Set;
 import org.camunda.bpm.model.dmn.DmnModelInstance;
 import org.camunda.bpm.model.dmn.instance.Column;
 import org.camunda.bpm.model.dmn.instance.Decision;
+import org.camunda.bpm.model.dmn.instance.DecisionTable;
 import org.camunda.bpm.model.dmn.instance.Definitions;
 import org.camunda.bpm.model.dmn.instance.FormalParameter;
 import org.camunda.bpm.model.dmn.instance.InformationItem;
@@ -97,7 +98,11 @@ public final class DmnFile {
     refused.forEach(this::addWhereItStands);
     if (result.isRight()) return result.toOption().get();
     String failure = result.left().toOption().get().message();
-    problems.add(model.getDefinitions(), withoutClassNames(failure));
+    // The library says neither in which decision nor in which column.
+    boolean isExplained = false;
+    for (DecisionTable table : model.getModelElementsByType(DecisionTable.class))
+      isExplained |= TableColumns.check(table, problems);
+    if (!isExplained) problems.add(model.getDefinitions(), withoutClassNames(failure));
     return null;
   }
 

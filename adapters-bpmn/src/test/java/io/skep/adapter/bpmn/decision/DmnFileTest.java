@@ -170,6 +170,26 @@ class DmnFileTest {
     assertTrue(message.contains("Must have at most 100 decisions"), message);
   }
 
+  @Test
+  void shouldNameTheDecisionAndTheColumnThatLacksSomething() {
+    // given
+    String table =
+        """
+        <decisionTable>
+          <input><inputExpression><text>age</text></inputExpression></input>
+          <input><inputExpression><text></text></inputExpression></input>
+          <output name="rate"/><output/>
+        </decisionTable>
+        """;
+
+    // when
+    var message = refusal(file(decision("price", table)));
+
+    // then
+    assertTrue(message.contains("Input column 2 of 'price' must have an expression"), message);
+    assertTrue(message.contains("Output column 2 of 'price' must have a name"), message);
+  }
+
   private static String refusal(String file) {
     return assertThrows(UnreadableModelException.class, () -> DmnFile.read(file.getBytes(UTF_8)))
         .getMessage();
