@@ -16,7 +16,7 @@ import java.util.List;
 public final class StepFaults {
   private StepFaults() {}
 
-  /// @param step has been taken back
+  /// Stops the instance of a step that has been taken back.
   public static void stop(Command step, RuntimeException bug, Turn turn) {
     switch (step) {
       // Its partition waits for an answer, and can give the message to another instance.
