@@ -66,6 +66,7 @@ function stateReason({ elementId, details }, element, known, nowMs) {
     const due = new Date(details.dueDate).toISOString();
     return [{ kind: 'timer', text: at(elementId, element, known, `time ${when(due, nowMs)}, ${fromNow(due, nowMs)}`) }];
   }
+  if (details?.waitStateType === 'AD_HOC_ACTIVATION') return [{ kind: 'condition', text: 'Waits for somebody to activate one of its activities' }];
   if (details?.waitStateType === 'SIGNAL') return [{ kind: 'signal', text: at(elementId, element, known, `signal “${details.signalName ?? known.nodes.get(elementId)?.details.signal ?? ''}”`) }];
   if (details?.waitStateType === 'CONDITION') return [{ kind: 'condition', text: at(elementId, element, known, `condition ${details.expression ?? known.nodes.get(elementId)?.details.condition ?? ''}`) }];
   return [];

@@ -43,6 +43,7 @@ final class Waits {
       case "TIMER" -> "the time " + Output.time(details.path("dueDate").asLong());
       case "SIGNAL" -> "signal " + Output.text(details, "signalName");
       case "CONDITION" -> ("condition " + Output.text(details, "expression")).strip();
+      case "AD_HOC_ACTIVATION" -> "somebody to activate one of its activities";
       default -> "";
     };
   }

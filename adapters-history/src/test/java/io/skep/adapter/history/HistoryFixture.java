@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 final class HistoryFixture implements AutoCloseable {
   private static final int PARTITION = 1;
 
-  final EngineFixture engine = new EngineFixture();
+  EngineFixture engine = new EngineFixture();
   private HistorySettings settings;
   private LocalHistory history;
   private LocalRetention retention;
@@ -39,6 +39,12 @@ final class HistoryFixture implements AutoCloseable {
     history = new LocalHistory(settings);
     retention = new LocalRetention(settings, history);
     look = null;
+    engine.onStep(step -> tell(step, position()));
+  }
+
+  /// Takes the turns of another partition, in which nothing has happened yet.
+  void follow(EngineFixture other) {
+    engine = other;
     engine.onStep(step -> tell(step, position()));
   }
 

@@ -20,7 +20,7 @@ public final class ChunkedArray {
     this.length = length;
   }
 
-  /// @param array canonical JSON text of an array
+  /// Takes the canonical JSON text of an array apart.
   public static ChunkedArray of(byte[] array) {
     var chunks = new ArrayList<byte[]>();
     var reader = new JsonReader(array);

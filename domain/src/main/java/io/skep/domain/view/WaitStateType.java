@@ -7,7 +7,9 @@ public enum WaitStateType implements Choice {
   MESSAGE(2),
   TIMER(3),
   SIGNAL(4),
-  CONDITION(5);
+  CONDITION(5),
+  /// An ad-hoc sub-process in which nothing is active waits for somebody to activate something.
+  AD_HOC_ACTIVATION(6);
 
   private final int number;
 

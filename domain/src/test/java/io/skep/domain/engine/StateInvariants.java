@@ -56,6 +56,7 @@ public final class StateInvariants {
             && Arrays.stream(state.elements().sortedKeys())
                 .noneMatch(key -> state.elements().get(key).isStopped());
     new ElementInvariants(state.elements(), isAtRest).check();
+    if (lossless) Standstill.reasons(state);
     new StateInvariants(state).checkRows();
   }
 

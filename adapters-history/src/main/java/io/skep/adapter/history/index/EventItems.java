@@ -7,6 +7,7 @@ import io.skep.adapter.history.store.Places;
 import io.skep.adapter.history.store.Row;
 import io.skep.domain.engine.condition.ConditionEvent;
 import io.skep.domain.engine.element.Element;
+import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.ElementType;
 import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.element.event.ConditionDefinition;
@@ -92,6 +93,20 @@ final class EventItems {
       case ConditionEvent.ConditionTriggered _, ConditionEvent.ConditionDeleted _ ->
           end(subscription.key());
     }
+  }
+
+  /// An ad-hoc sub-process has a row while it is active. The view of wait states shows it while
+  /// nothing else is waited for in it.
+  void apply(ElementEvent.LifeEvent event) {
+    Place place = event.place();
+    if (place.element().type() != ElementType.AD_HOC_SUB_PROCESS) return;
+    WaitStateType type = WaitStateType.AD_HOC_ACTIVATION;
+    if (event instanceof ElementEvent.ElementActivated)
+      begin(place.key(), place, place.element().index(), type, details(type));
+    else if (event instanceof ElementEvent.ElementMigrated)
+      batch.change(ENTITY, place.key()).setPlace(places.of(place));
+    else if (event instanceof ElementEvent.ElementCompleting
+        || event instanceof ElementEvent.ElementTerminating) end(place.key());
   }
 
   /// A subscription was migrated with the element instance at a place.

@@ -126,6 +126,7 @@ public final class Indexer {
     switch (event) {
       case ElementEvent e -> {
         instances.apply(e, timeMs);
+        if (e instanceof ElementEvent.LifeEvent life) events.apply(life);
         if (e instanceof ElementEvent.ElementMigrated moved) migrated.apply(moved);
       }
       case VariableEvent e -> variables.apply(e);

@@ -42,7 +42,13 @@ final class WaitStates {
                 + BpmnElementType.EVENT_BASED_GATEWAY.number()
                 + "))"),
         "SELECT w.id, w.place, w.elementInstanceKey, w.processInstanceKey, w.waitStateType,"
-            + " w.details FROM event_subscription w");
+            + " w.details FROM event_subscription w WHERE w.waitStateType <> "
+            + WaitStateType.AD_HOC_ACTIVATION.number()
+            + " OR (NOT EXISTS(SELECT 1 FROM element_instance e"
+            + " WHERE e.processInstanceKey = w.processInstanceKey"
+            + " AND e.elementInstanceScopeKey = w.id AND e.endDate IS NULL)"
+            + " AND NOT EXISTS(SELECT 1 FROM job j WHERE j.processInstanceKey = w.processInstanceKey"
+            + " AND j.elementInstanceKey = w.id AND j.endTime IS NULL))");
   }
 
   private static String part(WaitStateType type, String details, String from) {
