@@ -9,6 +9,7 @@ import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.command.ClientStatusException;
 import io.camunda.zeebe.client.api.response.ActivatedJob;
 import io.grpc.Status;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -122,6 +123,35 @@ class FullDiskIT {
         assertFalse(acknowledged.isEmpty());
         Models.create(client, "large", LARGE);
       }
+    }
+  }
+
+  @Test
+  void shouldTellInHealthThatTheDiskOfRecordsAloneIsFull() throws Exception {
+    // given
+    Path lines = directory.resolve("records.jsonl");
+    try (var disk = SmallDisk.mount(directory.resolve("data/records"), 16);
+        var skep = SkepProcess.broker(directory).with("SKEP_BROKER_RECORDLOG_FILE", lines).start();
+        var client = skep.client()) {
+      Models.deploy(client, Models.oneTask("large", "large-work"));
+
+      // when
+      disk.fill(0);
+      long key = Models.create(client, "large", LARGE);
+
+      // then
+      await("a detail", () -> skep.page("/health").body().contains("records cannot be written"));
+      String metrics = skep.page("/metrics").body();
+      assertTrue(metrics.contains("\nskep_records_unwritable{partition=\"1\"} 1.0"), metrics);
+      assertTrue(metrics.contains("\nskep_records_replaced_total{partition=\"1\"} 0.0"), metrics);
+
+      // when
+      disk.clear();
+
+      // then
+      await("no detail", () -> !skep.page("/health").body().contains("records cannot be written"));
+      await("the records", () -> lines.toFile().length() > LARGE.length());
+      assertTrue(Files.readString(lines).contains("\"processInstanceKey\":" + key));
     }
   }
 
