@@ -140,6 +140,41 @@ tests:
             exp_annotations:
               summary: "Records of partition 1 were exported as ERROR records by a"
 
+  - name: a history that cannot be written, is then fetched, and has a gap in the end
+    interval: 1m
+    input_series:
+      - series: 'skep_history_failing{instance="a",partition="1"}'
+        values: "1x2 0x10"
+      - series: 'skep_history_incomplete{instance="a",partition="1"}'
+        values: "0x2 1x6 0x3"
+      - series: 'skep_history_gap_end_timestamp_seconds{instance="a",partition="1"}'
+        values: "0x9 600x1500"
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: SkepHistoryNotWritten
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a, partition: "1"}
+            exp_annotations:
+              summary: "a cannot write the history of partition 1: /health says why"
+      - eval_time: 9m
+        alertname: SkepHistoryIncomplete
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, partition: "1"}
+            exp_annotations:
+              summary: "a lacks a part of the history of partition 1: /health says what it waits for"
+      - eval_time: 9m
+        alertname: SkepHistoryGap
+        exp_alerts: []
+      - eval_time: 12m
+        alertname: SkepHistoryGap
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, partition: "1"}
+            exp_annotations:
+              summary: "The history of partition 1 on a has a gap that no replica can fill"
+      - eval_time: 1460m
+        alertname: SkepHistoryGap
+        exp_alerts: []
+
   - name: PostgreSQL is away
     interval: 1m
     input_series:

@@ -107,6 +107,27 @@ groups:
         annotations:
           summary: "The {{ $labels.for }} certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}"
 
+      - alert: SkepHistoryNotWritten
+        expr: skep_history_failing == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot write the history of partition {{ $labels.partition }}: /health says why"
+
+      - alert: SkepHistoryIncomplete
+        expr: skep_history_incomplete == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} lacks a part of the history of partition {{ $labels.partition }}: /health says what it waits for"
+
+      # For a day: nothing can mend a gap.
+      - alert: SkepHistoryGap
+        expr: skep_history_gap_end_timestamp_seconds > 0 unless skep_history_gap_end_timestamp_seconds == skep_history_gap_end_timestamp_seconds offset 1d
+        labels: {severity: warning}
+        annotations:
+          summary: "The history of partition {{ $labels.partition }} on {{ $labels.instance }} has a gap that no replica can fill"
+
       - alert: SkepHistoryNotMoved
         expr: skep_history_move_waiting_seconds > 600
         labels: {severity: warning}

@@ -28,6 +28,7 @@ class RouteRolesTest {
       ADMINISTER PUT /v2/clock
       ADMINISTER PUT /v2/global-task-listeners/{}
       IDENTIFIED GET /v2/authentication/me
+      IDENTIFIED GET /v2/history/status
       LOOK GET /v2/batch-operations/{}
       LOOK GET /v2/changes
       LOOK GET /v2/cluster-variables/global/{}

@@ -10,6 +10,7 @@ import io.skep.port.in.ClusterClock;
 import io.skep.port.in.ClusterPurge;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.GatewaySettings;
+import io.skep.port.in.HistoryStatuses;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.JobStreaming;
 import io.skep.port.in.ProcessTestSettings;
@@ -19,6 +20,9 @@ import io.skep.port.in.TopologyQuery;
 /// BrokerClient, Membership, Scheduler, Clock and GatewayMetrics.
 @Module(includes = {LeaderCallsModule.class, QueryModule.class})
 public interface GatewayUseCasesModule {
+
+  @Binds
+  HistoryStatuses historyStatuses(HistoryStatusesUseCase useCase);
 
   @Binds
   CommandGateway commandGateway(CommandGatewayUseCase useCase);

@@ -65,7 +65,6 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
   }
 
   private void topologyChanged() {
-    replicas.all().forEach(PartitionReplica::topologyChanged);
     if (follower != null) follower.wake();
   }
 

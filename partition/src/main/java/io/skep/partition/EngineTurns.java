@@ -16,6 +16,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 
 /// A partition's engine, which the thread that applies entries and the one that takes a checkpoint
 /// use in turns.
@@ -107,7 +108,9 @@ final class EngineTurns {
   }
 
   /// See [io.skep.port.out.Replica#checkpoint].
-  Checkpoint checkpoint() {
+  ///
+  /// @param secureHistory takes its position before anything is written, and may throw
+  Checkpoint checkpoint(LongConsumer secureHistory) {
     long startNanos = environment.clock().nanoTime();
     turn.lock();
     try {
@@ -117,7 +120,7 @@ final class EngineTurns {
           this,
           environment.clock(),
           residents.current(),
-          () -> persistRecords(position),
+          () -> persist(position, secureHistory),
           this::checkpointed);
     } finally {
       busy(Work.CHECKPOINT_BEGIN, startNanos);
@@ -126,9 +129,9 @@ final class EngineTurns {
   }
 
   /// What the log tells before the checkpoint is told by nobody any more.
-  private void persistRecords(long position) {
+  private void persist(long position, LongConsumer secureHistory) {
     environment.records().persist(partitionId, position);
-    if (environment.feed().isOpen()) environment.feed().secure(partitionId, position);
+    secureHistory.accept(position);
   }
 
   /// Does something for a checkpoint, of which there may be many in a row.

@@ -1,6 +1,5 @@
 package io.skep.partition;
 
-import io.skep.domain.cluster.layout.ChangeStep.Operation;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.PartitionLayout;
 import io.skep.port.out.Layouts;
@@ -17,6 +16,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /// The replicas of this broker: opens and closes them as the layout says. Read by any thread.
 final class HeldReplicas {
   private static final long LOOK_MS = 5;
+  private static final long RETRY_MS = 5_000;
 
   private final PartitionEnvironment environment;
   private final PartitionLogs logs;
@@ -25,6 +25,9 @@ final class HeldReplicas {
 
   /// Partitions whose logs were opened for one member.
   private final Set<Integer> alone = new HashSet<>();
+
+  /// The newest that the replicas follow.
+  private ClusterLayout followed;
 
   private boolean isClosed;
 
@@ -66,24 +69,25 @@ final class HeldReplicas {
     synchronized (this) {
       if (isClosed) return;
       layouts.keep(layout);
+      followed = layout;
       deleteDropped(layouts);
     }
-    for (PartitionLayout partition : layout.heldBy(self)) {
-      int id = partition.partitionId();
-      if (layout.isAt(Operation.PARTITION_JOIN, id) && !layouts.holds(id))
-        HistoryCopies.fetch(id, environment);
-      open(layout, partition);
-    }
+    for (PartitionLayout partition : layout.heldBy(self)) open(layout, partition);
   }
 
   private synchronized void open(ClusterLayout layout, PartitionLayout partition) {
     if (isClosed) return;
+    followed = layout;
     int id = partition.partitionId();
     boolean isAlone = layout.holders(id).size() == 1;
     // A log with one member is of another kind than one with several.
     if (isAlone != alone.contains(id)) close(id);
     if (!replicas.containsKey(id)) {
-      var replica = new PartitionReplica(PartitionOrigin.in(layout, id), environment);
+      var replica =
+          new PartitionReplica(
+              PartitionOrigin.in(layout, id),
+              environment,
+              logs.layouts().isEmpty() ? null : old -> reopenSoon(id, old));
       replica.follow(layout);
       replica.opened(logs.open(partition.replicas(), replica));
       replicas.put(id, replica);
@@ -91,6 +95,30 @@ final class HeldReplicas {
     }
     replicas.get(id).follow(layout);
     replicas.get(id).log().prefer(layout.candidates(id));
+  }
+
+  /// Has a partition run its log again from the last checkpoint.
+  private void reopenSoon(int partitionId, PartitionReplica old) {
+    Thread.ofPlatform()
+        .daemon()
+        .name("reopen-" + partitionId)
+        .start(() -> reopen(partitionId, old));
+  }
+
+  private synchronized void reopen(int partitionId, PartitionReplica old) {
+    PartitionReplica current = replicas.get(partitionId);
+    if (isClosed || (current != null && current != old)) return;
+    try {
+      close(partitionId);
+      for (PartitionLayout partition : followed.heldBy(self))
+        if (partition.partitionId() == partitionId) open(followed, partition);
+    } catch (RuntimeException e) {
+      environment
+          .log()
+          .error(
+              "Expected to open partition %d again. It is tried again".formatted(partitionId), e);
+      environment.scheduler().schedule(RETRY_MS, () -> reopenSoon(partitionId, old));
+    }
   }
 
   private void deleteDropped(Layouts layouts) throws IOException {

@@ -5,6 +5,7 @@ import io.skep.domain.engine.history.HistoryCommand;
 import io.skep.port.out.Clock;
 import io.skep.port.out.HistoryRetention;
 import io.skep.port.out.Reply;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /// Proposes what the history of a partition need not keep any more, while this broker leads it. The
@@ -25,6 +26,10 @@ final class HistoryExpiries {
   private final PartitionEnvironment environment;
   private final DueTrigger.Proposer proposer;
   private final LongSupplier position;
+
+  /// Whether the history follows the log. One that does not may still have what was deleted.
+  private final BooleanSupplier isReady;
+
   private final Clock clock;
 
   /// `null` while another broker leads.
@@ -37,7 +42,9 @@ final class HistoryExpiries {
       PartitionEnvironment environment,
       DueTrigger.Proposer proposer,
       LongSupplier position,
-      Clock clock) {
+      Clock clock,
+      BooleanSupplier isReady) {
+    this.isReady = isReady;
     this.partitionId = partitionId;
     this.environment = environment;
     this.proposer = proposer;
@@ -76,6 +83,10 @@ final class HistoryExpiries {
 
     private void look() {
       if (lead != this) return;
+      if (!isReady.getAsBoolean()) {
+        pause(LOOK_MS);
+        return;
+      }
       long now = position.getAsLong();
       idleLooks = now == seen ? idleLooks + 1 : 0;
       seen = now;

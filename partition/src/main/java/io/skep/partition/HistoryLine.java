@@ -2,99 +2,96 @@ package io.skep.partition;
 
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Outcome;
+import io.skep.port.out.HistoryException;
 import io.skep.port.out.HistoryFeed;
 import java.util.List;
 
-/// What happens on a partition on its way to the history, from the moment on that there is one. It
-/// then gets the [EarlyTurns]; if those were too many to keep, what is there by then is surveyed.
+/// Takes what happens on a partition to its history, and keeps the log from being cut while the
+/// history lacks what the log could tell again.
 final class HistoryLine {
-  /// Memory for early turns, which all partitions share.
-  private static final long EARLY_BYTES = 8 << 20;
+  /// So many bytes of log entries are kept for a history that does not follow the log.
+  static final long MOST_HELD_BYTES = 512L << 20;
 
   private final int partitionId;
-  private final HistoryFeed feed;
+  private final PartitionEnvironment environment;
   private final EngineTurns turns;
   private final Withheld withheld;
+  private final ReplicaHistory history;
+  private final boolean isKept;
 
-  /// Changes in turn only, and once. A new partition has nothing to be surveyed.
-  private volatile boolean isBegun;
+  /// Of the entry that is being applied, until a turn has taken them. Used in turn.
+  private int entryBytes;
 
-  private final long earlyBytes;
+  /// Of the entries since the history was last ready, or a checkpoint was let through without it.
+  private volatile long heldBytes;
 
-  /// `null` once the history has begun, there were too many, or if none will begin. Used in turn.
-  private EarlyTurns early;
-
-  HistoryLine(PartitionOrigin origin, HistoryFeed feed, EngineTurns turns, Withheld withheld) {
-    this.partitionId = origin.partitionId();
-    this.earlyBytes = EARLY_BYTES / Math.max(partitionId, origin.messagePartitions());
-    this.feed = feed;
+  HistoryLine(
+      int partitionId,
+      PartitionEnvironment environment,
+      EngineTurns turns,
+      Withheld withheld,
+      ReplicaHistory history) {
+    this.partitionId = partitionId;
+    this.environment = environment;
     this.turns = turns;
     this.withheld = withheld;
-    isBegun = feed.isOpen();
-    keepEarly(0, null);
-  }
-
-  private void keepEarly(long position, HistoryFeed.Survey start) {
-    early =
-        isBegun || !feed.mayOpen()
-            ? null
-            : new EarlyTurns(partitionId, feed, earlyBytes, position, start);
-  }
-
-  boolean isBegun() {
-    return isBegun;
+    this.history = history;
+    isKept = environment.feed().isOpen();
   }
 
   /// In turn, before the commands of a log entry are run.
   void entry(int bytes) {
-    if (early != null) early.countEntry(bytes);
+    if (!isKept) return;
+    entryBytes = bytes;
+    heldBytes = history.isReady() ? 0 : heldBytes + bytes;
   }
 
   /// In turn, after a command was run.
   void turn(Outcome outcome) {
-    if (early != null && !early.countTurn(outcome.events())) early = null;
-    if (!isBegun && early == null) return;
+    if (!isKept) return;
     // The list is the engine's and is used again.
     List<Event> events = List.copyOf(outcome.events());
-    long position = turns.engine().position();
-    long timeMs = turns.engine().nowMs();
-    EarlyTurns keeping = early;
-    if (keeping == null) withheld.add(() -> feed.accept(partitionId, position, timeMs, events));
-    else withheld.add(() -> keeping.accept(position, timeMs, events));
-  }
-
-  /// The partition goes on from a checkpoint.
-  void restored() {
-    // Somebody may ask for the history meanwhile.
-    turns.inTurn(
+    var turn =
+        new HistoryBacklog.Turn(
+            turns.engine().position(), turns.engine().nowMs(), events, entryBytes);
+    if (!events.isEmpty()) entryBytes = 0;
+    withheld.add(
         () -> {
-          if (feed.isOpen()) isBegun = true;
-          keepEarly(turns.engine().position(), turns.survey());
+          if (history.accept(turn)) environment.feed().awaitRoom(partitionId);
         });
-    // Not in turn: this may wait for an older survey, which needs turns.
-    if (isBegun) survey();
   }
 
-  /// Somebody asks for the history. On any thread.
+  /// Whether no checkpoint should begin. A full heap needs checkpoints, which evict instances.
+  boolean holdsLog() {
+    return isKept
+        && !history.isReady()
+        && heldBytes < MOST_HELD_BYTES
+        && environment.heap().instances().isEnough();
+  }
+
+  /// Brings the history onto the disk before a checkpoint is stored. Waits for that.
   ///
-  /// @return whether it begins with that
-  boolean want() {
-    if (isBegun) return false;
-    feed.want();
-    if (!feed.isOpen()) return false;
-    boolean[] begins = {false};
-    turns.inTurn(
-        () -> {
-          begins[0] = !isBegun;
-          if (early != null) early.handOver();
-          else if (begins[0]) survey();
-          early = null;
-          isBegun = true;
-        });
-    return begins[0];
+  /// @throws HistoryException if the checkpoint must not be stored
+  void secure(long position) {
+    if (!isKept) return;
+    boolean isSecured = history.isReady() && environment.feed().secure(partitionId, position);
+    if (isSecured) {
+      history.checkpointed(position, true);
+      return;
+    }
+    // The store may not have told of its failure yet.
+    if (history.isReady() || holdsLog())
+      throw HistoryException.unavailable(
+          "Expected the history of partition %d to be on the disk up to position %d, but it is not"
+              .formatted(partitionId, position),
+          null);
+    heldBytes = 0;
+    history.checkpointed(position, false);
   }
 
-  private void survey() {
-    feed.startAfter(partitionId, turns.engine().position(), turns.survey());
+  /// The history as it is behind the last turn that was committed. To be called in the order of
+  /// what is [Withheld].
+  HistoryFeed.Copy copy() {
+    return history.copy();
   }
 }

@@ -3,6 +3,7 @@ package io.skep.partition;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.store.CorruptStateException;
+import io.skep.domain.search.HistoryState;
 import io.skep.domain.search.Query;
 import io.skep.domain.search.QueryForm;
 import io.skep.domain.search.QueryMessage;
@@ -26,28 +27,26 @@ final class HistoryQueries {
   private final int partitionId;
   private final PartitionEnvironment environment;
   private final Sequencer sequencer;
-  private final Runnable want;
+  private final ReplicaHistory own;
   private final LongSupplier position;
   private final RunningQueries running;
 
-  /// @param want has the history begin if there is none yet
   /// @param position of the last record that was applied
   HistoryQueries(
       int partitionId,
       PartitionEnvironment environment,
       Sequencer sequencer,
-      Runnable want,
+      ReplicaHistory own,
       LongSupplier position) {
     this.partitionId = partitionId;
     this.environment = environment;
     this.sequencer = sequencer;
-    this.want = want;
+    this.own = own;
     this.position = position;
     running = new RunningQueries(environment.scheduler(), environment.clock());
   }
 
   void answer(QueryHistory command, Reply.Listener listener) {
-    if (environment.history().isPresent()) want.run();
     if (!sequencer.isLeading()) {
       listener.onReply(sequencer.notLeader());
       return;
@@ -57,6 +56,10 @@ final class HistoryQueries {
           rejected(
               Rejection.Reason.INVALID_STATE,
               "Expected the broker to keep a history that can be searched, but it keeps none"));
+      return;
+    }
+    if (!own.isReady() && own.state() != HistoryState.DISABLED) {
+      listener.onReply(unavailable(HistoryNotices.unavailable(own.status())));
       return;
     }
     QueryMessage message;
@@ -116,6 +119,11 @@ final class HistoryQueries {
         "Expected to read the history of partition %d, but: %s"
             .formatted(partitionId, cause.getMessage()),
         -1);
+  }
+
+  /// By this reason a gateway of any version asks again until its client's time is over.
+  private static Reply unavailable(String message) {
+    return new Reply.Refused(Reply.Reason.UNREACHABLE, message, -1);
   }
 
   private static Reply rejected(Rejection.Reason reason, String message) {

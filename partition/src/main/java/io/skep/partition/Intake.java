@@ -18,6 +18,7 @@ import io.skep.domain.search.ReadingCommand.AwaitChanges;
 import io.skep.domain.search.ReadingCommand.CopyHistory;
 import io.skep.domain.search.ReadingCommand.ManageBackups;
 import io.skep.domain.search.ReadingCommand.QueryHistory;
+import io.skep.domain.search.ReadingCommand.ReadHistoryStatus;
 import io.skep.domain.search.ReadingCommand.ReadLayout;
 import io.skep.domain.search.ReadingCommand.ReadRecords;
 import io.skep.port.in.PartitionCommands;
@@ -38,7 +39,7 @@ final class Intake {
   private final MailSender mailSender;
   private final HistoryQueries queries;
   private final ChangeNews changes;
-  private final HistoryCopies copies;
+  private final HistoryOffers offers;
   private volatile boolean isClosing;
 
   Intake(
@@ -51,7 +52,7 @@ final class Intake {
       MailSender mailSender,
       HistoryQueries queries,
       ChangeNews changes,
-      HistoryCopies copies) {
+      HistoryOffers offers) {
     this.partitionId = partitionId;
     this.environment = environment;
     this.sequencer = sequencer;
@@ -61,7 +62,7 @@ final class Intake {
     this.mailSender = mailSender;
     this.queries = queries;
     this.changes = changes;
-    this.copies = copies;
+    this.offers = offers;
   }
 
   /// @param isClosing whether the partition is about to be deleted, and takes no new work
@@ -115,7 +116,8 @@ final class Intake {
     switch (command) {
       case ManageBackups wanted ->
           new BackupCalls(environment.backupCalls()).answer(wanted, listener);
-      case CopyHistory wanted -> copies.give(wanted, listener);
+      case CopyHistory wanted -> offers.give(wanted, listener);
+      case ReadHistoryStatus wanted -> offers.tell(wanted, listener);
       // A broker that leads the first partition has answered by itself.
       case ReadLayout _ -> listener.onReply(sequencer.notLeader());
       case QueryHistory query -> queries.answer(query, listener);

@@ -4,6 +4,7 @@ import io.skep.domain.cluster.layout.ChangeStep;
 import io.skep.domain.cluster.layout.ChangeStep.Operation;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.LayoutProgress;
+import io.skep.domain.search.HistoryState;
 import io.skep.port.out.Layouts;
 import java.io.IOException;
 
@@ -79,7 +80,8 @@ final class LayoutFollower {
       if (ready != layout.version()) {
         replicas.follow(layout, layouts);
         if (!canDoWithoutLeaver(layout)) {
-          report(ready, "the state and records of partition " + layout.step().partitionId());
+          report(
+              ready, "the state, records and history of partition " + layout.step().partitionId());
           return LOOK_MS;
         }
         ready = layout.version();
@@ -100,13 +102,21 @@ final class LayoutFollower {
     return RETRY_MS;
   }
 
-  /// A replica that leaves may be the last with records that exporters have not had.
+  /// A replica that leaves may be the last with the history, or with records that exporters have
+  /// not had.
   private boolean canDoWithoutLeaver(ClusterLayout layout) {
     ChangeStep step = layout.step();
     if (step == null || step.operation() != Operation.PARTITION_LEAVE) return true;
     PartitionReplica replica = replicas.get(step.partitionId());
     if (replica == null || step.brokerId() == environment.settings().nodeId()) return true;
-    return replica.log().progress().appliedIndex() >= 0
+    if (replica.log().progress().appliedIndex() < 0) return false;
+    HistoryState history = replica.history().state();
+    boolean needsNoHistory =
+        history == HistoryState.READY
+            || history == HistoryState.DISABLED
+            // To remove a broker that is gone is how an operator ends the wait for its history.
+            || environment.membership().topology().broker(step.brokerId()) == null;
+    return needsNoHistory
         && environment.records().isWhole(step.partitionId(), replica.turns().restoredPosition());
   }
 

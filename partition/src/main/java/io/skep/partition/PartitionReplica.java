@@ -1,8 +1,10 @@
 package io.skep.partition;
 
+import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.engine.Answer.HistoryStatus;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Outcome;
@@ -25,6 +27,9 @@ import java.util.function.Consumer;
 /// This broker's replica of one partition: runs what the log holds, and if it leads, answers and
 /// does what the turns ask of the outside.
 final class PartitionReplica implements Replica {
+  /// The logic version of the first brokers that heed [#isFitToLead].
+  private static final int FIRST_WITH_FITNESS = 4;
+
   private final int partitionId;
   private final long restoredId;
   private final PartitionEnvironment environment;
@@ -42,9 +47,9 @@ final class PartitionReplica implements Replica {
   private final DeferredRequests deferred;
   private final EngineTurns turns;
   private final HistoryLine history;
-  private final HistoryPeers historyPeers;
+  private final ReplicaHistory replicaHistory;
+  private final HistoryOffers offers;
   private final ChangeNews changes;
-  private final HistoryCopies copies;
   private final ScaleNews scale;
   private final Intake intake;
   private final CommonLogic logic;
@@ -59,7 +64,15 @@ final class PartitionReplica implements Replica {
   private volatile long position;
   private volatile long term;
 
+  /// For a log that cannot be run again.
   PartitionReplica(PartitionOrigin origin, PartitionEnvironment environment) {
+    this(origin, environment, null);
+  }
+
+  /// @param reopen has another replica take this one's place soon, which goes on from the last
+  ///   checkpoint; `null` if the log cannot be run again
+  PartitionReplica(
+      PartitionOrigin origin, PartitionEnvironment environment, Consumer<PartitionReplica> reopen) {
     this.partitionId = origin.partitionId();
     this.restoredId = origin.restoredId();
     this.environment = environment;
@@ -88,16 +101,26 @@ final class PartitionReplica implements Replica {
     this.dueTrigger = new DueTrigger(clock, environment.scheduler(), ownCommands::propose);
     this.mailSender = new MailSender(partitionId, environment, ownCommands::propose);
     this.backups = new BackupTaker(origin, environment);
-    this.expiries =
-        new HistoryExpiries(partitionId, environment, ownCommands::propose, () -> position, clock);
     this.observer = new EngineObserver(partitionId, environment.metrics());
     this.deferred = new DeferredRequests(partitionId, environment.clock());
     this.turns = new EngineTurns(origin, environment);
-    this.history = new HistoryLine(origin, environment.feed(), turns, withheld);
-    this.historyPeers =
-        new HistoryPeers(
-            partitionId, environment, () -> sequencer.isLeading() && history.isBegun());
-    this.copies = new HistoryCopies(environment, sequencer, history, () -> position);
+    this.replicaHistory =
+        new ReplicaHistory(
+            origin,
+            environment,
+            turns,
+            this::publishAgain,
+            reopen == null ? null : () -> reopen.accept(this));
+    this.history = new HistoryLine(partitionId, environment, turns, withheld, replicaHistory);
+    this.expiries =
+        new HistoryExpiries(
+            partitionId,
+            environment,
+            ownCommands::propose,
+            () -> position,
+            clock,
+            () -> replicaHistory.isReady() || !environment.feed().isOpen());
+    this.offers = new HistoryOffers(environment, sequencer, replicaHistory);
     this.scale = new ScaleNews(environment.membership(), mailSender);
     this.changes = new ChangeNews(partitionId, environment, turns, withheld);
     this.intake =
@@ -109,10 +132,9 @@ final class PartitionReplica implements Replica {
             jobStreams,
             deferred,
             mailSender,
-            new HistoryQueries(
-                partitionId, environment, sequencer, this::wantHistory, () -> position),
+            new HistoryQueries(partitionId, environment, sequencer, replicaHistory, () -> position),
             changes,
-            copies);
+            offers);
     this.answers =
         new Answers(
             partitionId,
@@ -128,6 +150,7 @@ final class PartitionReplica implements Replica {
   synchronized void opened(PartitionLog log) {
     this.log = log;
     sequencer.use(log);
+    replicaHistory.open();
     if (termBeforeOpen > 0) lead(termBeforeOpen);
     else become(PartitionRole.FOLLOWER, log.progress().term());
   }
@@ -135,10 +158,7 @@ final class PartitionReplica implements Replica {
   /// To be called before this broker reports that it has a layout.
   void follow(ClusterLayout layout) {
     intake.closing(layout.isClosing(partitionId));
-  }
-
-  void topologyChanged() {
-    historyPeers.ask();
+    replicaHistory.follow(List.copyOf(layout.holders(partitionId)));
   }
 
   boolean isLeading() {
@@ -149,8 +169,8 @@ final class PartitionReplica implements Replica {
     return turns;
   }
 
-  private void wantHistory() {
-    if (history.want()) historyPeers.ask();
+  ReplicaHistory history() {
+    return replicaHistory;
   }
 
   void submit(Command command, byte[] encoded, JobsAvailable session, Reply.Listener listener) {
@@ -389,10 +409,24 @@ final class PartitionReplica implements Replica {
 
   /// What the broker itself has to do waits while there is no room.
   void roomChanged() {
-    synchronized (this) {
-      if (role != PartitionRole.INACTIVE) become(role, term);
-    }
+    publishAgain();
     sequencer.roomChanged();
+  }
+
+  private synchronized void publishAgain() {
+    if (role != PartitionRole.INACTIVE) become(role, term);
+  }
+
+  @Override
+  public boolean isFitToLead(int nodeId) {
+    // Brokers of former versions would hand the lead back again and again.
+    if (nodeId == environment.settings().nodeId())
+      return !replicaHistory.state().isUnavailable()
+          || environment.membership().commonLogicVersion(1) < FIRST_WITH_FITNESS;
+    Broker broker = environment.membership().topology().broker(nodeId);
+    return broker == null
+        || broker.partitions().stream()
+            .noneMatch(each -> each.partitionId() == partitionId && !each.healthy());
   }
 
   private boolean isWell() {
@@ -402,7 +436,11 @@ final class PartitionReplica implements Replica {
   private synchronized void become(PartitionRole role, long term) {
     this.role = role;
     this.term = term;
-    environment.membership().publish(new PartitionState(partitionId, role, term, isWell()));
+    // A leader without its history still runs commands, which is what clients look for.
+    boolean isFit = role == PartitionRole.LEADER || !replicaHistory.state().isUnavailable();
+    environment
+        .membership()
+        .publish(new PartitionState(partitionId, role, term, isWell() && isFit));
     environment
         .metrics()
         .role(
@@ -417,7 +455,7 @@ final class PartitionReplica implements Replica {
   @Override
   public Checkpoint checkpoint() {
     outcomeGuard.checkpoint();
-    return turns.checkpoint();
+    return turns.checkpoint(history::secure);
   }
 
   @Override
@@ -427,7 +465,7 @@ final class PartitionReplica implements Replica {
 
   @Override
   public boolean postponesCheckpoint() {
-    return copies.postponeCheckpoint();
+    return history.holdsLog();
   }
 
   @Override
@@ -436,7 +474,7 @@ final class PartitionReplica implements Replica {
     outcomes = new OutcomeChecks();
     position = turns.engine().position();
     environment.records().restored(partitionId, position);
-    history.restored();
+    replicaHistory.restored();
   }
 
   /// `null` until it is open.
@@ -460,6 +498,7 @@ final class PartitionReplica implements Replica {
     become(PartitionRole.INACTIVE, term);
     PartitionLog open = log;
     if (open != null) open.close();
+    replicaHistory.close();
     // Unless the disk did not answer in time.
     withheld.withdraw();
   }
@@ -473,6 +512,7 @@ final class PartitionReplica implements Replica {
     if (open == null)
       return new PartitionReport(partitionId, role.name(), 0, position, -1, -1, -1, false);
     PartitionLog.Progress progress = open.progress();
+    HistoryStatus status = offers.report();
     return new PartitionReport(
         partitionId,
         role.name(),
@@ -481,8 +521,9 @@ final class PartitionReplica implements Replica {
         progress.committedIndex(),
         progress.appliedIndex(),
         progress.snapshotIndex(),
-        progress.healthy() && isWell(),
-        isWell() && isLed(open));
+        progress.healthy() && isWell() && !status.state().isUnavailable(),
+        isWell() && isLed(open),
+        status);
   }
 
   /// Whether there is a leader that takes commands. This member is elected before it has run its

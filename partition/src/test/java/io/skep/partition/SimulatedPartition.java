@@ -66,7 +66,6 @@ final class SimulatedPartition {
     var scheduler = new MortalScheduler(world.time);
     var replica =
         new PartitionReplica(world.origin(partitionId), world.environment(nodeId, scheduler));
-    world.membership.onChange(_ -> replica.topologyChanged());
     var store = snapshot == null ? new CheckpointStore() : CheckpointStore.of(snapshot);
     if (snapshot != null) restore(replica, store);
     SimulatedLog.Member member = log.join(nodeId, replica, appliedIndex);

@@ -12,28 +12,16 @@ import java.time.Duration;
 /// @param keepFor how long after their end process instances are kept
 /// @param keepInstances how many that have ended are kept of each partition
 /// @param postgres takes what is not kept here any more; `null` if it is deleted
-/// @param fromStart whether it is kept before anybody has asked for it
 public record HistorySettings(
     boolean enabled,
     Path directory,
     Duration keepFor,
     long keepInstances,
-    PostgresSettings postgres,
-    boolean fromStart) {
+    PostgresSettings postgres) {
   /// The key that users know the first setting by.
   public static final String ENABLED_KEY = "skep.broker.history.enabled";
 
-  /// For a history that begins when somebody asks for it.
-  public HistorySettings(
-      boolean enabled,
-      Path directory,
-      Duration keepFor,
-      long keepInstances,
-      PostgresSettings postgres) {
-    this(enabled, directory, keepFor, keepInstances, postgres, false);
-  }
-
-  /// Likewise, without PostgreSQL.
+  /// Without PostgreSQL.
   public HistorySettings(boolean enabled, Path directory, Duration keepFor, long keepInstances) {
     this(enabled, directory, keepFor, keepInstances, null);
   }

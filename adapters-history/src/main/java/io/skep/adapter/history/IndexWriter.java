@@ -4,6 +4,8 @@ import io.skep.adapter.history.TurnQueue.Turn;
 import io.skep.adapter.history.index.Indexer;
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.BatchWriter;
+import io.skep.adapter.history.store.Coverage;
+import io.skep.adapter.history.store.Damage;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.DrainingDefinitions;
 import io.skep.adapter.history.store.FileSpace;
@@ -15,6 +17,7 @@ import io.skep.adapter.history.store.Schema;
 import io.skep.adapter.history.store.StoredValues;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Event;
+import io.skep.domain.search.HistoryGap;
 import io.skep.port.out.HistoryFeed.Survey;
 import java.io.IOException;
 import java.sql.Connection;
@@ -22,6 +25,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 
 /// Gathers what turns have done, and writes it in one transaction together with the position that
 /// it goes up to. For one thread.
@@ -48,8 +52,10 @@ final class IndexWriter implements AutoCloseable {
   private long seen;
   private long lastMs;
 
-  /// The last that came, for the case that the files turn out to be of another log.
-  private Survey lastSurvey;
+  /// Whether the turns are the first of their log.
+  private boolean isFromStart = true;
+
+  private List<HistoryGap> gaps;
 
   /// Where what is missing comes from, `null` if nothing is.
   private Survey survey;
@@ -59,8 +65,14 @@ final class IndexWriter implements AutoCloseable {
 
   IndexWriter(int partitionId, Database database, HistorySettings settings)
       throws SQLException, IOException {
+    this(partitionId, database, database.openForWriting(), settings);
+  }
+
+  /// @param connection to the database; is closed with the writer
+  IndexWriter(int partitionId, Database database, Connection connection, HistorySettings settings)
+      throws SQLException {
     this.partitionId = partitionId;
-    connection = database.openForWriting();
+    this.connection = connection;
     Schema.prepare(connection);
     places = new Places(connection);
     indexer = new Indexer(batch, places, new StoredValues(connection));
@@ -74,6 +86,7 @@ final class IndexWriter implements AutoCloseable {
     written = progress(1);
     writtenMs = progress(2);
     gathered = written;
+    gaps = Coverage.gaps(connection);
   }
 
   private long progress(int id) throws SQLException {
@@ -104,6 +117,16 @@ final class IndexWriter implements AutoCloseable {
     return survey != null;
   }
 
+  /// As they are written, oldest first.
+  List<HistoryGap> gaps() {
+    return gaps;
+  }
+
+  /// The turns behind this position come next.
+  void resume(long position) {
+    isFromStart = position == 0;
+  }
+
   /// Takes a turn, if it is not known already.
   void take(Turn turn) throws SQLException {
     if (turn.survey() != null) {
@@ -119,19 +142,35 @@ final class IndexWriter implements AutoCloseable {
     long number = Routing.key(partitionId, seen - turn.events().size());
     for (Event event : turn.events()) indexer.apply(event, turn.timeMs(), ++number);
     gathered = seen;
-    lastMs = turn.timeMs();
+    // Tests set the clock back.
+    lastMs = Math.max(lastMs, turn.timeMs());
   }
 
   private void startAfter(long position, Survey now) throws SQLException {
     seen = position;
-    lastSurvey = now;
+    isFromStart = false;
     if (gathered >= position) return;
-    Running.remove(connection);
-    batch.clear();
+    write(false);
+    HistoryGap gap = gapUpTo(position, now.timeMs());
+    inTransaction(
+        () -> {
+          Running.remove(connection);
+          Coverage.add(connection, gap);
+          setProgress(1, 0);
+        });
+    gaps = Coverage.gaps(connection);
     gathered = position;
     // Turns before it may come again.
     lastMs = Math.max(lastMs, now.timeMs());
     survey(now);
+  }
+
+  private HistoryGap gapUpTo(long position, long timeMs) {
+    // A survey that did not end has left its gap, and no position.
+    if (written == 0 && !gaps.isEmpty())
+      return new HistoryGap(gaps.getLast().after(), position, gaps.getLast().fromMs(), timeMs);
+    return new HistoryGap(
+        written, position, written == 0 ? 0 : Math.min(writtenMs, timeMs), timeMs);
   }
 
   private void survey(Survey next) {
@@ -149,10 +188,10 @@ final class IndexWriter implements AutoCloseable {
   }
 
   /// The files belong to a log that is no longer there.
-  private void forget() {
+  private void forget() throws SQLException {
+    if (!isFromStart) throw Damage.of("it is the history of another log");
     batch.purge();
     places.purge();
-    survey(lastSurvey);
     gathered = 0;
     written = 0;
   }
@@ -183,10 +222,14 @@ final class IndexWriter implements AutoCloseable {
           // If it ends before nothing is missing, it starts anew.
           setProgress(1, isIncomplete() ? 0 : gathered);
           setProgress(2, Math.max(writtenMs, lastMs));
+          if (batch.isPurged()) Coverage.clear(connection);
+          // A transaction that changes no page syncs nothing.
+          if (durably) execute("UPDATE progress SET position = position + 1 WHERE id = 3");
         });
     if (durably) execute("PRAGMA synchronous = NORMAL");
     places.written();
     if (batch.isDropping()) space.dropped();
+    if (batch.isPurged()) gaps = List.of();
     batch.clear();
     written = gathered;
     writtenMs = Math.max(writtenMs, lastMs);
@@ -218,11 +261,16 @@ final class IndexWriter implements AutoCloseable {
       work.run();
       connection.commit();
     } catch (SQLException | RuntimeException e) {
-      connection.rollback();
+      try {
+        connection.rollback();
+        connection.setAutoCommit(true);
+      } catch (SQLException alreadyOver) {
+        // On a full disk SQLite has ended the transaction by itself.
+        e.addSuppressed(alreadyOver);
+      }
       throw e;
-    } finally {
-      connection.setAutoCommit(true);
     }
+    connection.setAutoCommit(true);
   }
 
   private void execute(String sql) throws SQLException {

@@ -3,8 +3,8 @@ package io.skep.adapter.history;
 import io.skep.adapter.history.postgres.PostgresHistory;
 import io.skep.adapter.history.search.SearchThreads;
 import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.DatabaseCopy;
 import io.skep.domain.engine.Event;
+import io.skep.domain.search.HistoryGap;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.ReadingCommand.CopyHistory;
 import io.skep.domain.search.Search;
@@ -25,6 +25,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,13 +40,11 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   private static final Logger LOG = LoggerFactory.getLogger(LocalHistory.class);
 
   private final HistorySettings settings;
-  private final Map<Integer, PartitionIndex> partitions = new ConcurrentHashMap<>();
+  private final Map<Integer, PartitionFiles> partitions = new ConcurrentHashMap<>();
   private final SearchThreads threads = new SearchThreads();
 
   /// Takes what is not kept in the files any more; `null` if it is deleted.
   private final PostgresHistory postgres;
-
-  private volatile boolean isWanted;
 
   /// Where files are that end with the process, `null` as long as there are none.
   private Path temporary;
@@ -53,20 +53,40 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   LocalHistory(HistorySettings settings) {
     this.settings = settings;
     postgres = settings.postgres() == null ? null : new PostgresHistory(settings.postgres());
-    // Tests of processes end within milliseconds and search afterwards.
-    isWanted =
-        settings.fromStart() || settings.directory() == null || Files.exists(settings.directory());
   }
 
-  private PartitionIndex of(int partitionId) {
-    PartitionIndex known = partitions.get(partitionId);
-    return known != null ? known : partitions.computeIfAbsent(partitionId, this::newIndex);
+  private PartitionFiles of(int partitionId) {
+    PartitionFiles known = partitions.get(partitionId);
+    return known != null ? known : partitions.computeIfAbsent(partitionId, this::newFiles);
   }
 
-  private PartitionIndex newIndex(int partitionId) {
-    var index = new PartitionIndex(partitionId, database(partitionId), settings, threads);
-    if (postgres != null && settings.enabled()) postgres.open(partitionId, index::readEach);
-    return index;
+  private PartitionFiles newFiles(int partitionId) {
+    Database database = database(partitionId);
+    return new PartitionFiles(
+        partitionId,
+        database,
+        failed -> {
+          var index = new PartitionIndex(partitionId, database, settings, failed);
+          if (postgres != null) postgres.open(partitionId, index::readEach);
+          return index;
+        });
+  }
+
+  /// `null` while the partition's files are not written to.
+  private PartitionIndex index(int partitionId) {
+    PartitionFiles files = partitions.get(partitionId);
+    return files == null ? null : files.index();
+  }
+
+  private <T> CompletionStage<T> withIndex(
+      int partitionId, Function<PartitionIndex, CompletionStage<T>> use) {
+    PartitionIndex index = index(partitionId);
+    return index != null ? use.apply(index) : CompletableFuture.failedStage(closed(partitionId));
+  }
+
+  private static HistoryException closed(int partitionId) {
+    return HistoryException.unavailable(
+        "Expected the history of partition %d, but it is not open".formatted(partitionId), null);
   }
 
   /// `null` if what is not kept in the files is deleted.
@@ -91,36 +111,69 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
     }
   }
 
-  /// What nobody looks at would cost more than all the rest, so it begins with the first search;
-  /// after that there are files, and it goes on with each start.
   @Override
   public boolean isOpen() {
-    return settings.enabled() && isWanted;
-  }
-
-  @Override
-  public boolean mayOpen() {
     return settings.enabled();
   }
 
   @Override
-  public void want() {
-    isWanted = true;
+  public long keepMs() {
+    return settings.keepAnywhereMs();
   }
 
   @Override
-  public void accept(int partitionId, long position, long timeMs, List<Event> events) {
-    of(partitionId).accept(position, timeMs, events);
+  public CompletionStage<Stored> inspect(int partitionId) {
+    if (postgres != null) postgres.close(partitionId);
+    try {
+      return of(partitionId).inspect();
+    } catch (UncheckedIOException e) {
+      return CompletableFuture.failedStage(HistoryException.unavailable(e.getMessage(), e));
+    }
   }
 
   @Override
-  public void secure(int partitionId, long position) {
-    of(partitionId).secure(position);
+  public void resume(int partitionId, long position, Consumer<HistoryException> failed) {
+    of(partitionId).resume(position, failed);
   }
 
   @Override
   public void startAfter(int partitionId, long position, Survey now) {
-    of(partitionId).startAfter(position, now);
+    index(partitionId).startAfter(position, now);
+  }
+
+  @Override
+  public void accept(int partitionId, long position, long timeMs, List<Event> events) {
+    PartitionIndex index = index(partitionId);
+    if (index != null) index.accept(position, timeMs, events);
+  }
+
+  @Override
+  public void awaitRoom(int partitionId) {
+    PartitionFiles files = partitions.get(partitionId);
+    if (files != null) files.awaitRoom();
+  }
+
+  @Override
+  public long writtenPosition(int partitionId) {
+    PartitionIndex index = index(partitionId);
+    return index == null ? 0 : index.indexedPosition();
+  }
+
+  @Override
+  public List<HistoryGap> gaps(int partitionId) {
+    PartitionIndex index = index(partitionId);
+    return index == null ? List.of() : index.gaps();
+  }
+
+  @Override
+  public CompletionStage<Void> whenSecured(int partitionId, long position) {
+    return withIndex(partitionId, index -> index.whenSecured(position));
+  }
+
+  @Override
+  public boolean secure(int partitionId, long position) {
+    PartitionIndex index = index(partitionId);
+    return index != null && index.secure(position);
   }
 
   @Override
@@ -129,36 +182,45 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   }
 
   @Override
-  public void receive(int partitionId, Pieces copy) throws IOException {
-    close(partitionId);
-    if (settings.enabled() && new DatabaseCopy(database(partitionId)).receive(copy)) want();
+  public CompletionStage<Void> receive(int partitionId, long offset, byte[] piece) {
+    return of(partitionId).receive(offset, piece);
+  }
+
+  @Override
+  public Copy copy(int partitionId) {
+    PartitionIndex index = index(partitionId);
+    if (index != null) return index.copy();
+    return _ -> {
+      throw new IOException(closed(partitionId).getMessage());
+    };
   }
 
   @Override
   public void close(int partitionId) {
-    PartitionIndex index = partitions.remove(partitionId);
-    if (index != null) index.close();
+    PartitionFiles files = partitions.get(partitionId);
+    if (files != null) files.close();
     if (postgres != null) postgres.close(partitionId);
   }
 
   @Override
   public void delete(int partitionId) throws IOException {
     close(partitionId);
-    Database database = database(partitionId);
-    new DatabaseCopy(database).delete();
-    database.delete();
+    of(partitionId).delete();
+    partitions.remove(partitionId);
   }
 
   @Override
   public long indexedPosition(int partitionId) {
-    return of(partitionId).indexedPosition();
+    return writtenPosition(partitionId);
   }
 
   @Override
   public CompletionStage<Hits> search(
       int partitionId, long position, Search search, Cancellation cancellation) {
     return settings.enabled()
-        ? combined(partitionId, position, cancellation).search(search)
+        ? withIndex(
+            partitionId,
+            index -> combined(partitionId, index, position, cancellation).search(search))
         : notKept();
   }
 
@@ -166,13 +228,14 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   public CompletionStage<List<Tally.Group>> count(
       int partitionId, long position, Tally tally, Cancellation cancellation) {
     return settings.enabled()
-        ? combined(partitionId, position, cancellation).count(tally)
+        ? withIndex(
+            partitionId, index -> combined(partitionId, index, position, cancellation).count(tally))
         : notKept();
   }
 
-  private CombinedHistory combined(int partitionId, long position, Cancellation cancellation) {
-    return new CombinedHistory(
-        partitionId, of(partitionId), position, threads, postgres, cancellation);
+  private CombinedHistory combined(
+      int partitionId, PartitionIndex index, long position, Cancellation cancellation) {
+    return new CombinedHistory(partitionId, index, position, threads, postgres, cancellation);
   }
 
   @Override
@@ -189,7 +252,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
 
   /// Writes what has come, and closes the files.
   public void stop() {
-    partitions.values().forEach(PartitionIndex::close);
+    partitions.values().forEach(PartitionFiles::close);
     threads.close();
     if (postgres != null) postgres.close();
     if (temporary != null) delete(temporary);

@@ -1,18 +1,17 @@
 package io.skep.adapter.history;
 
 import io.skep.adapter.history.TurnQueue.Turn;
-import io.skep.adapter.history.search.SearchThreads;
 import io.skep.adapter.history.search.Searcher;
+import io.skep.adapter.history.store.Damage;
 import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.DatabaseCopy;
 import io.skep.domain.engine.Event;
 import io.skep.domain.search.Entity;
-import io.skep.domain.search.ReadingCommand.CopyHistory;
+import io.skep.domain.search.HistoryGap;
 import io.skep.port.out.Cancellation;
 import io.skep.port.out.HistoryException;
 import io.skep.port.out.HistoryFeed.Survey;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,14 +23,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Consumer;
 
 /// The index of one partition: a thread that writes what turns have done, and searches that wait
-/// until it has.
-final class PartitionIndex implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(PartitionIndex.class);
-
+/// until it has. One that has failed or was stopped stays so: see [PartitionFiles].
+final class PartitionIndex {
   /// How long what has happened is gathered before it is written. Much of it is over by then, and
   /// written once.
   private static final long GATHER_MS = 200;
@@ -45,21 +41,20 @@ final class PartitionIndex implements AutoCloseable {
   /// How long a partition waits for a disk that does not take its history.
   private static final long PATIENCE_MS = 5_000;
 
-  private static final long SECURE_MS = 5_000;
+  private static final long SECURE_MS = 30_000;
   private static final Duration STOP = Duration.ofSeconds(10);
 
   private final int partitionId;
   private final Database database;
   private final HistorySettings settings;
-  private final SearchThreads threads;
   private final SearcherPool searchers;
-  private final DatabaseCopy copy;
+  private final Consumer<Exception> failed;
   private final TurnQueue queue = new TurnQueue();
 
   private final List<Waiting> waiting = new ArrayList<>();
-  private Thread thread;
+  private final List<PendingCopy> copies = new ArrayList<>();
+  private volatile Thread thread;
   private boolean isOpen;
-  private boolean isDurabilityWanted;
 
   /// Of the writing thread.
   private boolean isUntidy;
@@ -71,12 +66,19 @@ final class PartitionIndex implements AutoCloseable {
   /// Everything up to here is written.
   private volatile long indexed;
 
-  /// The time of the last turn that was not given to the writing thread, as it changed nothing. Set
-  /// before [#indexed].
+  /// The last turn that was not given to the writing thread, as it changed nothing, and its time.
+  /// Set before [#indexed].
+  private volatile long passed;
+
   private volatile long passedMs;
 
   /// The last turn that was given. Of the partition's thread.
   private long given;
+
+  /// The position behind which the turns begin.
+  private long resumedAfter;
+
+  private volatile List<HistoryGap> gaps = List.of();
 
   /// What a search asks.
   @FunctionalInterface
@@ -86,20 +88,32 @@ final class PartitionIndex implements AutoCloseable {
 
   private record Waiting(long position, boolean durable, CompletableFuture<Void> ready) {}
 
+  /// @param failed told once why it cannot go on
   PartitionIndex(
-      int partitionId, Database database, HistorySettings settings, SearchThreads threads) {
+      int partitionId, Database database, HistorySettings settings, Consumer<Exception> failed) {
     this.settings = settings;
     this.partitionId = partitionId;
     this.database = database;
-    this.threads = threads;
     this.searchers = new SearcherPool(database);
-    this.copy = new DatabaseCopy(database);
+    this.failed = failed;
+  }
+
+  /// To be called first.
+  ///
+  /// @param known the gaps that the database has
+  void resume(long position, List<HistoryGap> known) {
+    resumedAfter = position;
+    given = position;
+    indexed = position;
+    gaps = known;
+    if (database.exists()) start();
   }
 
   void startAfter(long position, Survey now) {
     given = position;
-    add(new Turn(position, 0, List.of(), now));
-    if (!database.exists()) start();
+    indexed = 0;
+    queue.add(new Turn(position, 0, List.of(), now));
+    start();
   }
 
   void accept(long position, long timeMs, List<Event> events) {
@@ -107,26 +121,64 @@ final class PartitionIndex implements AutoCloseable {
     // Refused commands change nothing. If all else is written, so are they.
     if (events.isEmpty() && indexed == given && isNobodyWaiting()) {
       given = position;
-      passedMs = timeMs;
+      passedMs = Math.max(passedMs, timeMs);
+      passed = position;
       indexed = position;
       return;
     }
     given = position;
-    add(new Turn(position, timeMs, events, null));
+    queue.add(new Turn(position, timeMs, events, null));
     if (thread == null) start();
   }
 
   /// If the disk cannot keep up, the partition waits for it; if it hangs, the partition goes on and
   /// the history does not.
-  private void add(Turn turn) {
-    try {
-      if (!queue.add(turn, PATIENCE_MS))
-        fail(
-            new IOException(
-                "the disk has taken nothing for %d seconds".formatted(PATIENCE_MS / 1_000)));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  void awaitRoom() throws InterruptedException {
+    if (!hasFailed && !queue.awaitRoom(PATIENCE_MS)) fail(hanging(PATIENCE_MS));
+  }
+
+  private static IOException hanging(long ms) {
+    return new IOException("the disk has taken nothing for %d seconds".formatted(ms / 1_000));
+  }
+
+  /// See [io.skep.port.out.HistoryFeed#copy].
+  synchronized PendingCopy copy() {
+    var copy = new PendingCopy();
+    if (failure != null) {
+      copy.fail(failure);
+      return copy;
     }
+    copies.add(copy);
+    // No later turn may be passed over before the writer is there.
+    given = -1;
+    queue.add(new Turn(0, 0, List.of(), null, copy));
+    queue.hurry();
+    start();
+    return copy;
+  }
+
+  List<HistoryGap> gaps() {
+    return gaps;
+  }
+
+  boolean isRunning() {
+    return !hasFailed && !isClosing;
+  }
+
+  /// Waits until the database has the tables of this version.
+  ///
+  /// @return `false` if it will not
+  boolean awaitOpen() {
+    return when(0, false).handle((_, thrown) -> thrown == null).join();
+  }
+
+  /// A connection that reads has failed. That ends the index if the file is to blame.
+  ///
+  /// @return whether it is
+  boolean readFailed(Exception cause) {
+    boolean isFileLost = Damage.isShownBy(cause) || !database.exists();
+    if (isFileLost) fail(cause);
+    return isFileLost;
   }
 
   private synchronized boolean isNobodyWaiting() {
@@ -142,14 +194,7 @@ final class PartitionIndex implements AutoCloseable {
     return indexed;
   }
 
-  /// Asks what cannot be cancelled.
-  private <T> CompletionStage<T> ask(long position, Question<T> question) {
-    return ask(position, threads::run, new Cancellation(), question);
-  }
-
   /// Asks once everything up to a position is written.
-  ///
-  /// @param lane see [SearchThreads#lane]
   <T> CompletionStage<T> ask(
       long position, Executor lane, Cancellation cancellation, Question<T> question) {
     return when(position, false)
@@ -173,23 +218,12 @@ final class PartitionIndex implements AutoCloseable {
 
   private HistoryException told(Exception e) {
     if (e instanceof HistoryException told) return told;
-    return new HistoryException(
+    String message =
         "Expected to search the history of partition %d, but: %s"
-            .formatted(partitionId, e.getMessage()),
-        e);
-  }
-
-  /// See [io.skep.port.out.HistoryFeed#give].
-  CompletionStage<byte[]> give(CopyHistory wanted, long position, int maxBytes) {
-    return ask(
-        wanted.offset() == 0 ? position : 0,
-        _ -> {
-          try {
-            return copy.read(wanted.copyId(), wanted.offset(), maxBytes);
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+            .formatted(partitionId, e.getMessage());
+    return readFailed(e) || !isRunning()
+        ? HistoryException.unavailable(message, e)
+        : new HistoryException(message, e);
   }
 
   /// Completes once everything up to a position is written.
@@ -199,31 +233,35 @@ final class PartitionIndex implements AutoCloseable {
       if (failure != null) return CompletableFuture.failedFuture(failure);
       if (isOpen && !durable && position <= indexed) return CompletableFuture.completedFuture(null);
       waiting.add(new Waiting(position, durable, ready));
-      isDurabilityWanted |= durable;
       start();
     }
     queue.hurry();
     return ready;
   }
 
-  void secure(long position) {
-    // Nothing has come since the last checkpoint, from which the partition has started.
-    if (thread == null) return;
+  CompletionStage<Void> whenSecured(long position) {
+    return when(position, true);
+  }
+
+  /// See [io.skep.port.out.HistoryFeed#secure].
+  boolean secure(long position) {
     try {
       when(position, true).get(SECURE_MS, TimeUnit.MILLISECONDS);
-    } catch (TimeoutException | ExecutionException e) {
-      LOG.warn(
-          "Expected the history of partition {} to be on the disk up to position {}, but: {}. If the broker ends before it is, the history is built anew",
-          partitionId,
-          position,
-          e.toString());
+      return true;
+    } catch (TimeoutException e) {
+      fail(hanging(SECURE_MS));
+    } catch (ExecutionException e) {
+      // Whoever has ended the index knows why.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    return false;
   }
 
   private void run() {
-    try (var writer = new IndexWriter(partitionId, database, settings)) {
+    try (Connection connection = database.openForWriting()) {
+      var writer = new IndexWriter(partitionId, database, connection, settings);
+      writer.resume(resumedAfter);
       synchronized (this) {
         isOpen = true;
       }
@@ -251,7 +289,7 @@ final class PartitionIndex implements AutoCloseable {
       long leftMs = Math.max(1, (endNanos - System.nanoTime()) / 1_000_000);
       if (writer.isIncomplete()) leftMs = 1;
       for (Turn turn : queue.take(isIdle && !isClosing ? IDLE_MS : leftMs, isIdle))
-        writer.take(turn);
+        take(turn, writer);
       if (isIdle) endNanos = System.nanoTime() + GATHER_MS * 1_000_000;
     } while (System.nanoTime() < endNanos
         && writer.size() < MOST_GATHERED
@@ -260,18 +298,37 @@ final class PartitionIndex implements AutoCloseable {
         && !isClosing);
   }
 
+  private void take(Turn turn, IndexWriter writer) throws SQLException {
+    if (turn.copy() == null) {
+      writer.take(turn);
+      return;
+    }
+    write(writer);
+    turn.copy().reached(database);
+    synchronized (this) {
+      copies.remove(turn.copy());
+    }
+  }
+
   private void write(IndexWriter writer) throws SQLException {
     boolean durably;
     synchronized (this) {
-      durably = isDurabilityWanted;
-      isDurabilityWanted = false;
+      durably = !writer.isIncomplete() && waiting.stream().anyMatch(Waiting::durable);
     }
     // Refused commands are not given to the writer, but a checkpoint may be behind them.
-    writer.passOver(indexed, passedMs);
+    long passedOver = passed;
+    writer.passOver(passedOver, passedMs);
     writer.write(durably);
+    // The writer of a file that was deleted would go on without a failure.
+    if (durably && !database.exists()) throw new SQLException("the file is gone");
+    gaps = writer.gaps();
     // The partition's thread may have gone further, with nothing to be written.
-    if (!writer.isIncomplete() && writer.seen() > indexed) indexed = writer.seen();
-    release(durably, writer.isIncomplete());
+    if (writer.isIncomplete()) return;
+    if (writer.seen() > indexed) indexed = writer.seen();
+    release(
+        durably
+            ? Math.min(indexed, Math.max(resumedAfter, Math.max(passedOver, writer.seen())))
+            : -1);
   }
 
   void readEach(Entity entity, String column, Collection<Long> keys, Searcher.Taker taker)
@@ -285,54 +342,60 @@ final class PartitionIndex implements AutoCloseable {
 
   /// Lets those go on whose position is written.
   ///
-  /// @param incomplete whether the index would be built anew in any case, so that no checkpoint
-  ///   needs to wait
-  private void release(boolean durably, boolean incomplete) {
+  /// @param secured up to where it is on the disk, -1 if this write was not synced
+  private void release(long secured) {
     var ready = new ArrayList<Waiting>();
     synchronized (this) {
       for (Waiting each : waiting)
-        if (each.durable
-            ? incomplete || (durably && each.position <= indexed)
-            : each.position <= indexed) ready.add(each);
+        if (each.position <= (each.durable ? secured : indexed)) ready.add(each);
       waiting.removeAll(ready);
     }
     for (Waiting each : ready) each.ready.complete(null);
   }
 
   private void fail(Exception cause) {
-    LOG.error(
-        "Expected to write the history of partition {} to '{}', but: {}. It goes on when the broker is restarted, with what runs then",
-        partitionId,
-        database,
-        cause.getMessage(),
-        cause);
-    hasFailed = true;
-    queue.clear();
-    List<Waiting> all;
     synchronized (this) {
-      failure =
-          new HistoryException(
-              "Expected the history of partition %d, but it cannot be written: %s"
-                  .formatted(partitionId, cause.getMessage()),
-              cause);
-      all = List.copyOf(waiting);
-      waiting.clear();
+      if (hasFailed) return;
+      hasFailed = true;
     }
-    for (Waiting each : all) each.ready.completeExceptionally(failure);
+    queue.clear();
+    queue.hurry();
+    failed.accept(cause);
+    refuse("it cannot be written: " + cause.getMessage(), cause);
   }
 
-  @Override
-  public void close() {
-    isClosing = true;
+  /// Fails all who wait, and all who come.
+  private void refuse(String reason, Exception cause) {
+    var refusal =
+        HistoryException.unavailable(
+            "Expected the history of partition %d, but %s".formatted(partitionId, reason), cause);
+    List<Waiting> all;
+    synchronized (this) {
+      if (failure == null) failure = refusal;
+      all = List.copyOf(waiting);
+      waiting.clear();
+      for (PendingCopy copy : copies) copy.fail(refusal);
+      copies.clear();
+    }
+    for (Waiting each : all) each.ready.completeExceptionally(refusal);
+  }
+
+  /// Writes what has come, and closes the database. May be repeated.
+  ///
+  /// @return whether the writing thread has ended within some seconds
+  boolean stop() {
+    synchronized (this) {
+      isClosing = true;
+    }
     queue.hurry();
-    Thread writing = thread;
     try {
-      if (writing != null && !writing.join(STOP))
-        LOG.warn(
-            "Expected the disk to take the history of partition {}, but it does not", partitionId);
+      return thread == null || thread.join(STOP);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+      return false;
+    } finally {
+      refuse("it is being closed", null);
+      searchers.close();
     }
-    searchers.close();
   }
 }

@@ -23,21 +23,30 @@ final class TurnQueue {
   ///
   /// @param survey if this is no turn, but a checkpoint from which the partition goes on; else
   ///   `null`
-  record Turn(long position, long timeMs, List<Event> events, Survey survey) {}
+  /// @param copy if this is no turn, but the place of a copy; else `null`
+  record Turn(long position, long timeMs, List<Event> events, Survey survey, PendingCopy copy) {
+    Turn(long position, long timeMs, List<Event> events, Survey survey) {
+      this(position, timeMs, events, survey, null);
+    }
+  }
 
-  /// Adds a turn. If there are too many, waits until some are taken.
+  synchronized void add(Turn turn) {
+    waiting.add(turn);
+    if (isEager || waiting.size() == ENOUGH) notifyAll();
+  }
+
+  /// If there are too many turns, waits until some are taken.
   ///
   /// @param patienceMs for how long at most
-  /// @return whether there was room
-  synchronized boolean add(Turn turn, long patienceMs) throws InterruptedException {
+  /// @return whether there is room
+  synchronized boolean awaitRoom(long patienceMs) throws InterruptedException {
+    if (waiting.size() < MOST) return true;
     long endNanos = System.nanoTime() + patienceMs * 1_000_000;
     while (waiting.size() >= MOST) {
       long leftMs = (endNanos - System.nanoTime()) / 1_000_000;
       if (leftMs <= 0) return false;
       wait(leftMs);
     }
-    waiting.add(turn);
-    if (isEager || waiting.size() == ENOUGH) notifyAll();
     return true;
   }
 

@@ -10,19 +10,23 @@ import io.skep.domain.search.Hit;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
+import io.skep.port.out.HistoryException;
 import io.skep.port.out.HistoryRetention;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 
 /// A partition whose turns are given to a history in files.
 final class HistoryFixture implements AutoCloseable {
   private static final int PARTITION = 1;
 
   EngineFixture engine = new EngineFixture();
+  final BlockingQueue<HistoryException> failures = new LinkedBlockingQueue<>();
   private HistorySettings settings;
   private LocalHistory history;
   private LocalRetention retention;
@@ -36,10 +40,22 @@ final class HistoryFixture implements AutoCloseable {
 
   HistoryFixture(HistorySettings settings) {
     this.settings = settings;
+    open();
+    engine.onStep(step -> tell(step, position()));
+  }
+
+  /// Another replica's history of the partition.
+  static LocalHistory open(HistorySettings settings) {
+    var other = new LocalHistory(settings);
+    other.resume(PARTITION, 0, _ -> {});
+    return other;
+  }
+
+  private void open() {
     history = new LocalHistory(settings);
+    history.resume(PARTITION, 0, failures::add);
     retention = new LocalRetention(settings, history);
     look = null;
-    engine.onStep(step -> tell(step, position()));
   }
 
   /// Takes the turns of another partition, in which nothing has happened yet.
@@ -54,6 +70,7 @@ final class HistoryFixture implements AutoCloseable {
 
   void tell(Step step, long position) {
     history.accept(PARTITION, position, engine.nowMs(), step.events());
+    history.awaitRoom(PARTITION);
   }
 
   long position() {
@@ -69,9 +86,7 @@ final class HistoryFixture implements AutoCloseable {
   void restart(HistorySettings changed) {
     settings = changed;
     history.stop();
-    history = new LocalHistory(settings);
-    retention = new LocalRetention(settings, history);
-    look = null;
+    open();
   }
 
   /// Does what a leader does about old rows, until there are none.

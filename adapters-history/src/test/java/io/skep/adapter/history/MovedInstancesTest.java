@@ -330,7 +330,7 @@ class MovedInstancesTest {
   @Test
   void shouldTakeInstancesOfSeveralReplicasOnce() throws Exception {
     // given
-    var other = new LocalHistory(settings("other", 0));
+    var other = HistoryFixture.open(settings("other", 0));
     engine.onStep(
         step -> {
           fixture.tell(step, fixture.position());
@@ -357,7 +357,7 @@ class MovedInstancesTest {
   @Test
   void shouldShowWhatAnotherReplicaHasMovedOnce() throws Exception {
     // given
-    var other = new LocalHistory(settings("other", 1_000));
+    var other = HistoryFixture.open(settings("other", 1_000));
     engine.onStep(
         step -> {
           fixture.tell(step, fixture.position());

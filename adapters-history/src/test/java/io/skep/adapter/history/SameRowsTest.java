@@ -87,7 +87,7 @@ class SameRowsTest {
   void shouldHaveTheRowsOfTheLeader(int turnsPerTransaction) {
     var own = new HistorySettings(true, directory.resolve("leader"), Duration.ofMinutes(2), 5);
     var other = new HistorySettings(true, directory.resolve("follower"), Duration.ZERO, 0);
-    var follower = new LocalHistory(other);
+    var follower = HistoryFixture.open(other);
     try (var leader = new HistoryFixture(own)) {
       // given
       var log = new ArrayList<Told>();

@@ -16,7 +16,9 @@ class TurnQueueTest {
 
   private boolean add(long position, long patienceMs) {
     try {
-      return queue.add(new Turn(position, 0, List.of(), null), patienceMs);
+      if (!queue.awaitRoom(patienceMs)) return false;
+      queue.add(new Turn(position, 0, List.of(), null));
+      return true;
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }

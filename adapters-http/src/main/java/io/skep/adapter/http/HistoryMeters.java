@@ -4,22 +4,50 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
+import io.skep.domain.engine.Answer.HistoryStatus;
+import io.skep.domain.search.HistoryState;
 import io.skep.port.in.HistoryMoves;
 import io.skep.port.in.HistoryMoves.MoveReport;
+import io.skep.port.in.NodeStatus;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/// Tells when process instances cannot leave a broker's history for where they are kept next.
+/// Tells when a replica's history answers no searches or has gaps, and when process instances
+/// cannot leave it for where they are kept next.
 @Singleton
 final class HistoryMeters {
   private final HistoryMoves moves;
   private final MultiGauge waiting;
+  private final NodeStatus status;
+  private final MultiGauge incomplete;
+  private final MultiGauge failing;
+  private final MultiGauge gaps;
+  private final MultiGauge gapEnd;
 
   @Inject
-  HistoryMeters(MeterRegistry registry, Optional<HistoryMoves> moves) {
+  HistoryMeters(MeterRegistry registry, Optional<HistoryMoves> moves, NodeStatus status) {
+    this.status = status;
+    incomplete =
+        MultiGauge.builder("skep_history_incomplete")
+            .description("1 while the replica lacks a part of its history, and answers no searches")
+            .register(registry);
+    failing =
+        MultiGauge.builder("skep_history_failing")
+            .description("1 while the replica cannot write its history")
+            .register(registry);
+    gaps =
+        MultiGauge.builder("skep_history_gaps")
+            .description("Stretches of time of which no replica has the history")
+            .register(registry);
+    gapEnd =
+        MultiGauge.builder("skep_history_gap_end_timestamp")
+            .description("When the last gap of the history ended, 0 if there is none")
+            .baseUnit("seconds")
+            .register(registry);
     this.moves = moves.orElse(List::of);
     waiting =
         MultiGauge.builder("skep_history_move_waiting")
@@ -30,6 +58,14 @@ final class HistoryMeters {
 
   /// To be called before a scrape.
   void refresh() {
+    List<HistoryStatus> all = HistoryReports.of(status);
+    set(failing, all, each -> each.state() == HistoryState.FAILING ? 1 : 0);
+    set(
+        incomplete,
+        all,
+        each -> each.state().isUnavailable() && each.state() != HistoryState.FAILING ? 1 : 0);
+    set(gaps, all, each -> each.gaps().size());
+    set(gapEnd, all, each -> each.gaps().isEmpty() ? 0 : each.gaps().getLast().toMs() / 1_000.0);
     waiting.register(
         moves.all().stream()
             .map(
@@ -37,6 +73,19 @@ final class HistoryMeters {
                     Row.of(
                         Tags.of("partition", Integer.toString(report.partitionId())),
                         report.waitingMs() / 1_000.0))
+            .collect(Collectors.toList()),
+        true);
+  }
+
+  private static void set(
+      MultiGauge gauge, List<HistoryStatus> all, ToDoubleFunction<HistoryStatus> value) {
+    gauge.register(
+        all.stream()
+            .map(
+                each ->
+                    Row.of(
+                        Tags.of("partition", Integer.toString(each.partitionId())),
+                        value.applyAsDouble(each)))
             .collect(Collectors.toList()),
         true);
   }

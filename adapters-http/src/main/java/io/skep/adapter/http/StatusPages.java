@@ -1,6 +1,7 @@
 package io.skep.adapter.http;
 
 import io.skep.adapter.http.MonitoringSettings.Property;
+import io.skep.domain.engine.Answer.HistoryStatus;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.NodeStatus.Check;
 import io.skep.port.in.NodeStatus.PartitionReport;
@@ -11,6 +12,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// How the process is, in the form that Zeebe's management endpoints have.
 @Singleton
@@ -39,7 +42,14 @@ final class StatusPages {
     var checks = new ArrayList<>(status.health().checks());
     if (!exporters.isEmpty()) checks.add(new Check("exporters", true, exporters));
     if (!backups.isEmpty()) checks.add(new Check("backups", true, backups));
-    if (!history.isEmpty()) checks.add(new Check("history", true, history));
+    List<HistoryStatus> histories = HistoryReports.of(status);
+    String problems =
+        Stream.concat(histories.stream().flatMap(HistoryReports::problems), Stream.of(history))
+            .filter(problem -> !problem.isEmpty())
+            .collect(Collectors.joining("; "));
+    // Whoever restarts one broker after the other waits until this one could answer searches.
+    boolean answers = histories.stream().noneMatch(each -> each.state().isUnavailable());
+    if (!problems.isEmpty()) checks.add(new Check("history", answers, problems));
     return page(new Report(checks));
   }
 
@@ -79,8 +89,7 @@ final class StatusPages {
   Response partitions() {
     var partitions = new LinkedHashMap<String, Object>();
     for (PartitionReport report : status.partitions()) {
-      partitions.put(
-          Integer.toString(report.partitionId()),
+      Map<String, Object> fields =
           fields(
               "role", report.role(),
               "term", report.term(),
@@ -88,7 +97,9 @@ final class StatusPages {
               "committedIndex", report.committedIndex(),
               "appliedIndex", report.appliedIndex(),
               "snapshotIndex", report.snapshotIndex(),
-              "health", report.healthy() ? "HEALTHY" : "UNHEALTHY"));
+              "health", report.healthy() ? "HEALTHY" : "UNHEALTHY");
+      if (report.history() != null) fields.put("history", HistoryReports.fields(report.history()));
+      partitions.put(Integer.toString(report.partitionId()), fields);
     }
     return Response.json(200, partitions);
   }

@@ -84,7 +84,7 @@ final class MonitoringFixture implements AutoCloseable {
             new TestPages(Optional.of(clock), Optional.of(purge)),
             new ExporterPages(Optional.of(exporting)),
             new BackupPages(Optional.of(backups), Optional.of(scheduled)),
-            new HistoryMeters(registry, Optional.of(() -> moves)));
+            new HistoryMeters(registry, Optional.of(() -> moves), status));
     server = new MonitoringServer(settings, endpoints, process, Access.OPEN, idle, request);
     server.start();
   }

@@ -17,7 +17,6 @@ import io.skep.adapter.rest.command.UserTaskRoutes;
 import io.skep.adapter.rest.console.ConsoleRoutes;
 import io.skep.adapter.rest.document.DocumentRoutes;
 import io.skep.adapter.rest.http.RouteTable;
-import io.skep.adapter.rest.search.FirstSearch;
 import io.skep.adapter.rest.search.SearchModule;
 import jakarta.inject.Singleton;
 import java.util.Set;
@@ -92,13 +91,15 @@ public interface RestModule {
   @IntoSet
   RouteTable.Source user(UserRoutes routes);
 
+  @Binds
+  @IntoSet
+  RouteTable.Source history(HistoryRoutes routes);
+
   @Provides
   @Singleton
-  static RouteTable routes(Set<RouteTable.Source> sources, FirstSearch first) {
+  static RouteTable routes(Set<RouteTable.Source> sources) {
     var table = new RouteTable();
     sources.forEach(source -> source.addTo(table));
-    // The table is made when the first request comes.
-    first.send();
     return table;
   }
 }

@@ -62,6 +62,45 @@ paths:
         '204': {description: It is done.}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/history/status:
+    get:
+      tags: [cluster]
+      operationId: historyStatus
+      summary: Whether searches find everything
+      description: >-
+        Skep's own. Tells what the leader of each partition says of its history. A gap is a time of which no replica has the
+        history: what ended within it is not found. Gaps that are older than anything that is kept are left out.
+      responses:
+        '200':
+          description: How the history is.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [isComplete, partitions]
+                properties:
+                  isComplete: {type: boolean, description: Whether every partition is READY and has no gap.}
+                  partitions:
+                    type: array
+                    items:
+                      type: object
+                      required: [partitionId, state, gaps]
+                      properties:
+                        partitionId: {type: integer}
+                        state:
+                          type: string
+                          enum: [DISABLED, OPENING, READY, INCOMPLETE, RECOVERING, REBUILDING, FAILING]
+                          description: Searches are answered in READY.
+                        gaps:
+                          type: array
+                          items:
+                            type: object
+                            required: [from, to]
+                            properties:
+                              from: {type: [string, 'null'], format: date-time, description: Null if it reaches back to the beginning.}
+                              to: {type: string, format: date-time}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/license:
     get:
       tags: [cluster]

@@ -20,8 +20,8 @@ final class HistoryKeys {
       Key.of(
           "skep.broker.history.fromStart",
           ValueType.bool(),
-          "false",
-          "Whether the history is kept from the broker's start, and not only from the first request to the REST API or the console");
+          "true",
+          "Has no effect: a history that is enabled is kept from the broker's start");
 
   static final Key<Duration> KEEP_FOR =
       Key.of(
@@ -104,8 +104,7 @@ final class HistoryKeys {
         directory,
         configuration.of(KEEP_FOR),
         configuration.of(KEEP_INSTANCES),
-        postgres(configuration),
-        configuration.of(FROM_START));
+        postgres(configuration));
   }
 
   private static PostgresSettings postgres(Configuration configuration) {

@@ -13,6 +13,8 @@ import io.skep.domain.engine.listener.GlobalListener;
 import io.skep.domain.engine.purge.PurgeCommand.SentUpTo;
 import io.skep.domain.engine.store.SealedForm;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.search.HistoryGap;
+import io.skep.domain.search.HistoryState;
 import java.util.List;
 
 /// What the sender of a command is told. Its records change by the rule of
@@ -29,6 +31,7 @@ public sealed interface Answer
         Answer.ConditionsEvaluated,
         Answer.JobsActivated,
         Answer.HistoryRead,
+        Answer.HistoryStatus,
         Answer.LayoutRead,
         Answer.MessageTaken,
         Answer.MessagesReceived,
@@ -123,6 +126,21 @@ public sealed interface Answer
 
   /// @param result see [io.skep.domain.search.ResultForm]; of records as brokers keep them
   record HistoryRead(byte[] result) implements Answer {}
+
+  /// How one replica's history is.
+  ///
+  /// @param position up to which it has everything but its gaps
+  /// @param needed the lowest position of a copy from which this replica could go on
+  /// @param gaps oldest first
+  /// @param problem what is in the way, in words for operators; empty if nothing is
+  record HistoryStatus(
+      int partitionId,
+      HistoryState state,
+      long position,
+      long needed,
+      List<HistoryGap> gaps,
+      String problem)
+      implements Answer {}
 
   /// @param processInstanceKey of the first that has taken the message
   record MessageTaken(long messageKey, long processInstanceKey, String tenantId)

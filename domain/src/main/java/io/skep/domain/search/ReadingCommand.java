@@ -42,13 +42,27 @@ public sealed interface ReadingCommand extends Command {
     }
   }
 
-  /// A broker that gets a replica asks the leader for a piece of the history. Answered with
+  /// A replica that lacks a part of the history asks another for a piece of a copy. Answered with
   /// [io.skep.domain.engine.Answer.HistoryRead], which is empty behind the end.
   ///
   /// @param copyId the same for all pieces of one attempt
   /// @param offset in bytes; with 0 the copy is made
   record CopyHistory(int partitionId, long copyId, long offset) implements ReadingCommand {
     private static final CommandKind KIND = CommandKind.ofMembers();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Asks how a replica's history is. Answered with [io.skep.domain.engine.Answer.HistoryStatus].
+  ///
+  /// @param isOfPeer whether another replica asks: followers answer it too, with gaps of any age
+  record ReadHistoryStatus(int partitionId, boolean isOfPeer) implements ReadingCommand {
+    private static final CommandKind KIND =
+        CommandKind.<ReadHistoryStatus>to(
+            null, null, command -> new Destination.Fixed(command.partitionId()));
 
     @Override
     public CommandKind kind() {

@@ -1,5 +1,6 @@
 package io.skep.port.in;
 
+import io.skep.domain.engine.Answer.HistoryStatus;
 import java.util.List;
 
 /// How this process is.
@@ -37,6 +38,7 @@ public interface NodeStatus {
   /// @param role LEADER, FOLLOWER or INACTIVE
   /// @param healthy whether this broker's replica is well
   /// @param served whether commands can be run: here, or by another broker that leads
+  /// @param history of this broker's replica; `null` if that is not open
   record PartitionReport(
       int partitionId,
       String role,
@@ -46,7 +48,32 @@ public interface NodeStatus {
       long appliedIndex,
       long snapshotIndex,
       boolean healthy,
-      boolean served) {
+      boolean served,
+      HistoryStatus history) {
+
+    /// One without a history.
+    public PartitionReport(
+        int partitionId,
+        String role,
+        long term,
+        long processedPosition,
+        long committedIndex,
+        long appliedIndex,
+        long snapshotIndex,
+        boolean healthy,
+        boolean served) {
+      this(
+          partitionId,
+          role,
+          term,
+          processedPosition,
+          committedIndex,
+          appliedIndex,
+          snapshotIndex,
+          healthy,
+          served,
+          null);
+    }
 
     /// One that is served if it is healthy.
     public PartitionReport(

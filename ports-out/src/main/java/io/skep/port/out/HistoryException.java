@@ -44,6 +44,14 @@ public final class HistoryException extends RuntimeException {
         Reply.Reason.TIMEOUT);
   }
 
+  /// This replica's store has failed or is being replaced. The partition mends that by itself, and
+  /// gateways ask again.
+  ///
+  /// @param cause `null` if there is none
+  public static HistoryException unavailable(String message, Throwable cause) {
+    return new HistoryException(message, cause, true, Reply.Reason.UNREACHABLE);
+  }
+
   /// Too many searches wait.
   public static HistoryException busy(String message) {
     return new HistoryException(message, null, true, Reply.Reason.RESOURCE_EXHAUSTED);

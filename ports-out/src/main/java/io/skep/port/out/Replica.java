@@ -42,6 +42,12 @@ public interface Replica {
   /// the result of an instance. With the lead their answers would be lost.
   boolean isAwaited();
 
+  /// Whether the lead should be handed to a member, or stay with this one: not while its history is
+  /// incomplete. Elections do not ask. From any thread.
+  default boolean isFitToLead(int nodeId) {
+    return true;
+  }
+
   /// This member no longer leads. Comes from any thread, perhaps more than once.
   void notLeading();
 

@@ -27,6 +27,9 @@ public final class Database {
   private static final int LOG_PAGES = 1_000;
 
   private static final int BUSY_MS = 10_000;
+  private static final long FULL_BYTES = 1 << 20;
+  private static final String DAMAGED = ".damaged";
+  private static final List<String> ENDINGS = List.of("", "-wal", "-shm", "-journal");
 
   private final Path file;
 
@@ -63,6 +66,14 @@ public final class Database {
       statement.execute("PRAGMA wal_autocheckpoint = " + LOG_PAGES);
     }
     return connection;
+  }
+
+  /// Opens a connection that changes nothing, but may roll back what a crash has left.
+  public Connection openForInspecting() throws SQLException, IOException {
+    prepareFile();
+    var config = new SQLiteConfig();
+    config.setBusyTimeout(BUSY_MS);
+    return config.createConnection("jdbc:sqlite:" + file);
   }
 
   /// Opens a connection that cannot change anything.
@@ -104,10 +115,42 @@ public final class Database {
     }
   }
 
-  /// Deletes everything. Nobody may have it open.
+  /// Another database beside this one.
+  Database sibling(String ending) {
+    return new Database(Path.of(file + ending));
+  }
+
+  /// Whether its disk has next to no room. SQLite tells some of that as a mere I/O error.
+  public boolean isDiskFull() {
+    try {
+      return Files.getFileStore(file.getParent()).getUsableSpace() < FULL_BYTES;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /// Moves it out of the way, in the place of one that was moved before. Nobody may be writing.
+  ///
+  /// @return where it is now
+  public Database moveAside() throws IOException {
+    Database aside = sibling(DAMAGED);
+    aside.delete();
+    for (String end : ENDINGS) {
+      Path part = Path.of(file + end);
+      if (Files.exists(part)) Files.move(part, Path.of(aside.file + end));
+    }
+    return aside;
+  }
+
+  /// Deletes everything. Nobody may be writing.
   public void delete() throws IOException {
-    for (String end : List.of("", "-wal", "-shm"))
-      Files.deleteIfExists(file.resolveSibling(file.getFileName() + end));
+    for (String end : ENDINGS) Files.deleteIfExists(Path.of(file + end));
+  }
+
+  /// Likewise, with what was moved aside.
+  public void deleteWithDamaged() throws IOException {
+    sibling(DAMAGED).delete();
+    delete();
   }
 
   @Override

@@ -93,8 +93,8 @@ public final class Schema {
       dropOtherVersions(statement);
       statement.execute(
           "CREATE TABLE IF NOT EXISTS progress(id INTEGER PRIMARY KEY, position INTEGER)");
-      // The position, and the time of its turn.
-      statement.execute("INSERT OR IGNORE INTO progress VALUES(1, 0), (2, 0)");
+      // The position, and the time of its turn; and how often the file was synced.
+      statement.execute("INSERT OR IGNORE INTO progress VALUES(1, 0), (2, 0), (3, 0)");
       statement.execute(
           "CREATE TABLE IF NOT EXISTS place(id INTEGER PRIMARY KEY, processDefinitionKey INTEGER,"
               + " processDefinitionId TEXT, processDefinitionName TEXT,"
@@ -104,6 +104,7 @@ public final class Schema {
         if (!Table.of(entity).isView()) prepare(Table.of(entity), statement);
       ValueIndex.createTable(statement);
       Removals.createTable(statement);
+      Coverage.createTable(statement);
       prepareView(Entity.WAIT_STATE, WaitStates.select(), statement);
       prepareView(Entity.SEQUENCE_FLOW, FLOWS, statement);
       prepareIndexes(statement);

@@ -125,7 +125,16 @@ final class Handover {
     var candidates = new ArrayList<Integer>();
     candidates.add(self);
     caughtUp().forEach(follower -> candidates.add(follower.nodeId()));
-    return replicas.leaderAmong(candidates);
+    return bestAmong(candidates);
+  }
+
+  /// One that is not fit to lead is chosen only if none is.
+  private OptionalInt bestAmong(List<Integer> candidates) {
+    OptionalInt fit =
+        replicas.leaderAmong(candidates.stream().filter(replica::isFitToLead).toList());
+    if (fit.isPresent()) return fit;
+    boolean mayStay = candidates.contains(self) && replicas.nodeIds().contains(self);
+    return mayStay ? OptionalInt.of(self) : replicas.leaderAmong(candidates);
   }
 
   private List<Follower> caughtUp() {
@@ -141,7 +150,7 @@ final class Handover {
   void handOver() {
     var candidates = new ArrayList<>(caughtUp().stream().map(Follower::nodeId).toList());
     while (group.isLeader()) {
-      OptionalInt heir = replicas.leaderAmong(candidates);
+      OptionalInt heir = bestAmong(candidates);
       if (heir.isEmpty() || transfer(heir.getAsInt())) return;
       candidates.remove(Integer.valueOf(heir.getAsInt()));
     }

@@ -1,0 +1,268 @@
+package io.skep.adapter.history;
+
+import io.skep.adapter.history.store.Coverage;
+import io.skep.adapter.history.store.Damage;
+import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.DatabaseCopies;
+import io.skep.domain.search.ReadingCommand.CopyHistory;
+import io.skep.port.out.HistoryException;
+import io.skep.port.out.HistoryFeed.Stored;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The files of one partition's history: inspects, copies and replaces them, one thing after the
+/// other on a thread that is there while it has work. A [PartitionIndex] writes and searches them
+/// from [#resume] to the next [#inspect].
+final class PartitionFiles {
+  private static final Logger LOG = LoggerFactory.getLogger(PartitionFiles.class);
+
+  /// How long a partition waits for an inspection, and a broker that stops for the thread.
+  private static final long PATIENCE_MS = 10_000;
+
+  private final int partitionId;
+  private final Database database;
+  private final DatabaseCopies copies;
+  private final Function<Consumer<Exception>, PartitionIndex> indexes;
+  private final ThreadPoolExecutor thread;
+
+  /// `null` from an inspection until it is resumed.
+  private volatile PartitionIndex index;
+
+  /// Its writer may not have ended. Of the thread.
+  private PartitionIndex stopping;
+
+  private volatile CountDownLatch inspected = new CountDownLatch(0);
+  private volatile Stored stored = Stored.NOTHING;
+
+  /// Why the database has to be replaced, `null` if nothing says so.
+  private volatile String damage;
+
+  private volatile boolean isChecked;
+  private volatile boolean isUntouched = true;
+
+  @FunctionalInterface
+  private interface Work<T> {
+    T run() throws IOException, SQLException;
+  }
+
+  /// @param indexes makes one that tells of its failure
+  PartitionFiles(
+      int partitionId, Database database, Function<Consumer<Exception>, PartitionIndex> indexes) {
+    this.partitionId = partitionId;
+    this.database = database;
+    this.copies = new DatabaseCopies(database);
+    this.indexes = indexes;
+    thread =
+        new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().daemon().name("history-files-" + partitionId).factory());
+  }
+
+  /// `null` while nothing is written.
+  PartitionIndex index() {
+    return index;
+  }
+
+  /// See [io.skep.port.out.HistoryFeed#inspect].
+  CompletionStage<Stored> inspect() {
+    // A first start does without SQLite until something has happened.
+    if (isUntouched && !database.exists()) return CompletableFuture.completedStage(Stored.NOTHING);
+    PartitionIndex last = index;
+    index = null;
+    var done = new CountDownLatch(1);
+    inspected = done;
+    CompletionStage<Stored> found = onThread("open", () -> read(last));
+    // Behind what the caller does with the result.
+    thread.execute(done::countDown);
+    return found;
+  }
+
+  private Stored read(PartitionIndex last) throws IOException, SQLException {
+    stop(last);
+    if (isUntouched) copies.deleteAll();
+    else copies.deleteIncoming();
+    isUntouched = false;
+    stored = Stored.NOTHING;
+    if (damage == null && database.exists()) {
+      try (Connection connection = database.openForInspecting()) {
+        stored = Coverage.read(connection);
+      } catch (SQLException e) {
+        if (!Damage.isShownBy(e)) throw e;
+        damage = e.getMessage();
+      }
+    }
+    if (damage != null && database.exists()) {
+      LOG.warn(
+          "Expected the history of partition {} in '{}', but: {}. The file is moved to '{}', and can be deleted",
+          partitionId,
+          database,
+          damage,
+          database.moveAside());
+    }
+    damage = null;
+    return stored;
+  }
+
+  private void stop(PartitionIndex last) throws IOException {
+    if (last != null) stopping = last;
+    if (stopping != null && !stopping.stop()) throw new IOException("the disk does not answer");
+    stopping = null;
+  }
+
+  /// See [io.skep.port.out.HistoryFeed#resume].
+  void resume(long position, Consumer<HistoryException> listener) {
+    isUntouched = false;
+    PartitionIndex next =
+        indexes.apply(
+            cause -> {
+              if (Damage.isShownBy(cause)) damage = cause.getMessage();
+              listener.accept(unavailable("write", cause));
+            });
+    next.resume(position, stored.gaps());
+    index = next;
+    if (!isChecked && stored.position() > 0)
+      Thread.ofPlatform().daemon().name("history-check-" + partitionId).start(() -> check(next));
+  }
+
+  /// Without it a follower would learn of damage only when it leads and is searched.
+  private void check(PartitionIndex checked) {
+    try {
+      if (!checked.awaitOpen()) return;
+      Damage.check(database, checked::isRunning);
+      isChecked = true;
+    } catch (SQLException e) {
+      if (checked.isRunning()) checked.readFailed(e);
+    }
+  }
+
+  /// See [io.skep.port.out.HistoryFeed#awaitRoom].
+  void awaitRoom() {
+    try {
+      if (index == null && !inspected.await(PATIENCE_MS, TimeUnit.MILLISECONDS)) return;
+      PartitionIndex running = index;
+      if (running != null) running.awaitRoom();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /// See [io.skep.port.out.HistoryFeed#give].
+  CompletionStage<byte[]> give(CopyHistory wanted, long position, int maxBytes) {
+    PartitionIndex running = index;
+    CompletionStage<Void> written =
+        wanted.offset() == 0 && running != null
+            ? running.whenSecured(position)
+            : CompletableFuture.completedStage(null);
+    return written.thenCompose(_ -> onThread("copy", () -> piece(wanted, maxBytes)));
+  }
+
+  private byte[] piece(CopyHistory wanted, int maxBytes) throws IOException, SQLException {
+    try {
+      byte[] piece = copies.read(wanted.copyId(), wanted.offset(), maxBytes);
+      if (wanted.offset() == 0) deleteAbandonedLater();
+      return piece;
+    } catch (SQLException e) {
+      PartitionIndex running = index;
+      if (running != null) running.readFailed(e);
+      else if (Damage.isShownBy(e)) damage = e.getMessage();
+      throw e;
+    }
+  }
+
+  private void deleteAbandonedLater() {
+    CompletableFuture.delayedExecutor(DatabaseCopies.PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+        .execute(
+            () -> {
+              var _ =
+                  onThread("tidy", copies::deleteAbandoned)
+                      .thenAccept(
+                          areLeft -> {
+                            if (areLeft) deleteAbandonedLater();
+                          });
+            });
+  }
+
+  /// See [io.skep.port.out.HistoryFeed#receive].
+  CompletionStage<Void> receive(long offset, byte[] piece) {
+    isUntouched = false;
+    return onThread(
+        "receive",
+        () -> {
+          copies.receive(offset, piece);
+          if (piece.length == 0) isChecked = false;
+          return null;
+        });
+  }
+
+  private <T> CompletionStage<T> onThread(String verb, Work<T> work) {
+    var result = new CompletableFuture<T>();
+    Runnable task =
+        () -> {
+          try {
+            result.complete(work.run());
+          } catch (IOException | SQLException | RuntimeException e) {
+            result.completeExceptionally(unavailable(verb, e));
+          }
+        };
+    thread.execute(task);
+    return result;
+  }
+
+  private HistoryException unavailable(String verb, Exception cause) {
+    if (cause instanceof RuntimeException && !(cause.getCause() instanceof SQLException))
+      LOG.error("Expected to {} the history of partition {}", verb, partitionId, cause);
+    return HistoryException.unavailable(
+        "Expected to %s '%s', but: %s%s"
+            .formatted(
+                verb,
+                database,
+                cause instanceof SQLException ? cause.getMessage() : cause.toString(),
+                database.isDiskFull() ? ". The disk is full" : ""),
+        cause);
+  }
+
+  /// Writes what has come, and waits until nothing has the files open.
+  void close() {
+    PartitionIndex last = index;
+    index = null;
+    if (isUntouched && thread.getPoolSize() == 0) return;
+    try {
+      onThread(
+              "close",
+              () -> {
+                stop(last);
+                copies.deleteAll();
+                return null;
+              })
+          .toCompletableFuture()
+          .get(2 * PATIENCE_MS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.warn("Expected to close the history of partition {}, but: {}", partitionId, e.toString());
+    }
+  }
+
+  /// After [#close].
+  void delete() throws IOException {
+    copies.deleteAll();
+    database.deleteWithDamaged();
+  }
+}

@@ -1,0 +1,57 @@
+package io.skep.adapter.history;
+
+import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.HeldDatabase;
+import io.skep.port.out.HistoryFeed;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A copy of the history at a position that the writer has yet to reach.
+final class PendingCopy implements HistoryFeed.Copy {
+  private static final Logger LOG = LoggerFactory.getLogger(PendingCopy.class);
+  private static final long PATIENCE_SECONDS = 60;
+
+  private final CompletableFuture<HeldDatabase> held = new CompletableFuture<>();
+
+  /// The writer has written all turns before the copy, and none behind it.
+  void reached(Database database) throws SQLException {
+    var now = new HeldDatabase(database);
+    if (!held.complete(now)) now.close();
+  }
+
+  /// The writer will not get there.
+  void fail(Exception cause) {
+    held.completeExceptionally(cause);
+  }
+
+  @Override
+  public void writeTo(Path file) throws IOException {
+    try {
+      held.get(PATIENCE_SECONDS, TimeUnit.SECONDS).writeTo(file);
+    } catch (SQLException | ExecutionException | TimeoutException e) {
+      throw new IOException("Expected to copy the history to '%s', but: %s".formatted(file, e), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("Expected to copy the history, but was interrupted", e);
+    } finally {
+      close();
+    }
+  }
+
+  @Override
+  public void close() {
+    if (held.cancel(false) || held.isCompletedExceptionally()) return;
+    try {
+      held.resultNow().close();
+    } catch (SQLException e) {
+      LOG.warn("Expected to close a connection to the history, but: {}", e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package io.skep.adapter.history.store;
+
+import io.skep.domain.search.HistoryGap;
+import io.skep.port.out.HistoryFeed.Stored;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Which part of the log a database has: up to a position, but for the gaps in its table `gap`.
+public final class Coverage {
+  private Coverage() {}
+
+  static void createTable(Statement statement) throws SQLException {
+    statement.execute(
+        "CREATE TABLE IF NOT EXISTS gap(afterPosition INTEGER PRIMARY KEY, upToPosition INTEGER,"
+            + " fromTime INTEGER, toTime INTEGER)");
+  }
+
+  /// Reads it from a database of any version, and changes nothing.
+  public static Stored read(Connection connection) throws SQLException {
+    if (Database.version(connection) != Schema.VERSION) return Stored.NOTHING;
+    try (Statement statement = connection.createStatement();
+        ResultSet found = statement.executeQuery("SELECT position FROM progress WHERE id = 1")) {
+      return new Stored(found.next() ? found.getLong(1) : 0, gaps(connection));
+    }
+  }
+
+  /// Oldest first.
+  public static List<HistoryGap> gaps(Connection connection) throws SQLException {
+    var gaps = new ArrayList<HistoryGap>();
+    try (Statement statement = connection.createStatement()) {
+      try (ResultSet table =
+          statement.executeQuery("SELECT 1 FROM sqlite_master WHERE name = 'gap'")) {
+        if (!table.next()) return List.of();
+      }
+      try (ResultSet found =
+          statement.executeQuery(
+              "SELECT afterPosition, upToPosition, fromTime, toTime FROM gap ORDER BY 1")) {
+        while (found.next())
+          gaps.add(
+              new HistoryGap(
+                  found.getLong(1), found.getLong(2), found.getLong(3), found.getLong(4)));
+      }
+    }
+    return List.copyOf(gaps);
+  }
+
+  /// Records a gap, in the place of one that begins at the same position.
+  public static void add(Connection connection, HistoryGap gap) throws SQLException {
+    try (PreparedStatement insert =
+        connection.prepareStatement("INSERT OR REPLACE INTO gap VALUES(?, ?, ?, ?)")) {
+      insert.setLong(1, gap.after());
+      insert.setLong(2, gap.upTo());
+      insert.setLong(3, gap.fromMs());
+      insert.setLong(4, gap.toMs());
+      insert.executeUpdate();
+    }
+  }
+
+  /// After a purge nothing is missing.
+  public static void clear(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("DELETE FROM gap");
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.skep.adapter.history.store;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteErrorCode;
+
+/// A database as it was at one moment, while the writer goes on: an open transaction that reads.
+/// SQLite's write-ahead log grows until it is closed.
+public final class HeldDatabase implements AutoCloseable {
+  private final Connection connection;
+
+  public HeldDatabase(Database database) throws SQLException {
+    connection = database.openForReading();
+    try {
+      connection.setAutoCommit(false);
+      // The transaction begins with what it reads first.
+      var _ = Coverage.read(connection);
+    } catch (SQLException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  /// Writes it to a new file, for the user of this process alone.
+  public void writeTo(Path file) throws SQLException, IOException {
+    new Database(file).prepareFile();
+    int result =
+        connection
+            .unwrap(SQLiteConnection.class)
+            .getDatabase()
+            .backup("main", file.toString(), null);
+    if (result != SQLiteErrorCode.SQLITE_OK.code)
+      throw new IOException(SQLiteErrorCode.getErrorCode(result).message);
+  }
+
+  @Override
+  public void close() throws SQLException {
+    connection.close();
+  }
+}

@@ -1,0 +1,66 @@
+package io.skep.adapter.rest;
+
+import io.skep.adapter.rest.command.Problems;
+import io.skep.adapter.rest.http.JsonWriter;
+import io.skep.adapter.rest.http.Permission;
+import io.skep.adapter.rest.http.Response;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.domain.engine.Answer.HistoryStatus;
+import io.skep.domain.search.HistoryGap;
+import io.skep.domain.search.HistoryState;
+import io.skep.port.in.HistoryStatuses;
+import io.skep.port.in.ReadingException;
+import io.skep.port.out.Reply;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/// Whether searches find everything.
+final class HistoryRoutes implements RouteTable.Source {
+  private final HistoryStatuses statuses;
+
+  @Inject
+  HistoryRoutes(HistoryStatuses statuses) {
+    this.statuses = statuses;
+  }
+
+  @Override
+  public void addTo(RouteTable table) {
+    table.requiring(Permission.IDENTIFIED).get("/v2/history/status", (_, _) -> status());
+  }
+
+  private CompletionStage<Response> status() {
+    return statuses
+        .all()
+        .thenApply(HistoryRoutes::response)
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedStage(
+                    ReadingException.replyOf(failure) instanceof Reply.Refused refused
+                        ? Problems.of(refused)
+                        : failure));
+  }
+
+  private static Response response(List<HistoryStatus> all) {
+    boolean isComplete =
+        all.stream().allMatch(each -> each.state() == HistoryState.READY && each.gaps().isEmpty());
+    var body = new JsonWriter().open().bool("isComplete", isComplete).openArray("partitions");
+    for (HistoryStatus status : all) {
+      body.open()
+          .number("partitionId", status.partitionId())
+          .text("state", status.state().name())
+          .openArray("gaps");
+      status.gaps().forEach(gap -> write(gap, body));
+      body.closeArray().close();
+    }
+    return Response.json(body.closeArray().close());
+  }
+
+  private static void write(HistoryGap gap, JsonWriter body) {
+    body.open();
+    if (gap.fromMs() == 0) body.nothing("from");
+    else body.time("from", gap.fromMs());
+    body.time("to", gap.toMs()).close();
+  }
+}
