@@ -11,6 +11,7 @@ import static io.skep.domain.view.JobFields.TYPE;
 import static io.skep.domain.view.JobFields.WORKER;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.skep.domain.engine.Answer;
 import io.skep.domain.search.Condition;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Hit;
@@ -23,6 +24,7 @@ import io.skep.domain.view.IncidentFields;
 import io.skep.domain.view.JobFields;
 import io.skep.domain.view.JobState;
 import io.skep.domain.view.TypedField;
+import io.skep.port.in.HistoryStatuses;
 import io.skep.port.in.JobStatistics;
 import io.skep.port.in.Queries;
 import io.skep.port.in.TenantScope;
@@ -59,17 +61,28 @@ final class JobStatisticsUseCase implements JobStatistics {
   private static final Metric NONE = new Metric(0, null);
 
   private final Queries queries;
+  private final HistoryStatuses statuses;
 
   @Inject
-  JobStatisticsUseCase(Queries queries) {
+  JobStatisticsUseCase(Queries queries, HistoryStatuses statuses) {
     this.queries = queries;
+    this.statuses = statuses;
   }
 
   @Override
   public CompletionStage<Total> total(TenantScope scope, Window window, Condition filter) {
     // A tally needs groups, and there are few tenants.
     return counts(scope, window, filter, JobFields.TENANT_ID)
-        .thenApply(byTenant -> new Total(sum(byTenant.values()), false));
+        .thenCombine(
+            statuses.all(),
+            (byTenant, partitions) ->
+                new Total(sum(byTenant.values()), hasGap(partitions, window)));
+  }
+
+  private static boolean hasGap(List<Answer.HistoryStatus> partitions, Window window) {
+    return partitions.stream()
+        .flatMap(partition -> partition.gaps().stream())
+        .anyMatch(gap -> gap.overlaps(window.fromMs(), window.toMs() - 1));
   }
 
   private static Counts sum(Collection<Counts> all) {

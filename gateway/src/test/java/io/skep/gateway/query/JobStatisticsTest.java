@@ -3,9 +3,14 @@ package io.skep.gateway.query;
 import static io.skep.domain.search.Condition.ALWAYS;
 import static io.skep.port.in.TenantScope.OFF;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Answer;
 import io.skep.domain.search.Entity;
+import io.skep.domain.search.HistoryGap;
+import io.skep.domain.search.HistoryState;
 import io.skep.port.in.JobStatistics.Metric;
 import io.skep.port.in.JobStatistics.OfError;
 import io.skep.port.in.JobStatistics.OfType;
@@ -70,6 +75,18 @@ class JobStatisticsTest {
     // then
     assertEquals(1, failed(FIRST));
     assertEquals(0, failed(SECOND));
+  }
+
+  @Test
+  void shouldBeIncompleteWhereAPartitionHasAGap() {
+    // given
+    var gap = new HistoryGap(5, 9, SECOND.fromMs(), SECOND.fromMs() + 1);
+    cluster.statuses.add(
+        new Answer.HistoryStatus(2, HistoryState.INCOMPLETE, 20, 0, List.of(gap), ""));
+
+    // then
+    assertFalse(await(cluster.jobs.total(OFF, FIRST, ALWAYS)).isIncomplete());
+    assertTrue(await(cluster.jobs.total(OFF, SECOND, ALWAYS)).isIncomplete());
   }
 
   @Test

@@ -1,6 +1,9 @@
 package io.skep.gateway.query;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.HistoryRead;
 import io.skep.domain.engine.Command;
 import io.skep.domain.search.Entity;
@@ -24,6 +27,7 @@ import io.skep.port.out.FakeMembership;
 import io.skep.port.out.MemoryHistory;
 import io.skep.port.out.Reply;
 import io.skep.port.out.SimulatedTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +51,9 @@ public final class QueryFixture {
   public BiFunction<Integer, Search, Hits> searches =
       (partition, search) -> history.search(partition, 0, search).toCompletableFuture().join();
 
+  /// What the leaders say of their histories.
+  public final List<Answer.HistoryStatus> statuses = new ArrayList<>();
+
   /// How large the answer of a partition may be.
   public int maxAnswerBytes = 4 << 20;
 
@@ -66,7 +73,7 @@ public final class QueryFixture {
     queries = new QueriesUseCase(partitions, new BatchOperations(partitions));
     trees = new InstanceTreesUseCase(queries);
     selection = new BatchSelectionUseCase(queries, trees);
-    jobs = new JobStatisticsUseCase(queries);
+    jobs = new JobStatisticsUseCase(queries, () -> completedFuture(statuses));
     instances = new InstanceStatisticsUseCase(queries);
     usage = new UsageStatisticsUseCase(queries);
   }
