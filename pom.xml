@@ -67,6 +67,7 @@
     <flowable.version>8.0.0</flowable.version>
     <google-java-format.version>1.37.0</google-java-format.version>
     <grpc.version>1.85.1</grpc.version>
+    <fileupload.version>2.0.0-M5</fileupload.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikari.version>7.1.0</hikari.version>
     <immutables.version>2.10.1</immutables.version>
@@ -106,6 +107,11 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-fileupload2-core</artifactId>
+        <version>${fileupload.version}</version>
       </dependency>
       <dependency>
         <groupId>io.grpc</groupId>

@@ -14,6 +14,7 @@ module io.skep.domain {
   exports io.skep.domain.engine.condition;
   exports io.skep.domain.engine.decision;
   exports io.skep.domain.engine.deployment;
+  exports io.skep.domain.engine.document;
   exports io.skep.domain.engine.dryrun;
   exports io.skep.domain.engine.element;
   exports io.skep.domain.engine.element.container;

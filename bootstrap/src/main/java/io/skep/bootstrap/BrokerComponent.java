@@ -15,6 +15,7 @@ import io.skep.adapter.http.HttpModule;
 import io.skep.adapter.http.MonitoringServer;
 import io.skep.adapter.raft.InternalApi;
 import io.skep.adapter.raft.RaftModule;
+import io.skep.adapter.raft.document.DocumentFilesModule;
 import io.skep.adapter.rest.RestModule;
 import io.skep.adapter.rest.RestServer;
 import io.skep.adapter.sbe.CommandApiClient;
@@ -24,11 +25,14 @@ import io.skep.adapter.sbe.SbeModule;
 import io.skep.bootstrap.config.BrokerConfig;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.gateway.BackupsModule;
+import io.skep.gateway.DocumentUseCasesModule;
 import io.skep.gateway.GatewayUseCasesModule;
+import io.skep.partition.BrokerDocumentsModule;
 import io.skep.partition.BrokerUseCasesModule;
 import io.skep.port.in.ClusterClock;
 import io.skep.port.in.ClusterPurge;
 import io.skep.port.in.CommandGateway;
+import io.skep.port.in.DocumentImport;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.Node;
 import io.skep.port.in.NodeStatus;
@@ -45,6 +49,9 @@ import jakarta.inject.Singleton;
       BrokerUseCasesModule.class,
       GatewayUseCasesModule.class,
       BackupsModule.class,
+      BrokerDocumentsModule.class,
+      DocumentUseCasesModule.class,
+      DocumentFilesModule.class,
       AccessModule.class,
       GrpcModule.class,
       RestModule.class,
@@ -80,6 +87,8 @@ interface BrokerComponent {
   Lazy<RestServer> rest();
 
   CommandGateway gateway();
+
+  DocumentImport documentImport();
 
   ThreadScheduler scheduler();
 

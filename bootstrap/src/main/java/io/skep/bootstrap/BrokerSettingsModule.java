@@ -15,6 +15,7 @@ import io.skep.adapter.sbe.CommandApiSettings;
 import io.skep.bootstrap.config.BrokerConfig;
 import io.skep.port.in.BackupPlan;
 import io.skep.port.in.DiskSettings;
+import io.skep.port.in.DocumentSettings;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.PartitionSettings;
 import io.skep.port.in.ProcessTestSettings;
@@ -35,6 +36,11 @@ interface BrokerSettingsModule {
   @Provides
   static RestSettings rest(BrokerConfig config) {
     return config.rest();
+  }
+
+  @Provides
+  static DocumentSettings documents(BrokerConfig config) {
+    return config.documents();
   }
 
   @Provides

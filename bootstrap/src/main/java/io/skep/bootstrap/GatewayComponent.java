@@ -9,16 +9,19 @@ import io.skep.adapter.http.HttpModule;
 import io.skep.adapter.http.MonitoringServer;
 import io.skep.adapter.raft.GatewayMemberModule;
 import io.skep.adapter.raft.InternalApi;
+import io.skep.adapter.raft.document.DocumentFilesModule;
 import io.skep.adapter.rest.RestModule;
 import io.skep.adapter.rest.RestServer;
 import io.skep.adapter.sbe.CommandApiClient;
 import io.skep.adapter.sbe.EventLoops;
 import io.skep.adapter.sbe.SbeModule;
 import io.skep.bootstrap.config.GatewayConfig;
+import io.skep.gateway.DocumentUseCasesModule;
 import io.skep.gateway.ForwardedBackupsModule;
 import io.skep.gateway.GatewayStatusModule;
 import io.skep.gateway.GatewayUseCasesModule;
 import io.skep.port.in.CommandGateway;
+import io.skep.port.in.DocumentImport;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.StartProgress;
 import jakarta.inject.Singleton;
@@ -32,6 +35,8 @@ import jakarta.inject.Singleton;
       GatewayUseCasesModule.class,
       GatewayStatusModule.class,
       ForwardedBackupsModule.class,
+      DocumentUseCasesModule.class,
+      DocumentFilesModule.class,
       AccessModule.class,
       GrpcModule.class,
       RestModule.class,
@@ -53,6 +58,8 @@ interface GatewayComponent {
   RestServer rest();
 
   CommandGateway gateway();
+
+  DocumentImport documentImport();
 
   ThreadScheduler scheduler();
 

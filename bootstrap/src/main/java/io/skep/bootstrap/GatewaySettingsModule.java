@@ -9,6 +9,7 @@ import io.skep.adapter.raft.GatewayMemberSettings;
 import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.sbe.CommandApiSettings;
 import io.skep.bootstrap.config.GatewayConfig;
+import io.skep.port.in.DocumentSettings;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.ProcessTestSettings;
 
@@ -28,6 +29,11 @@ interface GatewaySettingsModule {
   @Provides
   static RestSettings rest(GatewayConfig config) {
     return config.rest();
+  }
+
+  @Provides
+  static DocumentSettings documents(GatewayConfig config) {
+    return config.documents();
   }
 
   @Provides

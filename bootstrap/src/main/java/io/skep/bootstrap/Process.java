@@ -44,6 +44,10 @@ record Process(Steps steps, NodeStatus status, Supplier<Banner> banner, Runnable
                 () -> broker.scheduledBackups().stop())
             .then(
                 "commandApi", () -> broker.commandApi().start(), () -> broker.commandApi().stop());
+    steps.then(
+        "documentImport",
+        () -> broker.documentImport().start(),
+        () -> broker.documentImport().stop());
     if (config.gatewayEnabled()) {
       steps.then("restApi", () -> broker.rest().get().start(), () -> broker.rest().get().stop());
       steps.then(
@@ -79,6 +83,7 @@ record Process(Steps steps, NodeStatus status, Supplier<Banner> banner, Runnable
                 () -> gateway.internalApi().start(),
                 () -> gateway.internalApi().stop())
             .then("commandApiClient", () -> {}, () -> gateway.commandApiClient().stop())
+            .then("documentImport", gateway.documentImport()::start, gateway.documentImport()::stop)
             .then("restApi", gateway.rest()::start, gateway.rest()::stop)
             .then("gatewayApi", gatewayApi::start, gatewayApi::stop);
     return new Process(

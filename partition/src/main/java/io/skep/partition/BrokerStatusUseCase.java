@@ -1,5 +1,6 @@
 package io.skep.partition;
 
+import io.skep.port.in.DocumentReport;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.PartitionStatuses;
 import io.skep.port.in.StartProgress;
@@ -49,7 +50,9 @@ final class BrokerStatusUseCase implements NodeStatus {
   @Override
   public Report health() {
     return new Report(
-        Stream.concat(Stream.of(ready(), start.check("brokerStartup"), threads.check()), well())
+        Stream.concat(
+                Stream.of(ready(), start.check("brokerStartup"), threads.check()),
+                Stream.concat(well(), documentTrouble()))
             .toList());
   }
 
@@ -68,6 +71,21 @@ final class BrokerStatusUseCase implements NodeStatus {
   @Override
   public List<DiskReport> disks() {
     return disk.reports();
+  }
+
+  @Override
+  public DocumentReport documents() {
+    return partitions.documents();
+  }
+
+  /// A missing copy is a detail: the broker serves the document from another replica, and no
+  /// restart brings back one that is lost.
+  private Stream<Check> documentTrouble() {
+    DocumentReport report = documents();
+    if (!report.diskFailure().isEmpty())
+      return Stream.of(new Check("documents", false, "the disk fails: " + report.diskFailure()));
+    String missing = "documents without a good copy on this broker: " + report.missing();
+    return report.missing() == 0 ? Stream.of() : Stream.of(new Check("documents", true, missing));
   }
 
   private Check ready() {

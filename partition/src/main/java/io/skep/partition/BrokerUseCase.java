@@ -7,8 +7,10 @@ import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Answer.LayoutRead;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.document.DocumentRequest;
 import io.skep.domain.search.ReadingCommand.ReadLayout;
 import io.skep.port.in.ClusterPlan;
+import io.skep.port.in.DocumentReport;
 import io.skep.port.in.Node;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.in.PartitionCommands;
@@ -72,6 +74,7 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
   public void stop() {
     if (follower != null) follower.stop();
     replicas.close();
+    environment.documents().ifPresent(copies -> copies.files().close());
     environment.disk().stop();
     environment.heap().stop();
   }
@@ -83,6 +86,10 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
       byte[] encoded,
       JobsAvailable session,
       Reply.Listener listener) {
+    if (command instanceof DocumentRequest request && environment.documents().isPresent()) {
+      environment.documents().get().answer(request, listener);
+      return;
+    }
     PartitionReplica replica = replicas.get(partitionId);
     if (replica == null) {
       listener.onReply(
@@ -140,6 +147,11 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
     return replica != null
         ? replica.report()
         : new PartitionReport(partitionId, PartitionRole.INACTIVE.name(), 0, 0, -1, -1, -1, false);
+  }
+
+  @Override
+  public DocumentReport documents() {
+    return environment.documents().map(DocumentCopies::report).orElse(DocumentReport.NONE);
   }
 
   @Override

@@ -57,6 +57,10 @@ public interface BrokerUseCasesModule {
   @BindsOptionalOf
   History history();
 
+  /// See [BrokerDocumentsModule].
+  @BindsOptionalOf
+  DocumentCopies documents();
+
   @BindsOptionalOf
   BackupStore backupStore();
 
@@ -87,6 +91,7 @@ public interface BrokerUseCasesModule {
       HeapRoom heap,
       OperatorLog log,
       Optional<History> history,
+      Optional<DocumentCopies> documents,
       Optional<BackupStore> backups,
       Optional<Provider<Backups>> backupCalls,
       Set<BackupAddition> backupAdditions,
@@ -107,6 +112,7 @@ public interface BrokerUseCasesModule {
         heap,
         log,
         history,
+        documents,
         backups,
         backupCalls,
         backupAdditions,

@@ -2,6 +2,7 @@ package io.skep.partition;
 
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.PartitionLayout;
+import io.skep.domain.engine.document.Document;
 import io.skep.port.out.Layouts;
 import io.skep.port.out.LogException;
 import io.skep.port.out.PartitionLogs;
@@ -127,6 +128,8 @@ final class HeldReplicas {
       environment.membership().withdraw(id);
       environment.records().delete(id);
       environment.feed().delete(id);
+      if (id == Document.PARTITION && environment.documents().isPresent())
+        environment.documents().get().deleteAll();
       layouts.delete(id);
       environment.log().info("Partition %d is deleted on this broker".formatted(id));
     }

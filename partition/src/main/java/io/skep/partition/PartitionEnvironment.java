@@ -24,6 +24,7 @@ import java.util.Set;
 /// What all partitions of a broker share.
 ///
 /// @param history to be searched, if one is kept
+/// @param documents this broker's copies, if it can keep some
 /// @param backups where they are kept, if there may be some
 /// @param backupCalls what has backups taken; a provider, since it leads back to these partitions
 /// @param leaders a provider, since with an embedded gateway they lead back to these partitions
@@ -44,6 +45,7 @@ record PartitionEnvironment(
     HeapRoom heap,
     OperatorLog log,
     Optional<History> history,
+    Optional<DocumentCopies> documents,
     Optional<BackupStore> backups,
     Optional<Provider<Backups>> backupCalls,
     Set<BackupAddition> backupAdditions,

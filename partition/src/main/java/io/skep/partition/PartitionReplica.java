@@ -51,6 +51,10 @@ final class PartitionReplica implements Replica {
   private final HistoryOffers offers;
   private final ChangeNews changes;
   private final ScaleNews scale;
+
+  /// `null` on a partition without documents.
+  private final ReplicaDocuments documents;
+
   private final Intake intake;
   private final CommonLogic logic;
   private final Withheld withheld = new Withheld();
@@ -121,6 +125,7 @@ final class PartitionReplica implements Replica {
             clock,
             () -> replicaHistory.isReady() || !environment.feed().isOpen());
     this.offers = new HistoryOffers(environment, sequencer, replicaHistory);
+    this.documents = ReplicaDocuments.of(partitionId, environment, turns, sequencer, ownCommands);
     this.scale = new ScaleNews(environment.membership(), mailSender);
     this.changes = new ChangeNews(partitionId, environment, turns, withheld);
     this.intake =
@@ -214,6 +219,7 @@ final class PartitionReplica implements Replica {
     position = turns.engine().position();
     logic.acted(turns.engine().state().logicVersion());
     turns.applied();
+    if (documents != null) documents.applied(turns.engine().state(), withheld);
     lookForBackup(index);
     if (sequencer.isLeading()) dueTrigger.arm(turns.engine().nextDueAtMs());
     long nanos = environment.clock().nanoTime() - startNanos;
@@ -471,6 +477,7 @@ final class PartitionReplica implements Replica {
   @Override
   public void restore(StoredState stored) throws IOException {
     turns.restore(stored);
+    if (documents != null) documents.restored();
     outcomes = new OutcomeChecks();
     position = turns.engine().position();
     environment.records().restored(partitionId, position);
@@ -494,6 +501,7 @@ final class PartitionReplica implements Replica {
   }
 
   void close() {
+    if (documents != null) documents.close();
     notLeading();
     become(PartitionRole.INACTIVE, term);
     PartitionLog open = log;

@@ -3,11 +3,13 @@ package io.skep.partition;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.layout.ChangeStep;
+import io.skep.domain.cluster.layout.ChangeStep.Operation;
 import io.skep.domain.cluster.layout.ClusterChange;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.LayoutProgress;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.document.Document;
 import io.skep.domain.engine.outbox.Mailbox;
 import io.skep.domain.engine.scale.ScaleCommand.ReplaceLayout;
 import io.skep.domain.engine.scale.ScaleCommand.RetirePartition;
@@ -113,6 +115,8 @@ final class StepAttempt {
     if (members == null) {
       if (nodeIds.stream().filter(alive::contains).count() <= nodeIds.size() / 2)
         return "most of the brokers %s to be up".formatted(nodeIds);
+      String documents = awaitDocuments(nodeIds, alive);
+      if (documents != null) return documents;
       members = replica.log().changeMembers(wanted);
     }
     if (!members.isDone()) return "the brokers %s to catch up".formatted(nodeIds);
@@ -120,6 +124,16 @@ final class StepAttempt {
     Throwable failure = members.exceptionNow();
     members = null;
     throw new IOException("another try, after: " + failure.getMessage(), failure);
+  }
+
+  /// A replica that leaves may have the only copies.
+  private String awaitDocuments(List<Integer> staying, Set<Integer> alive) {
+    ReplicaDocuments documents = environment.documents().map(DocumentCopies::replica).orElse(null);
+    if (documents == null || !layout.isAt(Operation.PARTITION_LEAVE, Document.PARTITION))
+      return null;
+    return documents.awaitCopies(
+        staying.stream().filter(alive::contains).toList(),
+        layout.holders(Document.PARTITION).stream().filter(alive::contains).toList());
   }
 
   /// A few definitions at a time: mail stays in memory until it has arrived.

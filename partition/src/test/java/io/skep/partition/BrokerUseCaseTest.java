@@ -51,6 +51,7 @@ class BrokerUseCaseTest {
             shared.heap(),
             shared.log(),
             shared.history(),
+            shared.documents(),
             shared.backups(),
             shared.backupCalls(),
             Set.of(),

@@ -128,6 +128,7 @@ final class BrokerWorld {
         history,
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Set.of(),
         Optional.empty());
   }

@@ -14,6 +14,7 @@ import io.skep.domain.engine.condition.ConditionEvent;
 import io.skep.domain.engine.decision.DecisionEvent;
 import io.skep.domain.engine.deployment.DeploymentEvent;
 import io.skep.domain.engine.deployment.ProcessDefinition;
+import io.skep.domain.engine.document.DocumentEvent;
 import io.skep.domain.engine.element.Element;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.Place;
@@ -70,6 +71,7 @@ final class EventVocabulary {
           BackupEvent _,
           HistoryEvent _,
           ScaleEvent _,
+          DocumentEvent _,
           ClusterVariableEvent _,
           PurgeEvent _,
           BatchEvent _,

@@ -13,23 +13,27 @@ final class MetricsPage {
   private final ProcessMeters process;
   private final StatusMeters status;
   private final BackupMeters backups;
+  private final DocumentMeters documents;
 
   @Inject
   MetricsPage(
       PrometheusMeterRegistry registry,
       ProcessMeters process,
       StatusMeters status,
+      DocumentMeters documents,
       BackupMeters backups) {
     this.registry = registry;
     this.process = process;
     this.status = status;
     this.backups = backups;
+    this.documents = documents;
   }
 
   Response page() {
     process.bind();
     status.refresh();
     backups.refresh();
+    documents.refresh();
     return Response.text(CONTENT_TYPE, registry.scrape(CONTENT_TYPE));
   }
 }

@@ -79,6 +79,7 @@ final class MonitoringFixture implements AutoCloseable {
                 registry,
                 process,
                 new StatusMeters(registry, status, () -> topology, settings),
+                new DocumentMeters(registry, status),
                 new BackupMeters(registry, Optional.of(backups), Optional.of(scheduled))),
             new ClusterPages(Optional.of(plan), plan),
             new TestPages(Optional.of(clock), Optional.of(purge)),

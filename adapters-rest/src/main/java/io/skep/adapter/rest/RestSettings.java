@@ -1,6 +1,5 @@
 package io.skep.adapter.rest;
 
-import io.skep.adapter.rest.document.DocumentSettings;
 import io.skep.port.out.Credentials;
 import java.time.Duration;
 
@@ -18,7 +17,6 @@ import java.time.Duration;
 /// @param gatewayVersion the version of the API that we speak, such as `8.9.0`: clients parse it
 ///   and branch on it
 /// @param credentials for TLS with clients, `null` without
-/// @param documents where files for processes are kept
 public record RestSettings(
     boolean enabled,
     String host,
@@ -29,8 +27,7 @@ public record RestSettings(
     long maxBytes,
     Duration stopGrace,
     String gatewayVersion,
-    Credentials credentials,
-    DocumentSettings documents) {
+    Credentials credentials) {
 
   /// What sets the port.
   public static final String PORT_KEY = "server.port";

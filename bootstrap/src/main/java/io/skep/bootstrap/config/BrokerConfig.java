@@ -14,6 +14,7 @@ import io.skep.bootstrap.config.NetworkKeys.Api;
 import io.skep.domain.cluster.Address;
 import io.skep.port.in.BackupPlan;
 import io.skep.port.in.DiskSettings;
+import io.skep.port.in.DocumentSettings;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.LimitSettings;
 import io.skep.port.in.PartitionSettings;
@@ -32,6 +33,7 @@ public record BrokerConfig(
     GatewaySettings gateway,
     GatewayApiSettings gatewayApi,
     RestSettings rest,
+    DocumentSettings documents,
     AccessSettings access,
     CommandApiSettings commandApi,
     InternalApiSettings internalApi,
@@ -85,14 +87,11 @@ public record BrokerConfig(
           configuration.of(BrokerKeys.GATEWAY_ENABLE),
           GatewayConfig.gateway(configuration, GatewayKeys.EMBEDDED),
           gatewayApi,
-          RestKeys.settings(
+          RestKeys.settings(configuration, gatewayApi, anyPort, 10 * offset),
+          DocumentKeys.settings(
               configuration,
-              gatewayApi,
-              anyPort,
-              10 * offset,
-              configuration.of(BrokerKeys.IN_MEMORY)
-                  ? null
-                  : configuration.dataDirectory().resolve("documents")),
+              configuration.of(BrokerKeys.IN_MEMORY) ? null : configuration.dataDirectory(),
+              configuration.of(NetworkKeys.MAX_MESSAGE_SIZE)),
           AccessKeys.settings(configuration, GatewayKeys.EMBEDDED),
           commandApi,
           internalApi(commandApi),

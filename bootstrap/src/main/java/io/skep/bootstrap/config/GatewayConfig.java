@@ -8,6 +8,7 @@ import io.skep.adapter.http.MonitoringSettings.Property;
 import io.skep.adapter.raft.GatewayMemberSettings;
 import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.sbe.CommandApiSettings;
+import io.skep.port.in.DocumentSettings;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.GatewaySettings.LongPolling;
 import io.skep.port.in.ProcessTestSettings;
@@ -20,6 +21,7 @@ public record GatewayConfig(
     GatewaySettings gateway,
     GatewayApiSettings gatewayApi,
     RestSettings rest,
+    DocumentSettings documents,
     AccessSettings access,
     CommandApiSettings commandApi,
     GatewayMemberSettings member,
@@ -40,7 +42,8 @@ public record GatewayConfig(
     return new GatewayConfig(
         gateway(configuration, keys),
         gatewayApi,
-        RestKeys.settings(configuration, gatewayApi, FreePorts::any, 0, null),
+        RestKeys.settings(configuration, gatewayApi, FreePorts::any, 0),
+        DocumentKeys.settings(configuration, null, configuration.of(keys.maxMessageSize)),
         AccessKeys.settings(configuration, keys),
         // It only calls: where it would listen does not matter.
         CommandApiSettings.of(

@@ -118,6 +118,10 @@ final class Reference {
             "Of a gateway, and of a broker with one. The address is that of the Gateway API.\n",
             RestKeys.ALL),
         keys(
+            "Documents",
+            "Of brokers and gateways: see [Documents](rest.md#documents).\n",
+            DocumentKeys.ALL),
+        keys(
             "Access",
             "Who may do what, with a gateway and with a broker that has one: see [Security](security.md).\n",
             AccessKeys.ALL),

@@ -1,14 +1,10 @@
 package io.skep.bootstrap.config;
 
 import static io.skep.bootstrap.config.ValueType.bool;
-import static io.skep.bootstrap.config.ValueType.diskSize;
-import static io.skep.bootstrap.config.ValueType.path;
 import static io.skep.bootstrap.config.ValueType.port;
 
 import io.skep.adapter.grpc.GatewayApiSettings;
 import io.skep.adapter.rest.RestSettings;
-import io.skep.adapter.rest.document.DocumentSettings;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntSupplier;
 
@@ -30,20 +26,7 @@ final class RestKeys {
           "true",
           "Whether there is a REST API, and with it the console");
 
-  static final Key<Path> DOCUMENTS =
-      Key.optional(
-          DocumentSettings.DIRECTORY_KEY,
-          path(),
-          "`documents` in the data directory; gateways have none",
-          "Where the REST API keeps documents. Gateways and brokers that share one have the same documents");
-  static final Key<Long> DOCUMENTS_SIZE =
-      Key.of(
-          DocumentSettings.SIZE_KEY,
-          diskSize(0),
-          "1GB",
-          "How much all documents may take together");
-
-  static final List<Key<?>> ALL = List.of(PORT, ENABLED, DOCUMENTS, DOCUMENTS_SIZE);
+  static final List<Key<?>> ALL = List.of(PORT, ENABLED);
 
   private RestKeys() {}
 
@@ -51,15 +34,9 @@ final class RestKeys {
   ///
   /// @param anyPort that nobody uses
   /// @param offset is added to the default port
-  /// @param documents where documents are if nobody has said so; `null` for nowhere
   static RestSettings settings(
-      Configuration configuration,
-      GatewayApiSettings gatewayApi,
-      IntSupplier anyPort,
-      int offset,
-      Path documents) {
+      Configuration configuration, GatewayApiSettings gatewayApi, IntSupplier anyPort, int offset) {
     Integer chosen = configuration.of(PORT);
-    Path directory = configuration.file(DOCUMENTS);
     int port = chosen == null ? DEFAULT_PORT + offset : chosen;
     return new RestSettings(
         configuration.of(ENABLED),
@@ -71,8 +48,6 @@ final class RestKeys {
         gatewayApi.limits().bytes(),
         gatewayApi.stopGrace(),
         Version.REST,
-        gatewayApi.credentials(),
-        new DocumentSettings(
-            directory == null ? documents : directory, configuration.of(DOCUMENTS_SIZE)));
+        gatewayApi.credentials());
   }
 }

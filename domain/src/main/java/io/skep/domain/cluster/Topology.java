@@ -1,6 +1,7 @@
 package io.skep.domain.cluster;
 
 import io.skep.domain.cluster.layout.ClusterLayout;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Who leads and follows what, as far as this member knows. May be behind.
@@ -64,6 +65,20 @@ public record Topology(
   /// How many brokers should hold a partition.
   public int replicaCount(int partitionId) {
     return layout == null ? replicationFactor : layout.holders(partitionId).size();
+  }
+
+  /// The brokers that are alive and should hold a partition, its leader first.
+  public List<Broker> holdersOf(int partitionId) {
+    Broker leader = leaderOf(partitionId);
+    var holders = new ArrayList<Broker>();
+    for (Broker broker : brokers) {
+      boolean holds =
+          layout == null
+              ? roleOf(broker, partitionId) != null
+              : layout.holders(partitionId).contains(broker.nodeId());
+      if (holds) holders.add(broker.equals(leader) ? 0 : holders.size(), broker);
+    }
+    return holders;
   }
 
   /// The leader of the highest term, or `null` if none is known.

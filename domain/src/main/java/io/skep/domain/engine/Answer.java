@@ -6,6 +6,7 @@ import io.skep.domain.engine.clock.ClockSetting;
 import io.skep.domain.engine.decision.DecisionResult;
 import io.skep.domain.engine.deployment.DeployedProcess;
 import io.skep.domain.engine.deployment.DeployedResource;
+import io.skep.domain.engine.document.Document;
 import io.skep.domain.engine.dryrun.Effect;
 import io.skep.domain.engine.dryrun.InstanceFate;
 import io.skep.domain.engine.job.ActivatedJob;
@@ -40,6 +41,10 @@ public sealed interface Answer
         Answer.BackupsRead,
         Answer.ClockRead,
         Answer.Purged,
+        Answer.UploadOpened,
+        Answer.DocumentFound,
+        Answer.OriginsFound,
+        Answer.ContentRead,
         Answer.GlobalListenersRead {
 
   /// As bytes, between members.
@@ -170,6 +175,23 @@ public sealed interface Answer
 
   /// @param nowMs the time of processes, epoch milliseconds
   record ClockRead(ClockSetting setting, long nowMs) implements Answer {}
+
+  /// @param name see [io.skep.domain.engine.document.Content#name]
+  /// @param roomBytes how much the limit on all documents has left
+  record UploadOpened(String name, long roomBytes) implements Answer {}
+
+  /// @param document `null` if there is none, or it has expired
+  /// @param linkKey what links are signed with; empty before the first document
+  record DocumentFound(Document document, String linkKey) implements Answer {}
+
+  /// Files of a gateway's directory, by their fingerprints.
+  ///
+  /// @param unknown those that are still to be imported
+  /// @param gone those whose documents were deleted or have expired
+  record OriginsFound(List<Long> unknown, List<Long> gone) implements Answer {}
+
+  /// @param bytes a piece of a document; empty at its end alone
+  record ContentRead(byte[] bytes) implements Answer {}
 
   /// @param wasEmpty whether there was nothing to be purged
   /// @param sent the last messages to other partitions from before

@@ -8,6 +8,8 @@ import io.skep.domain.engine.clustervariable.ClusterVariableCommand;
 import io.skep.domain.engine.condition.ConditionCommand;
 import io.skep.domain.engine.decision.DecisionCommand;
 import io.skep.domain.engine.deployment.DeploymentCommand;
+import io.skep.domain.engine.document.DocumentCommand;
+import io.skep.domain.engine.document.DocumentRequest;
 import io.skep.domain.engine.dryrun.DryRun;
 import io.skep.domain.engine.element.AdHocCommand;
 import io.skep.domain.engine.element.ElementCommand;
@@ -64,6 +66,8 @@ public sealed interface Command
         AttributedCommand,
         ClockCommand,
         ClusterVariableCommand,
+        DocumentCommand,
+        DocumentRequest,
         PurgeCommand,
         GlobalListenerCommand,
         BackupCommand,

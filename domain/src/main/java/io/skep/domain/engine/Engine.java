@@ -21,6 +21,9 @@ import io.skep.domain.engine.decision.DecisionCommand;
 import io.skep.domain.engine.decision.Decisions;
 import io.skep.domain.engine.deployment.DeploymentCommand;
 import io.skep.domain.engine.deployment.Deployments;
+import io.skep.domain.engine.document.DocumentCommand;
+import io.skep.domain.engine.document.DocumentRequest;
+import io.skep.domain.engine.document.Documents;
 import io.skep.domain.engine.dryrun.DryRun;
 import io.skep.domain.engine.dryrun.Effects;
 import io.skep.domain.engine.element.AdHoc;
@@ -459,6 +462,9 @@ public final class Engine {
           throw new IllegalArgumentException("Expected a command, but got entries for the log");
       case ClockCommand c -> Clocks.process(c, turn);
       case ClusterVariableCommand c -> ClusterVariables.process(c, turn);
+      case DocumentCommand c -> Documents.process(c, turn);
+      case DocumentRequest _ ->
+          throw new IllegalArgumentException("Expected a command, but got a request for documents");
       case PurgeCommand c -> Purges.process(c, turn);
       case BackupCommand c -> Backups.process(c, turn);
       case HistoryCommand c -> HistoryCommand.process(c, turn);

@@ -8,6 +8,7 @@ import io.skep.domain.engine.compensation.CompensationEvent;
 import io.skep.domain.engine.condition.ConditionEvent;
 import io.skep.domain.engine.decision.DecisionEvent;
 import io.skep.domain.engine.deployment.DeploymentEvent;
+import io.skep.domain.engine.document.DocumentEvent;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
@@ -50,6 +51,7 @@ public sealed interface Event
         OutboxEvent,
         ClockEvent,
         ClusterVariableEvent,
+        DocumentEvent,
         GlobalListenersChanged,
         BackupEvent,
         HistoryEvent,

@@ -158,6 +158,9 @@ public enum Feature {
 
   // Logic version 4: history, backups and documents.
 
+  /// Documents are part of the state.
+  DOCUMENTS(4),
+
   /// Element instances and batch operations keep the time of their start, and process instances the
   /// user who created them.
   KNOWN_STARTS(4),

@@ -19,6 +19,8 @@ import io.skep.domain.engine.deployment.DistributionTable;
 import io.skep.domain.engine.deployment.ProcessTable;
 import io.skep.domain.engine.deployment.ResourceTable;
 import io.skep.domain.engine.deployment.StartSubscriptionTable;
+import io.skep.domain.engine.document.DocumentEvent;
+import io.skep.domain.engine.document.DocumentTable;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.ElementInstanceTable;
 import io.skep.domain.engine.history.HistoryEvent;
@@ -71,6 +73,7 @@ public final class State {
   private final GlobalListenerTable globalListeners;
   private final BackupMark backupMark;
   private final ScaleTable scale;
+  private final DocumentTable documents;
   private DueIndex due;
   private ProcessTable processes;
   private ResourceTable resources;
@@ -113,6 +116,7 @@ public final class State {
     globalListeners = new GlobalListenerTable(journal);
     backupMark = new BackupMark(journal);
     scale = new ScaleTable(journal);
+    documents = new DocumentTable(journal);
     createTables();
     lastKey = Routing.key(partitionId, 0);
     contents = new StateContents(this);
@@ -240,6 +244,7 @@ public final class State {
       }
       case BatchEvent e -> batches.apply(e);
       case ClusterVariableEvent e -> clusterVariables.apply(e);
+      case DocumentEvent e -> documents.apply(e);
       case GlobalListenersChanged e -> globalListeners.apply(e);
       case PurgeEvent e -> purge(e);
     }
@@ -278,6 +283,11 @@ public final class State {
 
   StateContents contents() {
     return contents;
+  }
+
+  /// A purge leaves them.
+  public DocumentTable documents() {
+    return documents;
   }
 
   public ScaleTable scale() {

@@ -6,6 +6,7 @@ import io.skep.domain.engine.clock.ClockSetting;
 import io.skep.domain.engine.clock.PartitionTime;
 import io.skep.domain.engine.clustervariable.ClusterVariable;
 import io.skep.domain.engine.clustervariable.ClusterVariableTable;
+import io.skep.domain.engine.document.DocumentListing;
 import io.skep.domain.engine.listener.GlobalListener;
 import io.skep.domain.engine.listener.GlobalListenerTable;
 import io.skep.domain.engine.outbox.MailboxTable;
@@ -70,6 +71,7 @@ final class StateHead {
   private final List<RunningBatch> batches;
   private final List<ClusterVariable> clusterVariables;
   private final List<GlobalListener> listeners;
+  private final DocumentListing documents;
   private final long backupId;
   private final long restoredId;
   private final Scale scale;
@@ -81,6 +83,7 @@ final class StateHead {
     batches = state.batches().all();
     clusterVariables = state.clusterVariables().all();
     listeners = state.globalListeners().all();
+    documents = state.documents().listing();
     backupId = state.backupMark().backupId();
     restoredId = state.backupMark().restoredId();
     scale = state.scale().get();
@@ -127,6 +130,7 @@ final class StateHead {
     if (format >= WITH_SCALE) scale.write(out);
     if (format >= WITH_SIGNAL_STARTS) out.writeLong(signalStarts);
     if (format >= WITH_LOGIC_4) out.writeLong(restoredId);
+    if (format >= WITH_LOGIC_4) documents.write(out);
     return out.toBytes();
   }
 
@@ -163,6 +167,7 @@ final class StateHead {
     if (format >= WITH_SCALE) state.scale().read(in);
     if (format >= WITH_SIGNAL_STARTS) state.backlog().restoreSignalStarts(in.readLong());
     if (format >= WITH_LOGIC_4) state.backupMark().restoreRestoredId(in.readLong());
+    if (format >= WITH_LOGIC_4) state.documents().read(in);
     if (!in.atEnd())
       throw new CorruptStateException("Expected the end of a state's head, but there is more");
   }

@@ -9,6 +9,7 @@ import io.skep.domain.engine.compensation.CompensationEvent;
 import io.skep.domain.engine.condition.ConditionEvent;
 import io.skep.domain.engine.decision.DecisionEvent.DecisionEvaluated;
 import io.skep.domain.engine.deployment.DeploymentEvent;
+import io.skep.domain.engine.document.DocumentEvent;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.history.HistoryEvent;
@@ -98,6 +99,7 @@ public record Changed(Entity entity, long processInstanceKey, String tenantId) {
           GlobalListenersChanged _,
           BackupEvent _,
           HistoryEvent _,
+          DocumentEvent _,
           ScaleEvent _ ->
           null;
     };

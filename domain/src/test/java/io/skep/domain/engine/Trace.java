@@ -10,6 +10,7 @@ import io.skep.domain.engine.compensation.CompensationEvent;
 import io.skep.domain.engine.condition.ConditionEvent;
 import io.skep.domain.engine.decision.DecisionEvent;
 import io.skep.domain.engine.deployment.DeploymentEvent;
+import io.skep.domain.engine.document.DocumentEvent;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.history.HistoryEvent;
@@ -90,6 +91,7 @@ final class Trace {
           BackupEvent _,
           HistoryEvent _,
           ScaleEvent _,
+          DocumentEvent _,
           BatchEvent _,
           GlobalListenersChanged _,
           PurgeEvent _ ->

@@ -24,6 +24,11 @@ public interface NodeStatus {
   /// The disks that are watched; empty on a gateway.
   List<DiskReport> disks();
 
+  /// This broker's copies of documents; none on a gateway.
+  default DocumentReport documents() {
+    return DocumentReport.NONE;
+  }
+
   /// @param checks in a fixed order; the report is good if all of them are
   record Report(List<Check> checks) {
     public boolean isUp() {

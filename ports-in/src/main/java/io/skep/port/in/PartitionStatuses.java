@@ -10,6 +10,11 @@ public interface PartitionStatuses {
   /// not open yet are INACTIVE. Cheap, and called on any thread.
   List<PartitionReport> all();
 
+  /// Cheap, as above.
+  default DocumentReport documents() {
+    return DocumentReport.NONE;
+  }
+
   /// Whether the broker has started and the cluster has no partition for it.
   default boolean isSpare() {
     return false;

@@ -13,6 +13,7 @@ import io.skep.domain.engine.compensation.CompensationEvent;
 import io.skep.domain.engine.condition.ConditionEvent;
 import io.skep.domain.engine.decision.DecisionEvent;
 import io.skep.domain.engine.deployment.DeploymentEvent;
+import io.skep.domain.engine.document.DocumentEvent;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.history.Expiry;
 import io.skep.domain.engine.history.HistoryEvent;
@@ -170,6 +171,7 @@ public final class Indexer {
           GlobalListenersChanged _,
           BackupEvent _,
           HistoryEvent.HistoryAdopted _,
+          DocumentEvent _,
           ScaleEvent _ -> {}
     }
   }

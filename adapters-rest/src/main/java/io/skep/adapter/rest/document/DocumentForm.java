@@ -1,8 +1,10 @@
 package io.skep.adapter.rest.document;
 
+import io.skep.adapter.rest.http.FormStream;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.JsonWriter;
-import io.skep.adapter.rest.http.Part;
+import io.skep.domain.engine.document.Document;
+import io.skep.domain.engine.document.DocumentMetadata;
 
 /// Documents as JSON: what clients say of one, and what they are told.
 final class DocumentForm {
@@ -16,47 +18,43 @@ final class DocumentForm {
   /// What a client says of a file that it sends.
   ///
   /// @param metadata may be without fields
-  static Document read(String id, String contentHash, Part file, JsonBody metadata) {
-    String type = metadata.text("contentType", file.contentType());
+  static DocumentMetadata read(FormStream.Item file, JsonBody metadata) {
+    String type = metadata.text("contentType", file.headers().get("content-type"));
     // It becomes a header.
     if (type != null && !type.matches("([!-~][ -~]*)?"))
       throw metadata.unreadable("contentType", "a media type such as text/plain");
     // Clients may say the size, and it is what came.
     metadata.number("size", 0);
-    var document =
-        new Document(
-            id,
-            contentHash,
+    var read =
+        new DocumentMetadata(
             type == null ? UNKNOWN_TYPE : type,
-            metadata.text("fileName", file.fileName()),
-            file.content().length,
-            metadata.time("expiresAt", Long.MAX_VALUE),
+            metadata.text("fileName", file.fileName() == null ? "" : file.fileName()),
+            metadata.time("expiresAt", DocumentMetadata.NEVER),
             metadata.text("processDefinitionId", ""),
             metadata.key("processInstanceKey", 0),
             metadata.object("customProperties"));
     metadata.refuseRest();
-    return document;
+    return read;
   }
 
   /// What is needed to refer to it from a process.
   static JsonWriter reference(Document document, JsonWriter out) {
+    DocumentMetadata metadata = document.metadata();
     out.open()
         .text("camunda.document.type", "camunda")
         .text("storeId", STORE)
         .text("documentId", document.id())
-        .text("contentHash", document.contentHash())
-        .open("metadata");
-    return metadata(document, out).close().close();
-  }
-
-  /// Its fields, within an object that is open.
-  static JsonWriter metadata(Document document, JsonWriter out) {
-    out.text("contentType", document.contentType()).text("fileName", document.fileName());
-    if (document.expiresAtMs() == Long.MAX_VALUE) out.nothing("expiresAt");
-    else out.time("expiresAt", document.expiresAtMs());
-    return out.number("size", document.size())
-        .textOrNull("processDefinitionId", document.processDefinitionId())
-        .keyOrNull("processInstanceKey", document.processInstanceKey())
-        .json("customProperties", document.properties());
+        .text("contentHash", document.content().hash())
+        .open("metadata")
+        .text("contentType", metadata.contentType())
+        .text("fileName", metadata.fileName());
+    if (metadata.expiresAtMs() == DocumentMetadata.NEVER) out.nothing("expiresAt");
+    else out.time("expiresAt", metadata.expiresAtMs());
+    return out.number("size", document.content().size())
+        .textOrNull("processDefinitionId", metadata.processDefinitionId())
+        .keyOrNull("processInstanceKey", metadata.processInstanceKey())
+        .json("customProperties", metadata.properties())
+        .close()
+        .close();
   }
 }

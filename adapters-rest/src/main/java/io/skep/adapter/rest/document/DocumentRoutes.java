@@ -5,50 +5,37 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.rest.http.Client;
 import io.skep.adapter.rest.http.Handler;
-import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.JsonWriter;
-import io.skep.adapter.rest.http.Part;
 import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Problem;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.Response;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.http.UploadHandler;
+import io.skep.domain.engine.document.Document;
+import io.skep.port.in.DocumentException;
+import io.skep.port.in.DocumentStore;
+import io.skep.port.in.DocumentStore.Download;
+import io.skep.port.in.DocumentStore.Link;
 import jakarta.inject.Inject;
-import java.io.IOException;
 import java.net.URLEncoder;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
-import java.util.HexFormat;
-import java.util.List;
-import java.util.UUID;
+import java.util.Objects;
+import java.util.function.Function;
 
 /// Keeps files for processes, which carry no more than a reference.
 public final class DocumentRoutes implements RouteTable.Source {
   private static final long LINK_MS = 3_600_000;
-
-  /// The year 9999: what comes later has no place in ISO 8601.
-  private static final long LATEST_MS = 253_402_300_799_999L;
-
   private static final String LINKS = "/documents/";
 
-  private final DocumentSettings settings;
+  private final DocumentStore store;
+  private final DocumentUploads uploads;
   private final String scheme;
-  private final DocumentFiles files;
-  private final DocumentLinks links;
-
-  /// What waits for the disk.
-  @FunctionalInterface
-  private interface Work {
-    Response run(Request request) throws IOException;
-  }
 
   @Inject
-  DocumentRoutes(RestSettings rest) {
-    settings = rest.documents();
+  DocumentRoutes(DocumentStore store, RestSettings rest) {
+    this.store = store;
+    uploads = new DocumentUploads(store, rest.maxBodyBytes());
     scheme = rest.credentials() == null ? "http://" : "https://";
-    files = new DocumentFiles(settings, System::currentTimeMillis);
-    links = settings.directory() == null ? null : new DocumentLinks(settings.directory());
   }
 
   @Override
@@ -56,28 +43,26 @@ public final class DocumentRoutes implements RouteTable.Source {
     String one = "/v2/documents/{documentId}";
     table
         .requiring(Permission.WORK)
-        .post("/v2/documents", handler(this::create))
-        .post("/v2/documents/batch", handler(this::createMany))
-        .delete(one, handler(this::delete))
-        .post(one + "/links", handler(this::link))
+        .post("/v2/documents", upload(uploads::create))
+        .post("/v2/documents/batch", upload(uploads::createMany))
+        .delete(one, waiting(Handler.now(this::delete)))
+        .post(one + "/links", waiting(Handler.now(this::link)))
         .requiring(Permission.LOOK_OR_WORK)
-        .get(one, handler(this::content))
+        .get(one, waiting(this::content))
         // The signature says that it may be read.
         .requiring(Permission.OPEN)
-        .get(LINKS + "{documentId}", handler(this::linked));
+        .get(LINKS + "{documentId}", waiting(this::linked));
   }
 
-  private Handler handler(Work work) {
+  private static UploadHandler upload(Function<Request, Response> work) {
+    return waiting(Handler.now(work))::handle;
+  }
+
+  /// Runs it on a thread of its own, where it may wait.
+  private static Handler waiting(Handler work) {
     return (request, client) -> {
-      if (settings.directory() == null) {
-        throw new Problem(
-            501,
-            "NOT_IMPLEMENTED",
-            "Expected a directory for documents, but none is set: give %s one"
-                .formatted(DocumentSettings.DIRECTORY_KEY));
-      }
-      String store = request.query("storeId");
-      if (store != null && !store.isEmpty() && !store.equals(DocumentForm.STORE)) {
+      String store = query(request, "storeId");
+      if (!store.isEmpty() && !store.equals(DocumentForm.STORE)) {
         throw Problem.invalid(
             "Expected the document store '%s', which is the only one, but it is '%s'"
                 .formatted(DocumentForm.STORE, store));
@@ -86,180 +71,74 @@ public final class DocumentRoutes implements RouteTable.Source {
     };
   }
 
-  private static void run(Work work, Request request, Client client) {
-    Response response;
+  private static void run(Handler work, Request request, Client client) {
     try {
-      response = work.run(request);
-    } catch (IOException e) {
-      client.fail(
-          new Problem(500, "INTERNAL", "Expected to reach the documents on disk, but: " + e));
-      return;
+      work.handle(request, client);
+    } catch (DocumentException e) {
+      client.fail(DocumentProblems.of(e));
     } catch (RuntimeException e) {
       client.fail(e);
-      return;
-    }
-    client.answer(response);
-  }
-
-  // ---- creation
-
-  private Response create(Request request) throws IOException {
-    Part file = null;
-    JsonBody metadata = JsonBody.parse(new byte[0]);
-    for (Part part : request.parts()) {
-      if (part.name().equals("metadata")) metadata = JsonBody.parse(part.content());
-      else if (part.isFile() && file == null) file = part;
-      else throw Problem.unreadable("Expected one file and its metadata, but there is more");
-    }
-    if (file == null) throw Problem.invalid("Expected a file, but there is none");
-    String id = request.query("documentId");
-    Document document = create(id, file, metadata);
-    return created(201, DocumentForm.reference(document, new JsonWriter()));
-  }
-
-  private Document create(String id, Part file, JsonBody metadata) throws IOException {
-    String known = id == null || id.isEmpty() ? UUID.randomUUID().toString() : id;
-    Document document = DocumentForm.read(known, hash(file.content()), file, metadata);
-    files.create(document, file.content());
-    return document;
-  }
-
-  private static Response created(int status, JsonWriter body) {
-    return new Response(status, "application/json", body.bytes());
-  }
-
-  private static String hash(byte[] content) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
     }
   }
 
-  /// Each by itself: one that fails keeps none of the others from being there.
-  private Response createMany(Request request) throws IOException {
-    var parts = new ArrayList<Part>();
-    List<JsonBody> metadata = null;
-    for (Part part : request.parts()) {
-      if (part.name().equals("metadataList")) metadata = list(part);
-      else if (part.isFile()) parts.add(part);
-      else throw Problem.unreadable("Expected files and a metadataList, but there is more");
-    }
-    if (parts.isEmpty()) throw Problem.invalid("Expected files, but there are none");
-    if (metadata == null) metadata = parts.stream().map(DocumentRoutes::ownMetadata).toList();
-    if (metadata.size() != parts.size()) {
-      throw Problem.invalid(
-          "Expected metadata for each of %d files, but there are %d"
-              .formatted(parts.size(), metadata.size()));
-    }
-    var created = new JsonWriter().open().openArray("createdDocuments");
-    var failed = new JsonWriter().openArray();
-    int status = 201;
-    for (int i = 0; i < parts.size(); i++) {
-      try {
-        DocumentForm.reference(create(null, parts.get(i), metadata.get(i)), created);
-      } catch (Problem problem) {
-        status = 207;
-        failed
-            .open()
-            .text("fileName", parts.get(i).fileName())
-            .number("status", problem.status())
-            .text("title", problem.title())
-            .text("detail", problem.detail())
-            .close();
-      }
-    }
-    created.closeArray().json("failedDocuments", failed.closeArray().bytes());
-    return created(status, created.close());
+  /// Empty if there is none.
+  private static String query(Request request, String name) {
+    return Objects.requireNonNullElse(request.query(name), "");
   }
 
-  private static List<JsonBody> list(Part part) {
-    byte[] wrapped = ("{\"metadataList\":" + part.text() + "}").getBytes(UTF_8);
-    return JsonBody.parse(wrapped).children("metadataList");
-  }
-
-  /// Some clients have it among the headers of each file.
-  private static JsonBody ownMetadata(Part part) {
-    return JsonBody.parse(part.metadata() == null ? new byte[0] : part.metadata().getBytes(UTF_8));
-  }
-
-  // ---- the rest
-
-  private Response content(Request request) throws IOException {
+  private void content(Request request, Client client) {
     String id = request.parameter("documentId");
-    DocumentFiles.Stored stored = find(id);
-    String hash = request.query("contentHash");
-    if (hash != null && !hash.isEmpty() && !hash.equals(stored.document().contentHash())) {
-      throw Problem.invalid(
-          "Expected the content of document '%s' to have the hash %s, but it has %s"
-              .formatted(id, hash, stored.document().contentHash()));
-    }
-    return file(stored);
-  }
-
-  private DocumentFiles.Stored find(String id) throws IOException {
-    DocumentFiles.Stored stored = files.read(id);
-    if (stored == null) {
-      throw Problem.notFound(
-          "Expected a document with id '%s', but there is none, or it has expired".formatted(id));
-    }
-    return stored;
+    send(store.open(id, query(request, "contentHash"), request.tenants().tenantIds()), client);
   }
 
   /// To be saved and not to be shown: it may be a page with a script.
-  private static Response file(DocumentFiles.Stored stored) {
-    String name = URLEncoder.encode(stored.document().fileName(), UTF_8).replace("+", "%20");
-    return new Response(200, stored.document().contentType(), stored.content())
-        .with("content-disposition", "attachment; filename*=UTF-8''" + name)
-        .with("x-content-type-options", "nosniff")
-        .with("content-security-policy", "sandbox; default-src 'none'");
+  private static void send(Download download, Client client) {
+    try (download) {
+      Document document = download.document();
+      String name = URLEncoder.encode(document.metadata().fileName(), UTF_8).replace("+", "%20");
+      Response first =
+          new Response(200, document.metadata().contentType(), download.next())
+              .with("content-disposition", "attachment; filename*=UTF-8''" + name)
+              .with("x-content-type-options", "nosniff")
+              .with("content-security-policy", "sandbox; default-src 'none'");
+      client.answer(first, document.content().size(), download::next);
+    }
   }
 
-  private Response delete(Request request) throws IOException {
-    String id = request.parameter("documentId");
-    find(id);
-    files.delete(id);
+  private Response delete(Request request) {
+    store.delete(request.parameter("documentId"), request.tenants().tenantIds());
     return Response.done();
   }
 
-  private Response link(Request request) throws IOException {
-    String id = request.parameter("documentId");
+  private Response link(Request request) {
     long spanMs = request.body().number("timeToLive", LINK_MS);
     request.body().refuseRest();
     if (spanMs <= 0) throw Problem.invalid("Expected a timeToLive above 0 ms, but it is " + spanMs);
-    Document document = find(id).document();
-    long nowMs = System.currentTimeMillis();
-    long expiresAtMs = spanMs > LATEST_MS - nowMs ? LATEST_MS : nowMs + spanMs;
-    expiresAtMs = Math.min(expiresAtMs, document.expiresAtMs());
+    Link link = store.link(request.parameter("documentId"), spanMs, request.tenants().tenantIds());
     String host = request.header("host");
     String url =
-        "%s%s%s%s?expires=%d&signature=%s"
+        "%s%s%s?expires=%d%s&signature=%s"
             .formatted(
-                host == null ? "" : scheme,
-                host == null ? "" : host,
+                host == null ? "" : scheme + host,
                 LINKS,
-                id,
-                expiresAtMs,
-                links.sign(id, expiresAtMs));
-    return created(
-        201, new JsonWriter().open().text("url", url).time("expiresAt", expiresAtMs).close());
+                link.documentId(),
+                link.expiresAtMs(),
+                link.contentHash().isEmpty() ? "" : "&contentHash=" + link.contentHash(),
+                link.signature());
+    return DocumentUploads.json(
+        201,
+        new JsonWriter().open().text("url", url).time("expiresAt", link.expiresAtMs()).close());
   }
 
-  private Response linked(Request request) throws IOException {
-    String id = request.parameter("documentId");
+  private void linked(Request request, Client client) {
     long expiresAtMs;
     try {
-      expiresAtMs = Long.parseLong(String.valueOf(request.query("expires")));
-    } catch (NumberFormatException e) {
-      throw refusedLink();
+      expiresAtMs = Long.parseLong(query(request, "expires"));
+    } catch (NumberFormatException _) {
+      throw new Problem(403, "FORBIDDEN", "Expected a link to a document, but it was changed");
     }
-    if (!links.isSigned(id, expiresAtMs, request.query("signature"))) throw refusedLink();
-    if (expiresAtMs <= System.currentTimeMillis())
-      throw new Problem(403, "FORBIDDEN", "Expected a link that is valid, but it has expired");
-    return file(find(id));
-  }
-
-  private static Problem refusedLink() {
-    return new Problem(403, "FORBIDDEN", "Expected a link to a document, but it was changed");
+    String id = request.parameter("documentId");
+    String hash = query(request, "contentHash");
+    send(store.open(new Link(id, expiresAtMs, hash, query(request, "signature"))), client);
   }
 }

@@ -2,6 +2,7 @@ package io.skep.adapter.rest.http;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.skep.port.in.Access;
+import java.io.InputStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -20,8 +21,30 @@ public final class Dispatcher {
     gate = new Gate(access);
   }
 
+  /// Whether a request is for an [UploadHandler].
+  boolean isUpload(String method, String target) {
+    try {
+      String path = new QueryStringDecoder(target).path();
+      return table.get().find(method, path).route().handler() instanceof UploadHandler;
+    } catch (RuntimeException _) {
+      // It is refused when it has come.
+      return false;
+    }
+  }
+
   /// @param target a path, perhaps with a query
   void dispatch(String method, String target, Request.Headers headers, byte[] body, Client client) {
+    dispatch(method, target, headers, body, null, client);
+  }
+
+  /// @param stream a body that is still coming; `null` if it is there
+  void dispatch(
+      String method,
+      String target,
+      Request.Headers headers,
+      byte[] body,
+      InputStream stream,
+      Client client) {
     try {
       var decoder = new QueryStringDecoder(target);
       String path = decoder.path();
@@ -35,14 +58,15 @@ public final class Dispatcher {
           caller -> {
             var request =
                 new Request(
-                    method,
-                    path,
-                    match.parameters(),
-                    query(decoder),
-                    headers,
-                    body,
-                    caller,
-                    access.tenants(caller));
+                        method,
+                        path,
+                        match.parameters(),
+                        query(decoder),
+                        headers,
+                        body,
+                        caller,
+                        access.tenants(caller))
+                    .streaming(stream);
             handle(
                 match.route().handler(), request, OldClient.of(client, headers.get("user-agent")));
           });

@@ -13,20 +13,30 @@ final class Incoming {
   /// More than this is not worth reading only to forget it.
   private static final long FORGET_BYTES = 256L << 20;
 
+  /// An upload of more than this goes to its handler while it comes.
+  private static final int STREAM_FROM_BYTES = 128 * 1024;
+
+  /// What such an upload has in memory at a time, on its way to the brokers.
+  private static final int STREAM_BYTES = 512 * 1024;
+
   private final HttpRequest request;
   private final BodyLimit limit;
   private final RequestRoom room;
+  private final boolean isUpload;
   private byte[] body = NOTHING;
   private int length;
   private int taken;
   private long forgotten;
   private Problem problem;
 
-  Incoming(HttpRequest request, BodyLimit limit, RequestRoom room) {
+  /// @param isUpload whether it is for an [UploadHandler], which has limits of its own
+  Incoming(HttpRequest request, BodyLimit limit, RequestRoom room, boolean isUpload) {
     this.request = request;
     this.limit = limit;
     this.room = room;
-    if (HttpUtil.getContentLength(request, 0L) > limit.bytes()) problem = limit.exceeded();
+    this.isUpload = isUpload;
+    if (!isUpload && HttpUtil.getContentLength(request, 0L) > limit.bytes())
+      problem = limit.exceeded();
   }
 
   HttpRequest request() {
@@ -36,6 +46,22 @@ final class Incoming {
   /// Why it is refused already, `null` if it is not.
   Problem problem() {
     return problem;
+  }
+
+  /// Whether the body is to be streamed from a further piece on. If so the room for that is taken,
+  /// and [#body] has what came before.
+  boolean streamsFrom(ByteBuf piece) {
+    if (!isUpload || problem != null) return false;
+    if (length + piece.readableBytes() <= Math.min(STREAM_FROM_BYTES, limit.bytes())) return false;
+    try {
+      room.take(STREAM_BYTES - taken);
+      taken = STREAM_BYTES;
+      return true;
+    } catch (Problem tooMuch) {
+      problem = tooMuch;
+      release();
+      return false;
+    }
   }
 
   /// Takes a piece of the body, and tells whether to go on reading.
@@ -62,7 +88,7 @@ final class Incoming {
     if (needed <= body.length) return;
     long announced = Math.min(HttpUtil.getContentLength(request, 0L), 4L * needed);
     int size = (int) Math.min(Math.max(announced, 2L * body.length), limit.bytes());
-    size = Math.max(size, needed);
+    size = Math.max(isUpload ? Math.min(size, STREAM_FROM_BYTES) : size, needed);
     room.take(size - taken);
     taken = size;
     body = Arrays.copyOf(body, size);

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -76,6 +77,11 @@ final class OldClient implements Client {
     boolean isFile = response.headers().containsKey("content-disposition");
     boolean isReduced = !isFile && "application/json".equals(response.contentType());
     client.answer(isReduced ? reduced(response) : response);
+  }
+
+  @Override
+  public void answer(Response first, long length, Supplier<byte[]> rest) {
+    client.answer(first, length, rest);
   }
 
   private Response reduced(Response response) {

@@ -22,12 +22,10 @@ import java.util.Locale;
 /// A part of a form: a file or a text.
 ///
 /// @param fileName `null` if it is no file
-/// @param contentType of a file, `null` if it was not said
-/// @param metadata what a client says of a document among its headers, `null` if nothing
 @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-public record Part(
-    String name, String fileName, byte[] content, String contentType, String metadata) {
-  private static final String METADATA = "x-document-metadata";
+public record Part(String name, String fileName, byte[] content) {
+  /// Netty's decoder takes no more.
+  private static final int MAX_PARTS = 128;
 
   public String text() {
     return new String(content, UTF_8);
@@ -37,14 +35,20 @@ public record Part(
     return fileName != null;
   }
 
-  /// @param contentType of the whole, which says what separates the parts; `null` if it was not
-  ///   said
-  static List<Part> read(String contentType, byte[] body) {
+  /// @param contentType of a body; `null` if it was not said
+  /// @throws Problem if it is no form
+  static void checkType(String contentType) {
     if (contentType == null
         || !contentType.toLowerCase(Locale.ROOT).startsWith("multipart/form-data")) {
       throw Problem.unreadable(
           "Expected a body of type multipart/form-data, but it is %s".formatted(contentType));
     }
+  }
+
+  /// @param contentType of the whole, which says what separates the parts; `null` if it was not
+  ///   said
+  static List<Part> read(String contentType, byte[] body) {
+    checkType(contentType);
     var form =
         new DefaultFullHttpRequest(
             HttpVersion.HTTP_1_1, HttpMethod.POST, "/", Unpooled.wrappedBuffer(body));
@@ -54,16 +58,15 @@ public record Part(
       // All in memory: the body is there already.
       decoder = new HttpPostMultipartRequestDecoder(new DefaultHttpDataFactory(false), form, UTF_8);
       var parts = new ArrayList<Part>();
-      List<String> metadata = PartHeaders.of(contentType, body, METADATA);
-      for (InterfaceHttpData data : decoder.getBodyHttpDatas()) {
-        int i = parts.size();
-        parts.add(part(data, i < metadata.size() ? metadata.get(i) : null));
-      }
+      for (InterfaceHttpData data : decoder.getBodyHttpDatas()) parts.add(part(data));
       return parts;
+    } catch (HttpPostRequestDecoder.TooManyFormFieldsException _) {
+      throw Problem.unreadable(
+          "Expected a form of at most %d parts, but it has more: send them in several requests"
+              .formatted(MAX_PARTS));
     } catch (HttpPostRequestDecoder.ErrorDataDecoderException
         | HttpPostRequestDecoder.NotEnoughDataDecoderException
-        | HttpPostRequestDecoder.TooLongFormFieldException
-        | HttpPostRequestDecoder.TooManyFormFieldsException e) {
+        | HttpPostRequestDecoder.TooLongFormFieldException e) {
       throw Problem.unreadable(
           "Expected a body of type multipart/form-data, but it cannot be read: " + e.getMessage());
     } catch (IOException e) {
@@ -73,17 +76,11 @@ public record Part(
     }
   }
 
-  private static Part part(InterfaceHttpData data, String metadata) throws IOException {
+  private static Part part(InterfaceHttpData data) throws IOException {
     return switch (data) {
-      case FileUpload file ->
-          new Part(
-              file.getName(),
-              file.getFilename(),
-              bytes(file.get()),
-              file.getContentType(),
-              metadata);
-      case Attribute text -> new Part(text.getName(), null, bytes(text.get()), null, null);
-      default -> new Part(data.getName(), null, new byte[0], null, null);
+      case FileUpload file -> new Part(file.getName(), file.getFilename(), bytes(file.get()));
+      case Attribute text -> new Part(text.getName(), null, bytes(text.get()));
+      default -> new Part(data.getName(), null, new byte[0]);
     };
   }
 

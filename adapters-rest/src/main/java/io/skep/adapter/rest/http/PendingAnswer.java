@@ -2,6 +2,7 @@ package io.skep.adapter.rest.http;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -9,9 +10,11 @@ import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +34,7 @@ final class PendingAnswer implements Client {
   private boolean begun;
   private boolean gone;
   private boolean stopping;
-  private boolean closes;
+  private volatile boolean closes;
   private volatile boolean isStream;
 
   /// @param path what the client asked for
@@ -50,6 +53,10 @@ final class PendingAnswer implements Client {
     return this;
   }
 
+  boolean closes() {
+    return closes;
+  }
+
   @Override
   public void answer(Response response) {
     if (!begin()) return;
@@ -58,14 +65,45 @@ final class PendingAnswer implements Client {
             HttpVersion.HTTP_1_1,
             HttpResponseStatus.valueOf(response.status()),
             headOnly ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(response.body()));
-    var headers = message.headers();
+    describe(response, response.body().length, message.headers());
+    send(message);
+  }
+
+  private void describe(Response response, long length, HttpHeaders headers) {
     if (response.contentType() != null)
       headers.set(HttpHeaderNames.CONTENT_TYPE, response.contentType());
     if (response.status() != 204 && response.status() != 304)
-      headers.set(HttpHeaderNames.CONTENT_LENGTH, response.body().length);
+      headers.set(HttpHeaderNames.CONTENT_LENGTH, length);
     response.headers().forEach(headers::set);
     if (closes) headers.set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
-    send(message);
+  }
+
+  @Override
+  public void answer(Response first, long length, Supplier<byte[]> rest) {
+    if (first.body().length == length) {
+      answer(first);
+      return;
+    }
+    if (!begin()) return;
+    var head =
+        new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(first.status()));
+    describe(first, length, head.headers());
+    var _ = channel.write(head);
+    boolean isWhole = false;
+    try {
+      for (byte[] piece = headOnly ? null : first.body(); piece != null; ) {
+        ChannelFuture sent =
+            channel.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(piece)));
+        piece = rest.get();
+        if (!sent.awaitUninterruptibly().isSuccess()) return;
+      }
+      isWhole = true;
+      send(LastHttpContent.EMPTY_LAST_CONTENT);
+    } finally {
+      if (!isWhole) {
+        var _ = channel.close();
+      }
+    }
   }
 
   @Override

@@ -2,10 +2,12 @@ package io.skep.adapter.rest.http;
 
 import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 
-/// A request that has come in whole.
+/// A request that has come in whole, unless it is for an [UploadHandler].
 public final class Request {
   private final String method;
   private final String path;
@@ -16,6 +18,9 @@ public final class Request {
   private final Caller caller;
   private final TenantScope tenants;
   private JsonBody body;
+
+  /// `null` if the body has come in whole.
+  private InputStream stream;
 
   /// What came before the body.
   @FunctionalInterface
@@ -112,6 +117,17 @@ public final class Request {
   /// The body as it came. Not to be written to.
   public byte[] bytes() {
     return bytes;
+  }
+
+  /// Has [#content] be a body that is still coming.
+  Request streaming(InputStream stream) {
+    this.stream = stream;
+    return this;
+  }
+
+  /// The body, to be read once. It may wait for the client, and throws a [Problem] if that goes.
+  public InputStream content() {
+    return stream == null ? new ByteArrayInputStream(bytes) : stream;
   }
 
   /// The body as JSON; no body is an object without fields.

@@ -1,7 +1,6 @@
 package io.skep.adapter.rest.command;
 
 import io.skep.adapter.rest.RestSettings;
-import io.skep.adapter.rest.document.DocumentSettings;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.http.TestClient;
 import io.skep.domain.engine.Answer;
@@ -33,18 +32,7 @@ final class FakeEngine implements CommandGateway, JobActivation {
 
   FakeEngine() {
     var settings =
-        new RestSettings(
-            true,
-            "",
-            0,
-            false,
-            4 << 20,
-            9,
-            1 << 20,
-            Duration.ZERO,
-            "8.9.0",
-            null,
-            new DocumentSettings(null, 0));
+        new RestSettings(true, "", 0, false, 4 << 20, 9, 1 << 20, Duration.ZERO, "8.9.0", null);
     new DeploymentRoutes(
             this,
             (key, _, _, _) ->

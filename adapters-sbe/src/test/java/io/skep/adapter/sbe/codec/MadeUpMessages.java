@@ -13,6 +13,7 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Makes up commands and answers of every kind. Finds the kinds by itself, so that a new one is
 /// tested as soon as it exists.
@@ -81,7 +82,10 @@ public final class MadeUpMessages {
 
   private static boolean isStep(Class<?> kind) {
     try {
-      var constant = kind.getDeclaredField("KIND");
+      // The commands of a concept may share one, in their interface.
+      boolean isOwn =
+          Stream.of(kind.getDeclaredFields()).anyMatch(field -> field.getName().equals("KIND"));
+      var constant = isOwn ? kind.getDeclaredField("KIND") : kind.getField("KIND");
       constant.setAccessible(true);
       return ((CommandKind) constant.get(null)).isStep();
     } catch (ReflectiveOperationException e) {

@@ -1,0 +1,53 @@
+package io.skep.domain.engine.document;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import java.util.List;
+
+/// What gateways and brokers ask of documents and their bytes. It never reaches the log: the broker
+/// that is asked answers by itself.
+public sealed interface DocumentRequest extends Command {
+  /// Of all of them.
+  CommandKind KIND = DocumentCommand.KIND;
+
+  @Override
+  default CommandKind kind() {
+    return KIND;
+  }
+
+  /// For the leader. Answered with [io.skep.domain.engine.Answer.DocumentFound].
+  record FindDocument(String documentId) implements DocumentRequest {}
+
+  /// Asks the leader what became of files in a gateway's directory. Answered with
+  /// [io.skep.domain.engine.Answer.OriginsFound].
+  record FindOrigins(List<OriginFile> files) implements DocumentRequest {}
+
+  /// A file in a gateway's directory.
+  ///
+  /// @param fingerprint see [Document.Origin]
+  record OriginFile(String documentId, long fingerprint) {}
+
+  /// A piece of an upload, for each replica. The pieces come one after the other.
+  ///
+  /// @param offset of its first byte
+  /// @param hash empty but for the last piece: then that of the whole, and the answer comes once
+  ///   the file is checked and synced
+  @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+  record WriteContent(String name, long offset, byte[] bytes, String hash)
+      implements DocumentRequest {}
+
+  /// Asks a replica for a piece. Answered with [io.skep.domain.engine.Answer.ContentRead], or
+  /// rejected with `NOT_FOUND` if the replica has no good copy.
+  ///
+  /// @param offset of the first byte
+  /// @param isFirst whether the replica has to check its whole copy first
+  record ReadContent(Content content, long offset, boolean isFirst) implements DocumentRequest {}
+
+  /// Asks a replica how many contents it still has to fetch. The number is the key of
+  /// [io.skep.domain.engine.Answer.Done].
+  ///
+  /// @param revision see [DocumentTable#revision]; a replica that is not that far rejects the
+  ///   request
+  /// @param nodeIds of brokers to fetch from: what all of them lack does not count
+  record CountMissingContents(long revision, List<Integer> nodeIds) implements DocumentRequest {}
+}
