@@ -69,6 +69,7 @@ final class Scale implements Runnable {
       if (output.tookJson(plan)) return;
       if (steps.isEmpty()) output.say("The cluster is like that already");
       steps.forEach(step -> output.say("%s", describe(step)));
+      plan.path("warnings").forEach(warning -> output.say("Warning: %s", warning.asText()));
       return;
     }
     JsonNode cluster = follow();

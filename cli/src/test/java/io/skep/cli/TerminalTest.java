@@ -74,6 +74,19 @@ class TerminalTest {
   }
 
   @Test
+  void shouldSayWhatAChangeMayLose() {
+    // given
+    api.answers(
+        "PATCH /actuator/cluster?dryRun=true",
+        "{\"plannedChanges\": [{\"operation\": \"PARTITION_RETIRE\"}], \"warnings\": [\"Mind it\"]}");
+
+    // when, then
+    assertEquals(
+        "PARTITION_RETIRE\nWarning: Mind it\n",
+        api.type("scale", "--partitions", "1", "--dry-run").out());
+  }
+
+  @Test
   void shouldFailIfItsChangeIsCancelled() {
     // given
     api.answers(

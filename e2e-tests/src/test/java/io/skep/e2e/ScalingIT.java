@@ -132,10 +132,12 @@ class ScalingIT {
         client.newCancelInstanceCommand(waiting).send().join();
         cluster.scale("--partitions 1");
         Cluster.await(client, topology -> topology.getPartitionsCount() == 1);
+        cluster.await("its history", () -> cluster.instance(waiting).contains("TERMINATED"));
         cluster.scale("--partitions 3");
         awaitWork(cluster, load);
 
         // then
+        assertTrue(cluster.instance(waiting).contains("TERMINATED"), cluster.instance(waiting));
         load.check();
         cluster.await("all records", () -> cluster.exported().containsAll(load.created()));
         kept = waitingOn(3, client);

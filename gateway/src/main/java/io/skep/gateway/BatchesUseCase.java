@@ -1,6 +1,7 @@
 package io.skep.gateway;
 
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.AttributedCommand;
 import io.skep.domain.engine.Command;
@@ -57,8 +58,9 @@ final class BatchesUseCase implements Batches {
         membership.commonLogicVersion(Engine.LOGIC_VERSION) >= FIRST_WITH_REFERENCES;
     BatchWork work = isUpgraded ? asked : asked.referenced(0);
     var byPartition = new TreeMap<Integer, List<BatchItem>>();
+    Topology topology = membership.topology();
     for (BatchItem item : items) {
-      int partition = Routing.ofKey(item.processInstanceKey());
+      int partition = topology.historyOf(item.processInstanceKey());
       byPartition.computeIfAbsent(partition, _ -> new ArrayList<>()).add(item);
     }
     // One without items is there to be seen, too.

@@ -10,6 +10,8 @@ import io.skep.domain.cluster.layout.LayoutProgress;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.document.Document;
+import io.skep.domain.engine.history.Expiry;
+import io.skep.domain.engine.history.HistoryCommand;
 import io.skep.domain.engine.outbox.Mailbox;
 import io.skep.domain.engine.scale.ScaleCommand.ReplaceLayout;
 import io.skep.domain.engine.scale.ScaleCommand.RetirePartition;
@@ -42,6 +44,11 @@ final class StepAttempt {
   private long[] sent;
 
   private long sharedUpTo;
+
+  /// The position of the last expiry that this has logged, 0 if there was none.
+  private long expiredAt;
+
+  private boolean isHandedOver;
 
   StepAttempt(ClusterLayout layout, PartitionReplica replica, PartitionEnvironment environment) {
     this.layout = layout;
@@ -182,7 +189,33 @@ final class StepAttempt {
 
   private String retire() throws IOException {
     leaders.ask(step.partitionId(), new RetirePartition());
-    return awaitExporters();
+    String history = handOverHistory();
+    return history != null ? history : awaitExporters();
+  }
+
+  /// Some rows at a time, each time through both logs: into that of the first partition, and out of
+  /// this one's. So it goes on where it was after a change of the lead.
+  private String handOverHistory() throws IOException {
+    if (environment.retention().isEmpty() || isHandedOver) return null;
+    if (expiredAt == 0) expire(Expiry.NONE);
+    Expiry gone =
+        environment
+            .retention()
+            .get()
+            .handOver(
+                step.partitionId(),
+                expiredAt,
+                replica.log().maxEntryBytes(),
+                rows -> leaders.ask(Routing.DEPLOYMENT_PARTITION, rows));
+    isHandedOver = gone.isEmpty();
+    if (isHandedOver) return null;
+    expire(gone);
+    return "the history of partition %d to move".formatted(step.partitionId());
+  }
+
+  private void expire(Expiry expiry) throws IOException {
+    var command = new HistoryCommand.ExpireHistory(expiry);
+    expiredAt = ((Answer.Done) leaders.ask(step.partitionId(), command)).key();
   }
 
   private String awaitExporters() {

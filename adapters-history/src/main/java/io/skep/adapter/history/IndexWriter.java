@@ -17,6 +17,7 @@ import io.skep.adapter.history.store.Schema;
 import io.skep.adapter.history.store.StoredValues;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Event;
+import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.search.HistoryGap;
 import io.skep.port.out.HistoryFeed.Survey;
 import java.io.IOException;
@@ -138,6 +139,10 @@ final class IndexWriter implements AutoCloseable {
     if (seen <= written && turn.timeMs() > writtenMs) forget();
     if (seen <= gathered) return;
     if (survey == null && seen > surveyedUpTo) indexer.surveying(false);
+    // Rows are dropped at the end of a transaction, and must not be those that come only now.
+    if (batch.isDropping()
+        && turn.events().stream().anyMatch(HistoryEvent.HistoryAdopted.class::isInstance))
+      write(false);
     // A turn has more records than events, so these numbers are its own.
     long number = Routing.key(partitionId, seen - turn.events().size());
     for (Event event : turn.events()) indexer.apply(event, turn.timeMs(), ++number);

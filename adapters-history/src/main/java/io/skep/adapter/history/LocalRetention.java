@@ -122,6 +122,18 @@ final class LocalRetention implements HistoryRetention {
     return postgres.move(partitionId, leaving, removals, reading(partitionId)).thenApply(_ -> due);
   }
 
+  @Override
+  public Expiry handOver(int partitionId, long position, int maxBytes, Heir heir)
+      throws IOException {
+    if (!settings.enabled()) return Expiry.NONE;
+    try {
+      return new HistoryHandOver(partitionId, history, reading(partitionId))
+          .next(position, maxBytes, heir);
+    } catch (SQLException e) {
+      throw new IOException("the history to be readable, after: " + e.getMessage(), e);
+    }
+  }
+
   /// PostgreSQL may be away for long, and a reader that stays keeps the files from being tidied.
   private LocalRows reading(int partitionId) {
     return (entity, column, keys, taker) -> {

@@ -12,6 +12,7 @@ import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
 import io.skep.port.out.HistoryException;
 import io.skep.port.out.HistoryRetention;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -100,7 +101,19 @@ final class HistoryFixture implements AutoCloseable {
     }
   }
 
-  /// One step of that, which does not wait for PostgreSQL.
+  /// Does what the leader of a partition does that is being removed.
+  ///
+  /// @param maxBytes of a log entry
+  void handOver(int maxBytes, HistoryRetention.Heir heir) throws IOException {
+    while (true) {
+      all(Entity.PROCESS_DEFINITION);
+      Expiry gone = retention.handOver(PARTITION, 1, maxBytes, heir);
+      if (gone.isEmpty()) return;
+      engine.process(new HistoryCommand.ExpireHistory(gone));
+    }
+  }
+
+  /// One step of [#expire], which does not wait for PostgreSQL.
   void expireSome() {
     if (look != null && !look.isDone()) return;
     if (look != null && !look.join().expiry().isEmpty())

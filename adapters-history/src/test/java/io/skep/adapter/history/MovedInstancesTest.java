@@ -120,6 +120,8 @@ class MovedInstancesTest {
   }
 
   private void awaitMoved(long count) throws Exception {
+    // After a restart the files have to hear of a turn first.
+    engine.cancel(4711);
     fixture.expire();
     assertEquals(0, inFiles("history"));
     assertEquals(count, moved());

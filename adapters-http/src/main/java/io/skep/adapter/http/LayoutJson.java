@@ -48,7 +48,20 @@ final class LayoutJson {
     page.put("currentTopology", brokers(begun.begin(List.of(), 0)));
     page.put("plannedChanges", steps(change == null ? List.of() : change.pending()));
     page.put("expectedTopology", brokers(begun.expected()));
+    List<String> warnings = change == null ? List.of() : warnings(change.pending());
+    if (!warnings.isEmpty()) page.put("warnings", warnings);
     return page;
+  }
+
+  /// What steps may lose, for people.
+  private static List<String> warnings(List<ChangeStep> steps) {
+    return steps.stream()
+        .filter(step -> step.operation() == Operation.PARTITION_RETIRE)
+        .map(
+            step ->
+                "The history of partition %d moves to PostgreSQL if there is one, else to partition 1. That keeps no more ended instances than skep.broker.history.keepInstances: the oldest beyond are dropped"
+                    .formatted(step.partitionId()))
+        .toList();
   }
 
   private static List<Map<String, Object>> brokers(ClusterLayout layout) {

@@ -57,6 +57,11 @@ public record Topology(
     return layout == null ? partitionCount : layout.founding().partitions();
   }
 
+  /// See [ClusterLayout#historyOf]. Of a key that no partition made it may be any number.
+  public int historyOf(long key) {
+    return layout == null ? Routing.ofKey(key) : layout.historyOf(key);
+  }
+
   /// How many partitions take new instances, from 1 on.
   public int openPartitionCount() {
     return layout == null ? partitionCount : layout.openPartitionCount();

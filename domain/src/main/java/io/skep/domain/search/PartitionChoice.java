@@ -1,6 +1,8 @@
 package io.skep.domain.search;
 
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.cluster.Topology;
+import io.skep.domain.cluster.layout.ChangeStep;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -25,35 +27,38 @@ public final class PartitionChoice {
   private PartitionChoice() {}
 
   /// The partitions to ask; none if a key is of no partition.
-  public static List<Integer> of(Query query, int partitionCount) {
+  public static List<Integer> of(Query query, Topology topology) {
     if (query.entity().isEverywhere()) return List.of(Routing.DEPLOYMENT_PARTITION);
     Condition condition =
         switch (query) {
           case Search search -> search.condition();
           case Tally tally -> tally.condition();
         };
-    int only = partitionOf(condition);
-    if (only == 0) return IntStream.rangeClosed(1, partitionCount).boxed().toList();
-    return new Routing(partitionCount).exists(only) ? List.of(only) : List.of();
+    Long key = keyOf(condition);
+    int count = topology.partitionCount();
+    if (key == null) return IntStream.rangeClosed(1, count).boxed().toList();
+    int only = topology.historyOf(key);
+    if (!new Routing(count).exists(only)) return List.of();
+    boolean isMoving =
+        topology.layout() != null
+            && topology.layout().isAt(ChangeStep.Operation.PARTITION_RETIRE, only);
+    return isMoving ? List.of(Routing.DEPLOYMENT_PARTITION, only) : List.of(only);
   }
 
-  /// The partition on which all must be that fulfils the condition, 0 if there are several.
-  private static int partitionOf(Condition condition) {
+  /// A key beside which all must be that fulfils the condition, `null` if there is none.
+  private static Long keyOf(Condition condition) {
     return switch (condition) {
       case Condition.All(List<Condition> all) -> {
         for (Condition each : all) {
-          int only = partitionOf(each);
-          if (only != 0) yield only;
+          Long key = keyOf(each);
+          if (key != null) yield key;
         }
-        yield 0;
+        yield null;
       }
       case Condition.Compare(Field field, Operator operator, List<Object> values)
-          when operator == Operator.EQUAL && KEYS_OF_INSTANCES.contains(field.name()) -> {
-        int partition = Routing.ofKey((long) values.getFirst());
-        // Small numbers are keys of none, and so are negative ones.
-        yield partition == 0 ? -1 : partition;
-      }
-      default -> 0;
+          when operator == Operator.EQUAL && KEYS_OF_INSTANCES.contains(field.name()) ->
+          (Long) values.getFirst();
+      default -> null;
     };
   }
 }

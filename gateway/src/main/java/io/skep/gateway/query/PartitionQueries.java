@@ -155,8 +155,7 @@ final class PartitionQueries {
   private void awaitPartitions(
       Query query, Patience patience, CompletableFuture<List<Integer>> partitions) {
     Topology topology = membership.topology();
-    if (topology.partitionCount() > 0)
-      partitions.complete(PartitionChoice.of(query, topology.partitionCount()));
+    if (topology.partitionCount() > 0) partitions.complete(PartitionChoice.of(query, topology));
     else if (patience.leftMs() > 0)
       watch.await(topology, patience.leftMs(), () -> awaitPartitions(query, patience, partitions));
     else

@@ -1,6 +1,7 @@
 package io.skep.adapter.history.index;
 
 import io.skep.adapter.history.store.Batch;
+import io.skep.adapter.history.store.Parcel;
 import io.skep.adapter.history.store.Places;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.StoredValues;
@@ -62,6 +63,7 @@ public final class Indexer {
   private final ClusterVariableItems clusterVariables;
   private final EventItems events;
   private final MigratedItems migrated;
+  private final AdoptedItems adopted;
 
   /// @param batch takes what has changed
   /// @param stored reads what was written before
@@ -82,6 +84,7 @@ public final class Indexer {
     clusterVariables = new ClusterVariableItems(batch);
     events = new EventItems(batch, places);
     migrated = new MigratedItems(batch, places, events);
+    adopted = new AdoptedItems(batch, places, known);
   }
 
   /// Says whether some of what was there before is still missing.
@@ -149,6 +152,7 @@ public final class Indexer {
         places.purge();
       }
       case HistoryEvent.HistoryExpired(_, Expiry expiry) -> batch.expire(expiry);
+      case HistoryEvent.HistoryAdopted(_, byte[] rows) -> adopted.apply(Parcel.read(rows));
       case BatchEvent e -> batches.apply(e, timeMs);
       case ClusterVariableEvent e -> clusterVariables.apply(e);
       case TimerEvent e -> events.apply(e);
@@ -170,7 +174,6 @@ public final class Indexer {
           ClockEvent _,
           GlobalListenersChanged _,
           BackupEvent _,
-          HistoryEvent.HistoryAdopted _,
           DocumentEvent _,
           ScaleEvent _ -> {}
     }

@@ -29,7 +29,7 @@ final class Stored {
     return number(entity, id, Table.of(entity).placeColumn()) != 0;
   }
 
-  private long number(Entity entity, long id, int column) {
+  long number(Entity entity, long id, int column) {
     Row row = batch.get(entity, id);
     if (row != null && (row.isNew() || row.isSet(column))) return row.number(column);
     return values.number(entity, id, column);
@@ -46,7 +46,7 @@ final class Stored {
     return text(entity, id, Table.of(entity).column(field));
   }
 
-  private String text(Entity entity, long id, int column) {
+  String text(Entity entity, long id, int column) {
     Row row = batch.get(entity, id);
     if (row != null && (row.isNew() || row.isSet(column))) return row.text(column);
     return values.text(entity, id, column);

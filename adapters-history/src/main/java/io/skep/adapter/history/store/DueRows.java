@@ -47,6 +47,9 @@ public final class DueRows {
   /// @param rows each with the time by which it goes as its end
   /// @param isFull whether there may be more that are due
   public record Found(List<Leaving.Instance> rows, boolean isFull) {
+    /// No row.
+    public static final Found NONE = new Found(List.of(), false);
+
     public List<Long> ids() {
       return rows.stream().map(Leaving.Instance::key).toList();
     }
@@ -89,6 +92,22 @@ public final class DueRows {
   public Found instances(long beforeMs, long surplus, boolean withRoots, int limit)
       throws SQLException {
     return first(withRoots ? FAMILIES : INSTANCES, beforeMs, surplus, limit);
+  }
+
+  /// Some process instances with those that they have called.
+  public List<Long> withCalled(List<Long> roots) throws SQLException {
+    var all = new ArrayList<Long>();
+    for (String list : Retention.lists(roots)) {
+      try (Statement statement = connection.createStatement();
+          ResultSet found =
+              statement.executeQuery(
+                  "SELECT id FROM process_instance WHERE rootProcessInstanceKey IN " + list)) {
+        while (found.next()) all.add(found.getLong(1));
+      }
+    }
+    // First: a called instance that has no root yet would go by its own end.
+    all.addAll(0, roots);
+    return all;
   }
 
   /// Decisions that no process has asked for, from before a time in epoch milliseconds.

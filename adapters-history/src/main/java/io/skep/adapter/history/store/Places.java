@@ -25,6 +25,7 @@ public final class Places {
 
   private final Long2LongHashMap numbers = new Long2LongHashMap(NONE);
   private final List<ProcessDefinition> added = new ArrayList<>();
+  private final List<Parcel.Definition> adopted = new ArrayList<>();
 
   /// Reads which processes are known.
   public Places(Connection connection) throws SQLException {
@@ -53,6 +54,25 @@ public final class Places {
     return number << ELEMENT_BITS | element;
   }
 
+  /// The number of the process that a place belongs to.
+  public static long definitionOf(long place) {
+    return place >> ELEMENT_BITS;
+  }
+
+  /// The same element in a process of another number.
+  public static long within(long number, long place) {
+    return number << ELEMENT_BITS | (place & ((1L << ELEMENT_BITS) - 1));
+  }
+
+  /// The number here of a process that another partition tells of. It may be deleted by now.
+  public long adopt(Parcel.Definition definition) {
+    if (!numbers.containsKey(definition.key())) {
+      numbers.put(definition.key(), numbers.size() + 1L);
+      adopted.add(definition);
+    }
+    return numbers.get(definition.key());
+  }
+
   /// The number of a flow, which comes after those of the elements.
   public long of(ProcessDefinition definition, Flow flow) {
     return of(definition, index(definition, flow));
@@ -66,6 +86,9 @@ public final class Places {
   ///
   /// @see #written
   public void write(Connection connection) throws SQLException {
+    for (Parcel.Definition definition : adopted)
+      for (Parcel.Item place : definition.places())
+        write(within(numbers.get(definition.key()), place.id()), place.cells(), connection);
     if (added.isEmpty()) return;
     try (PreparedStatement insert =
         connection.prepareStatement("INSERT OR REPLACE INTO place VALUES(?,?,?,?,?,?,?,?,?,?)")) {
@@ -73,15 +96,31 @@ public final class Places {
     }
   }
 
+  private static void write(long id, List<Parcel.Cell> cells, Connection connection)
+      throws SQLException {
+    var sql = new StringBuilder("INSERT OR REPLACE INTO place(id");
+    for (Parcel.Cell cell : cells)
+      sql.append(", \"").append(cell.column().replace("\"", "")).append('"');
+    sql.append(") VALUES(").append(id).append(", ?".repeat(cells.size())).append(')');
+    try (PreparedStatement insert = connection.prepareStatement(sql.toString())) {
+      int parameter = 1;
+      for (Parcel.Cell cell : cells)
+        insert.setObject(parameter++, cell.isText() ? cell.text() : (Object) cell.number());
+      insert.executeUpdate();
+    }
+  }
+
   /// Everything that refers to them is gone.
   public void purge() {
     numbers.clear();
     added.clear();
+    adopted.clear();
   }
 
   /// The transaction is committed.
   public void written() {
     added.clear();
+    adopted.clear();
   }
 
   private void write(ProcessDefinition definition, PreparedStatement insert) throws SQLException {

@@ -23,6 +23,10 @@ public final class Table {
   /// with commas in between. Rows of their own would be a quarter of all rows.
   public static final String FLOWS = "flows";
 
+  /// The column of batch operations with the removed partitions whose parts are added to this one:
+  /// their [Parcel#origin]s, each followed by a comma.
+  public static final String ADOPTED = "adopted";
+
   private static final Map<Entity, Table> ALL = all();
 
   private final Entity entity;
@@ -43,6 +47,7 @@ public final class Table {
     placeColumn = FieldSource.hasPlace(entity) ? 0 : -1;
     if (placeColumn == 0) columns.add(new Column(PLACE, false));
     if (entity == Entity.PROCESS_INSTANCE) columns.add(new Column(FLOWS, true));
+    if (entity == Entity.BATCH_OPERATION) columns.add(new Column(ADOPTED, true));
     columnOfField = new int[entity.fields().size()];
     for (Field field : entity.fields()) {
       boolean isOwn = FieldSource.isOwnColumn(entity, field);

@@ -3,6 +3,7 @@ package io.skep.domain.cluster.layout;
 import io.skep.domain.cluster.KeyLeap;
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.layout.ChangeStep.Operation;
 import io.skep.domain.engine.store.CorruptStateException;
 import io.skep.domain.engine.store.RecordForm;
@@ -107,6 +108,15 @@ public record ClusterLayout(
     return isAt(Operation.PARTITION_DRAIN, partitionId)
         || isAt(Operation.PARTITION_RETIRE, partitionId)
         || isAt(Operation.PARTITION_DELETE, partitionId);
+  }
+
+  /// The partition whose history has what a key names: the one that made the key, or the first if
+  /// that was removed.
+  public int historyOf(long key) {
+    int id = Routing.ofKey(key);
+    if (id <= founding.partitions()) return id;
+    boolean isThere = id <= partitionCount() && key > Routing.key(id, partition(id).base());
+    return isThere ? id : Routing.DEPLOYMENT_PARTITION;
   }
 
   /// Whether partitions may disagree on how many they are, so that they make no backup together.

@@ -4,10 +4,12 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.batch.BatchCommand;
 import io.skep.domain.engine.clock.ClockCommand.MoveClock;
 import io.skep.domain.engine.clustervariable.ClusterVariable;
 import io.skep.domain.engine.clustervariable.ClusterVariableCommand.DistributeClusterVariable;
@@ -104,12 +106,15 @@ public final class Scaling {
         : "batch operations to end";
   }
 
-  /// Refuses what any other partition can take, if this one has retired.
+  /// Refuses batch operations and what any other partition can take, if this one has retired.
   ///
   /// @return whether it has
   public static boolean refuses(Command command, Turn turn) {
-    if (!turn.state().scale().get().isRetired() || !command.kind().isForAnyPartition(command))
-      return false;
+    if (!turn.state().scale().get().isRetired()) return false;
+    // Its history is on its way to another partition, which would not hear of a deletion.
+    boolean isBatch =
+        command instanceof BatchCommand.CreateBatch && turn.has(Feature.HISTORY_BY_LOG);
+    if (!isBatch && !command.kind().isForAnyPartition(command)) return false;
     turn.reject(
         Reason.INVALID_STATE,
         "Expected partition %d to take new work, but it is being deleted: try again"

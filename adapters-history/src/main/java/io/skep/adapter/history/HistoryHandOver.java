@@ -1,0 +1,87 @@
+package io.skep.adapter.history;
+
+import io.skep.adapter.history.postgres.LocalRows;
+import io.skep.adapter.history.postgres.PostgresHistory;
+import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.DueRows;
+import io.skep.adapter.history.store.DueRows.Found;
+import io.skep.adapter.history.store.Leaving;
+import io.skep.adapter.history.store.Parcels;
+import io.skep.adapter.history.store.Removal;
+import io.skep.adapter.history.store.Removals;
+import io.skep.domain.engine.history.Expiry;
+import io.skep.port.out.HistoryRetention;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// Empties the files of a partition that is being removed, oldest rows first. With PostgreSQL
+/// instances and decisions go there; all else goes to the heir.
+///
+/// @param local reads the files for PostgreSQL
+record HistoryHandOver(int partitionId, LocalHistory history, LocalRows local) {
+  private static final int AT_ONCE = 2_000;
+  private static final long POSTGRES_SECONDS = 120;
+
+  /// See [HistoryRetention#handOver].
+  Expiry next(long position, int maxBytes, HistoryRetention.Heir heir)
+      throws SQLException, IOException {
+    Database database = history.database(partitionId);
+    if (!database.exists()) throw notWritten();
+    try (Connection connection = database.openAlone()) {
+      connection.setAutoCommit(false);
+      var rows = new DueRows(connection);
+      if (rows.position() < position) throw notWritten();
+      PostgresHistory postgres = history.postgres();
+      boolean isMoved = postgres != null;
+      Found instances = rows.instances(Long.MAX_VALUE, 0, !isMoved, AT_ONCE);
+      Found decisions = rows.decisions(Long.MAX_VALUE, AT_ONCE);
+      // After the instances, which take their items along to PostgreSQL.
+      Found batches = instances.rows().isEmpty() ? rows.batches(Long.MAX_VALUE) : Found.NONE;
+      List<Removal> removals = isMoved ? Removals.read(connection, AT_ONCE) : List.of();
+      var parcels = new Parcels(connection, Integer.toString(partitionId), maxBytes, heir);
+      if (isMoved) {
+        var leaving = new Leaving(instances.rows(), decisions.ids());
+        await(postgres.move(partitionId, leaving, removals, local));
+      } else {
+        parcels.addInstances(rows.withCalled(instances.ids()));
+        parcels.addDecisions(decisions.ids());
+      }
+      parcels.addBatches(batches.ids());
+      parcels.send();
+      var gone =
+          new Expiry(
+              instances.cut(),
+              decisions.cut(),
+              batches.cut(),
+              isMoved,
+              Long.MAX_VALUE,
+              removals.stream().map(Removal::erased).toList());
+      if (isMoved && gone.isEmpty()) await(postgres.handOver(partitionId));
+      return gone;
+    }
+  }
+
+  private IOException notWritten() {
+    return new IOException("the history of partition %d to be written".formatted(partitionId));
+  }
+
+  private static void await(CompletableFuture<Void> done) throws IOException {
+    try {
+      done.get(POSTGRES_SECONDS, TimeUnit.SECONDS);
+    } catch (TimeoutException | ExecutionException | CancellationException e) {
+      throw new IOException("PostgreSQL to take the history", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("the broker to start again", e);
+    } finally {
+      done.cancel(false);
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package io.skep.adapter.history.index;
+
+import io.skep.adapter.history.store.Batch;
+import io.skep.adapter.history.store.Parcel;
+import io.skep.adapter.history.store.Places;
+import io.skep.adapter.history.store.Row;
+import io.skep.adapter.history.store.Table;
+import io.skep.domain.search.Entity;
+import io.skep.domain.view.BatchOperationFields;
+import io.skep.domain.view.BatchOperationState;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Rows of a removed partition. They keep their numbers, which have its id in them.
+final class AdoptedItems {
+  private static final Entity OPERATION = Entity.BATCH_OPERATION;
+  private static final int ADOPTED = Table.of(OPERATION).column(Table.ADOPTED);
+
+  private final Batch batch;
+  private final Places places;
+  private final Stored stored;
+
+  AdoptedItems(Batch batch, Places places, Stored stored) {
+    this.batch = batch;
+    this.places = places;
+    this.stored = stored;
+  }
+
+  void apply(Parcel parcel) {
+    var numbers = new HashMap<Long, Long>();
+    for (Parcel.Definition each : parcel.definitions())
+      numbers.put(each.number(), places.adopt(each));
+    LongUnaryOperator here = place -> Places.within(numbers.get(Places.definitionOf(place)), place);
+    for (Parcel.Item item : parcel.items()) {
+      Entity entity = Entity.valueOf(item.table().toUpperCase(Locale.ROOT));
+      if (entity == OPERATION) addPart(item, parcel.origin() + ',');
+      else copy(entity, item, here);
+    }
+  }
+
+  private Row copy(Entity entity, Parcel.Item item, LongUnaryOperator here) {
+    Table table = Table.of(entity);
+    Row row = item.isContinued() ? batch.change(entity, item.id()) : batch.begin(entity, item.id());
+    for (Parcel.Cell cell : item.cells()) {
+      // Files may have columns that no field has any more.
+      if (!table.hasColumn(cell.column())) continue;
+      int column = table.column(cell.column());
+      if (cell.column().equals(Table.PLACE)) row.set(column, here.applyAsLong(cell.number()));
+      else if (cell.column().equals(Table.FLOWS)) row.set(column, flows(cell.text(), here));
+      else if (!cell.isText()) row.set(column, cell.number());
+      else if (cell.offset() == 0) row.set(column, cell.text());
+      else
+        row.set(
+            column,
+            stored.text(entity, item.id(), column).substring(0, cell.offset()) + cell.text());
+    }
+    return row;
+  }
+
+  private static String flows(String there, LongUnaryOperator here) {
+    return Stream.of(there.split(",", -1))
+        .map(place -> Long.toString(here.applyAsLong(Long.parseLong(place))))
+        .collect(Collectors.joining(","));
+  }
+
+  /// This partition may have a part of the same batch operation. Both have ended.
+  private void addPart(Parcel.Item item, String origin) {
+    long key = item.id();
+    if (stored.number(OPERATION, key, BatchOperationFields.END_DATE) == 0) {
+      copy(OPERATION, item, place -> place).set(ADOPTED, origin);
+      return;
+    }
+    String before = Objects.requireNonNullElse(stored.text(OPERATION, key, ADOPTED), "");
+    if (("," + before).contains("," + origin)) return;
+    Row row = batch.change(OPERATION, key).set(ADOPTED, before + origin);
+    for (Parcel.Cell cell : item.cells()) {
+      if (cell.isText() || !Table.of(OPERATION).hasColumn(cell.column())) continue;
+      int column = Table.of(OPERATION).column(cell.column());
+      row.set(column, together(cell, stored.number(OPERATION, key, column)));
+    }
+  }
+
+  private static long together(Parcel.Cell there, long here) {
+    return switch (there.column()) {
+      case "operationsTotalCount", "operationsFailedCount", "operationsCompletedCount" ->
+          here + there.number();
+      case "startDate" -> here == 0 ? there.number() : Math.min(here, there.number());
+      case "endDate" -> Math.max(here, there.number());
+      case "state" ->
+          there.number() == BatchOperationState.CANCELED.number() ? there.number() : here;
+      default -> here;
+    };
+  }
+}
