@@ -2,16 +2,19 @@ package io.skep.partition;
 
 import io.skep.port.out.BackupAddition;
 import io.skep.port.out.BackupStore;
+import io.skep.port.out.HistoryFeed;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.PartitionLog;
 import io.skep.port.out.RecordSink;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /// Stores what a partition holds as of the marks in its log, where this broker leads it.
 final class BackupTaker {
@@ -20,12 +23,20 @@ final class BackupTaker {
   private final Optional<BackupStore> store;
   private final RecordSink records;
   private final Set<BackupAddition> additions;
+  private final boolean isHistoryKept;
+  private final Supplier<HistoryFeed.Copy> history;
   private final OperatorLog log;
 
   /// The last backup that was marked. Of the thread that applies entries.
   private long marked;
 
-  BackupTaker(PartitionOrigin origin, PartitionEnvironment environment) {
+  /// @param history holds it as it is behind the last turn that was committed
+  BackupTaker(
+      PartitionOrigin origin,
+      PartitionEnvironment environment,
+      Supplier<HistoryFeed.Copy> history) {
+    this.isHistoryKept = environment.feed().isOpen();
+    this.history = history;
     this.partitionId = origin.partitionId();
     this.base = origin.base();
     this.store = environment.backups();
@@ -62,15 +73,38 @@ final class BackupTaker {
               .formatted(partitionId, backupId));
       return;
     }
-    var files = new TreeMap<String, BackupAddition.Held>();
+    var files = new LinkedHashMap<String, BackupAddition.Held>();
     files.put("records", directory -> records.copy(partitionId, position, directory));
     for (BackupAddition each : additions)
       files.put(each.directory(), each.at(partitionId, position));
+    // Last: it can be written once, and a failure of the others is tried again.
+    if (isHistoryKept) files.put("history", held(history.get()));
     // At once: the log behind the last snapshot does not stay for ever.
     Thread.ofPlatform()
         .daemon()
         .name("backup-%d-%d".formatted(partitionId, backupId))
         .start(() -> store(backupId, index, position, partition, files));
+  }
+
+  private BackupAddition.Held held(HistoryFeed.Copy copy) {
+    return new BackupAddition.Held() {
+      @Override
+      public void copyInto(Path directory) {
+        try {
+          copy.writeTo(directory.resolve("partition-%d.db".formatted(partitionId)));
+        } catch (IOException e) {
+          throw new UncheckedIOException(
+              "Expected to copy the history into '%s', but: %s"
+                  .formatted(directory, e.getMessage()),
+              e);
+        }
+      }
+
+      @Override
+      public void close() {
+        copy.close();
+      }
+    };
   }
 
   private static void copy(Map<String, BackupAddition.Held> files, Path parent) throws IOException {

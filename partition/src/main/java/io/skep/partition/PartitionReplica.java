@@ -104,7 +104,7 @@ final class PartitionReplica implements Replica {
             jobWaiters::jobsAvailable);
     this.dueTrigger = new DueTrigger(clock, environment.scheduler(), ownCommands::propose);
     this.mailSender = new MailSender(partitionId, environment, ownCommands::propose);
-    this.backups = new BackupTaker(origin, environment);
+
     this.observer = new EngineObserver(partitionId, environment.metrics());
     this.deferred = new DeferredRequests(partitionId, environment.clock());
     this.turns = new EngineTurns(origin, environment);
@@ -126,6 +126,7 @@ final class PartitionReplica implements Replica {
             () -> replicaHistory.isReady() || !environment.feed().isOpen());
     this.offers = new HistoryOffers(environment, sequencer, replicaHistory);
     this.documents = ReplicaDocuments.of(partitionId, environment, turns, sequencer, ownCommands);
+    this.backups = new BackupTaker(origin, environment, history::copy);
     this.scale = new ScaleNews(environment.membership(), mailSender);
     this.changes = new ChangeNews(partitionId, environment, turns, withheld);
     this.intake =

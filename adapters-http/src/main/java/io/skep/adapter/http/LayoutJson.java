@@ -59,7 +59,7 @@ final class LayoutJson {
         .filter(step -> step.operation() == Operation.PARTITION_RETIRE)
         .map(
             step ->
-                "The history of partition %d moves to PostgreSQL if there is one, else to partition 1. That keeps no more ended instances than skep.broker.history.keepInstances: the oldest beyond are dropped"
+                "The history of partition %d moves to PostgreSQL if there is one, else to partition 1. That keeps no more ended instances than skep.broker.history.keepInstances: the oldest beyond are dropped. Gaps that are recorded for partition %1$d are not shown any more"
                     .formatted(step.partitionId()))
         .toList();
   }

@@ -28,6 +28,8 @@ public record Parcel(String origin, List<Definition> definitions, List<Item> ite
   /// @param cells the columns that have a value
   public record Item(String table, long id, boolean isContinued, List<Cell> cells) {}
 
+  /// A value, or a piece of a text.
+  ///
   /// @param offset how many characters of the text have come before these
   public record Cell(String column, boolean isText, long number, String text, int offset) {}
 
