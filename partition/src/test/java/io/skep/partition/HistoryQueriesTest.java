@@ -1,5 +1,7 @@
 package io.skep.partition;
 
+import io.skep.domain.search.QueryMessage;
+import io.skep.port.out.Reply;
 import static io.skep.partition.SimulatedPartition.create;
 import static io.skep.partition.SimulatedPartition.oneTask;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -76,6 +78,65 @@ class HistoryQueriesTest {
     assertFalse(asker.isTold());
     history.indexedUpTo(position);
     assertEquals(1, hits(asker).size());
+  }
+
+  private static QueryHistory message(QueryMessage message) {
+    return new QueryHistory(1, QueryForm.write(message));
+  }
+
+  /// Asks a history that does not answer.
+  private Asker askInVain(SimulatedPartition partition, long id, long timeoutMs) {
+    history.indexedUpTo(-1);
+    return partition.submit(
+        message(new QueryMessage.Run(Search.one(Entity.JOB, 7L), id, timeoutMs)));
+  }
+
+  @Test
+  void shouldCancelTheQueryThatItsGatewayNames() {
+    // given
+    world.history = Optional.of(history);
+    var partition = partition();
+    Asker first = askInVain(partition, 5, 10_000);
+    Asker second = askInVain(partition, 6, 10_000);
+
+    // when
+    partition.submit(message(new QueryMessage.Cancel(5)));
+
+    // then
+    assertEquals(List.of(true, false), history.cancelled());
+    history.indexedUpTo(Long.MAX_VALUE);
+    assertEquals(Reply.Reason.TIMEOUT, first.refusal());
+    assertEquals(1, hits(second).size());
+  }
+
+  @Test
+  void shouldCancelAQueryAtItsDeadline() {
+    // given
+    world.history = Optional.of(history);
+    Asker asker = askInVain(partition(), 5, 2_500);
+    world.time.pass(2_400);
+    assertEquals(List.of(false), history.cancelled());
+
+    // when
+    world.time.pass(200);
+
+    // then
+    assertEquals(List.of(true), history.cancelled());
+    assertEquals(Reply.Reason.TIMEOUT, asker.refusal());
+  }
+
+  @Test
+  void shouldCancelAQueryWhoseGatewayHasGone() {
+    // given
+    world.history = Optional.of(history);
+    Asker asker = askInVain(partition(), 0, 0);
+
+    // when
+    asker.gone = true;
+    world.time.pass(RunningQueries.CHECK_MS);
+
+    // then
+    assertEquals(List.of(true), history.cancelled());
   }
 
   @Test

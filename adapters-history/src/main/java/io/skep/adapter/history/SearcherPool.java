@@ -27,7 +27,7 @@ final class SearcherPool implements AutoCloseable {
   }
 
   <T> T use(Question<T> question) throws SQLException {
-    return use(new Cancellation(), question);
+    return use(Cancellation.NEVER, question);
   }
 
   <T> T use(Cancellation cancellation, Question<T> question) throws SQLException {

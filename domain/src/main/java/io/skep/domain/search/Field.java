@@ -30,9 +30,12 @@ public class Field {
 
   /// The beginning of a text, as searches give it, see [Use#CUT].
   public static String cut(String text) {
-    if (text.length() <= CUT_CHARS || text.codePointCount(0, text.length()) <= CUT_CHARS)
-      return text;
-    return text.substring(0, text.offsetByCodePoints(0, CUT_CHARS));
+    return isLong(text) ? text.substring(0, text.offsetByCodePoints(0, CUT_CHARS)) : text;
+  }
+
+  /// Whether [#cut] takes something away.
+  public static boolean isLong(String text) {
+    return text.length() > CUT_CHARS && text.codePointCount(0, text.length()) > CUT_CHARS;
   }
 
   /// The name in an item.

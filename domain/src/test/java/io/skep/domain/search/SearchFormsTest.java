@@ -38,6 +38,11 @@ class SearchFormsTest {
           // then
           for (Query query : List.of(search, next, tally))
             assertEquals(query, QueryForm.read(QueryForm.write(query)));
+            var run = new QueryMessage.Run(query, random.nextLong(), random.nextInt(60_000));
+            assertEquals(run, QueryForm.readMessage(QueryForm.write(run)));
+            assertEquals(query, QueryForm.read(QueryForm.write(run)), "as former versions read it");
+            var cancel = new QueryMessage.Cancel(run.id());
+            assertEquals(cancel, QueryForm.readMessage(QueryForm.write(cancel)));
         });
   }
 
@@ -109,7 +114,7 @@ class SearchFormsTest {
           byte[] bytes = query.clone();
           bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
           try {
-            QueryForm.read(bytes);
+            QueryForm.readMessage(bytes);
           } catch (CorruptStateException e) {
             // As it should be.
           }

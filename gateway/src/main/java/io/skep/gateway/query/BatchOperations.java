@@ -1,5 +1,6 @@
 package io.skep.gateway.query;
 
+import io.skep.port.out.Cancellation;
 import static io.skep.domain.view.BatchOperationFields.BATCH_OPERATION_KEY;
 import static io.skep.domain.view.BatchOperationFields.END_DATE;
 import static io.skep.domain.view.BatchOperationFields.OPERATIONS_COMPLETED_COUNT;
@@ -52,7 +53,7 @@ final class BatchOperations {
             && compare.field().equals(BATCH_OPERATION_KEY);
     Condition ofParts = isByKey ? condition : Condition.ALWAYS;
     var check = new ConditionCheck(_ -> List.of());
-    return read(ofParts, ofParts, new LinkedHashMap<>())
+    return read(ofParts, ofParts, new LinkedHashMap<>(), scope.cancellation())
         .thenApply(
             byKey ->
                 byKey.values().stream()
@@ -69,10 +70,10 @@ final class BatchOperations {
   /// The parts of one batch have the same key, and a page may end among them: the next one begins
   /// with that key again, where a cursor would go behind it.
   private CompletionStage<Map<Long, Hit>> read(
-      Condition all, Condition rest, Map<Long, Hit> byKey) {
+      Condition all, Condition rest, Map<Long, Hit> byKey, Cancellation cancellation) {
     return partitions
         .search(
-            new Search(Entity.BATCH_OPERATION, rest, List.of(), Page.first(Page.MAX_LIMIT), false))
+            new Search(Entity.BATCH_OPERATION, rest, List.of(), Page.first(Page.MAX_LIMIT), false), cancellation)
         .thenCompose(
             page -> {
               List<Hit> parts = page.hits();
@@ -82,7 +83,7 @@ final class BatchOperations {
               long last = parts.getLast().id();
               byKey.remove(last);
               Condition from = BATCH_OPERATION_KEY.compare(Operator.GREATER_OR_EQUAL, last);
-              return read(all, Condition.all(all, from), byKey);
+              return read(all, Condition.all(all, from), byKey, cancellation);
             });
   }
 

@@ -1,5 +1,9 @@
 package io.skep.gateway.query;
 
+import io.skep.port.out.Cancellation;
+import io.skep.domain.search.QueryMessage;
+import java.util.concurrent.atomic.AtomicLong;
+import io.skep.port.out.Scheduler;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer.HistoryRead;
 import io.skep.domain.engine.Rejection;
@@ -48,6 +52,9 @@ final class PartitionQueries {
   private final Clock clock;
   private final GatewaySettings settings;
 
+  /// Names queries, so that they can be cancelled. Gateways begin far from each other.
+  private final AtomicLong ids;
+
   @Inject
   PartitionQueries(
       CommandGateway gateway,
@@ -60,10 +67,11 @@ final class PartitionQueries {
     this.watch = watch;
     this.clock = clock;
     this.settings = settings;
+    ids = new AtomicLong(clock.nanoTime() * 0x9E3779B97F4A7C15L);
   }
 
-  CompletionStage<Hits> search(Search search) {
-    var patience = new Patience();
+  CompletionStage<Hits> search(Search search, Cancellation cancellation) {
+    var patience = new Patience(cancellation);
     return partitions(search, patience)
         .thenCompose(
             partitions -> merge(new PageMerge(search, partitions, MAX_PAGE_CHARS), patience));
@@ -88,17 +96,17 @@ final class PartitionQueries {
   }
 
   /// See [io.skep.port.in.Queries#count].
-  CompletionStage<List<Tally.Group>> count(Tally tally) {
+  CompletionStage<List<Tally.Group>> count(Tally tally, Cancellation cancellation) {
     Field distinct = tally.distinct();
-    if (distinct == null) return added(tally);
+    if (distinct == null) return added(tally, cancellation);
     Condition withValue =
         Condition.all(tally.condition(), Condition.compare(distinct, Operator.EXISTS, true));
     // All of one process instance is in one place, so no key is counted twice.
-    if (distinct.equals(tally.entity().processInstanceField())) return added(tally.with(withValue));
+    if (distinct.equals(tally.entity().processInstanceField())) return added(tally.with(withValue), cancellation);
     // Any other value may be on several partitions, and both in their files and in PostgreSQL.
     var by = new ArrayList<>(tally.by());
     by.add(distinct);
-    return added(new Tally(tally.entity(), withValue, by, null))
+    return added(new Tally(tally.entity(), withValue, by, null), cancellation)
         .thenApply(groups -> sum(List.of(groups.stream().map(PartitionQueries::once).toList())));
   }
 
@@ -107,8 +115,8 @@ final class PartitionQueries {
     return new Tally.Group(group.values().subList(0, group.values().size() - 1), 1);
   }
 
-  private CompletionStage<List<Tally.Group>> added(Tally tally) {
-    var patience = new Patience();
+  private CompletionStage<List<Tally.Group>> added(Tally tally, Cancellation cancellation) {
+    var patience = new Patience(cancellation);
     return partitions(tally, patience)
         .thenCompose(
             partitions -> {
@@ -170,9 +178,29 @@ final class PartitionQueries {
   private <T> CompletableFuture<T> ask(
       int partitionId, Query query, Patience patience, Function<byte[], T> reader) {
     var answer = new CompletableFuture<T>();
-    var command = new QueryHistory(partitionId, QueryForm.write(query));
-    send(command, patience, reader, answer);
+    if (patience.cancellation.isCancelled()) return CompletableFuture.failedFuture(cancelled());
+    long id = ids.incrementAndGet();
+    var run = new QueryMessage.Run(query, id, Math.max(1, patience.leftMs()));
+    send(new QueryHistory(partitionId, QueryForm.write(run)), patience, reader, answer);
+    Scheduler.Cancellable watching =
+        patience.cancellation.onCancel(
+            () -> {
+              if (answer.completeExceptionally(cancelled())) cancel(partitionId, id);
+            });
+    var _ = answer.whenComplete((_, _) -> watching.cancel());
     return answer;
+  }
+
+  /// If this is lost, the query ends at its deadline.
+  private void cancel(int partitionId, long id) {
+    byte[] cancel = QueryForm.write(new QueryMessage.Cancel(id));
+    gateway.send(new QueryHistory(partitionId, cancel), 0, _ -> {});
+  }
+
+  private static ReadingException cancelled() {
+    return refused(
+        new Reply.Refused(
+            Reply.Reason.TIMEOUT, "Expected the client to wait for its search, but it has gone", -1));
   }
 
   private <T> void send(
@@ -188,7 +216,7 @@ final class PartitionQueries {
           boolean isLost =
               reply instanceof Reply.Refused refused
                   && refused.reason() == Reply.Reason.INTERRUPTED;
-          if (isLost && patience.leftMs() > 0) send(command, patience, reader, answer);
+          if (isLost && patience.leftMs() > 0 && !answer.isDone()) send(command, patience, reader, answer);
           else take(reply, reader, answer);
         });
   }
@@ -223,6 +251,11 @@ final class PartitionQueries {
   private final class Patience {
     private final long startNanos = clock.nanoTime();
     private final long ms = settings.requestTimeout().toMillis();
+    private final Cancellation cancellation;
+
+    private Patience(Cancellation cancellation) {
+      this.cancellation = cancellation;
+    }
 
     private long leftMs() {
       return ms - (clock.nanoTime() - startNanos) / 1_000_000;

@@ -40,7 +40,7 @@ final class QueriesUseCase implements Queries {
           .thenApply(found -> Hits.pageOf(found, search.orders(), search.page()));
     }
     return visible(scope, search.entity(), search.condition())
-        .thenCompose(condition -> partitions.search(search.with(condition)));
+        .thenCompose(condition -> partitions.search(search.with(condition), scope.cancellation()));
   }
 
   @Override
@@ -69,7 +69,7 @@ final class QueriesUseCase implements Queries {
   @Override
   public CompletionStage<List<Tally.Group>> count(TenantScope scope, Tally tally) {
     return visible(scope, tally.entity(), tally.condition())
-        .thenCompose(condition -> partitions.count(tally.with(condition)));
+        .thenCompose(condition -> partitions.count(tally.with(condition), scope.cancellation()));
   }
 
   /// What fulfils a condition and is nothing of another tenant.

@@ -1,5 +1,7 @@
 package io.skep.gateway.query;
 
+import io.skep.port.out.Cancellation;
+import io.skep.domain.search.QueryMessage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -83,7 +85,7 @@ class PartitionQueriesTest {
     PartitionQueries queries = queries(FakeMembership.withLeaders(3, 3));
 
     // when
-    var found = queries.search(ALL).toCompletableFuture();
+    var found = queries.search(ALL, Cancellation.NEVER).toCompletableFuture();
     List.copyOf(brokers.sent).forEach(this::answer);
 
     // then
@@ -95,12 +97,49 @@ class PartitionQueriesTest {
   }
 
   @Test
+  void shouldCancelWhatPartitionsStillWorkOnWhenTheClientGoes() {
+    // given
+    var client = new Cancellation();
+    var found = queries(FakeMembership.withLeaders(3, 3)).search(ALL, client).toCompletableFuture();
+    List<FakeBrokers.Sent> asked = List.copyOf(brokers.sent);
+    answer(asked.get(1));
+
+    // when
+    client.cancel();
+
+    // then
+    assertTrue(found.isCompletedExceptionally());
+    assertEquals(List.of(1, 2, 3, 1, 3), brokers.partitions());
+    var first = assertInstanceOf(QueryMessage.Run.class, message(asked.getFirst()));
+    assertEquals(GatewaySettings.defaults().requestTimeout().toMillis(), first.timeoutMs());
+    assertEquals(new QueryMessage.Cancel(first.id()), message(brokers.sent.get(3)));
+  }
+
+  @Test
+  void shouldAskNobodyForAClientThatHasGone() {
+    // given
+    var client = new Cancellation();
+    client.cancel();
+
+    // when
+    var found = queries(FakeMembership.withLeaders(3, 3)).search(ALL, client).toCompletableFuture();
+
+    // then
+    assertTrue(found.isCompletedExceptionally());
+    assertEquals(List.of(), brokers.sent);
+  }
+
+  private static QueryMessage message(FakeBrokers.Sent sent) {
+    return QueryForm.readMessage(assertInstanceOf(QueryHistory.class, sent.command()).query());
+  }
+
+  @Test
   void shouldAskTheKeysPartitionOnly() {
     // given
     PartitionQueries queries = queries(FakeMembership.withLeaders(3, 3));
 
     // when
-    var found = queries.search(Search.one(JOB, job(2, 3))).toCompletableFuture();
+    var found = queries.search(Search.one(JOB, job(2, 3)), Cancellation.NEVER).toCompletableFuture();
     brokers.sent.forEach(this::answer);
 
     // then
@@ -113,7 +152,7 @@ class PartitionQueriesTest {
     PartitionQueries queries = queries(FakeMembership.withLeaders(3, 3));
     for (long key : new long[] {0, 7, -1, job(4, 1)})
       assertTrue(
-          queries.search(Search.one(JOB, key)).toCompletableFuture().join().hits().isEmpty());
+          queries.search(Search.one(JOB, key), Cancellation.NEVER).toCompletableFuture().join().hits().isEmpty());
     assertEquals(List.of(), brokers.sent);
   }
 
@@ -123,7 +162,7 @@ class PartitionQueriesTest {
     PartitionQueries queries = queries(FakeMembership.withLeaders(3, 3));
 
     // when
-    var _ = queries.search(Search.one(Entity.PROCESS_DEFINITION, job(1, 9)));
+    var _ = queries.search(Search.one(Entity.PROCESS_DEFINITION, job(1, 9)), Cancellation.NEVER);
 
     // then
     assertEquals(List.of(1), brokers.partitions());
@@ -136,7 +175,7 @@ class PartitionQueriesTest {
     var tally = new Tally(JOB, Condition.ALWAYS, List.of(JOB.field("type")), null);
 
     // when
-    var found = queries.count(tally).toCompletableFuture();
+    var found = queries.count(tally, Cancellation.NEVER).toCompletableFuture();
     brokers.sent.forEach(this::answer);
 
     // then
@@ -151,7 +190,7 @@ class PartitionQueriesTest {
     PartitionQueries queries = queries(FakeMembership.withLeaders(1, 1));
 
     // when
-    var found = queries.search(ALL).toCompletableFuture();
+    var found = queries.search(ALL, Cancellation.NEVER).toCompletableFuture();
     brokers.last().refuse(Reason.INTERRUPTED);
     assertFalse(found.isDone());
     answer(brokers.last());
@@ -166,7 +205,7 @@ class PartitionQueriesTest {
     PartitionQueries queries = queries(FakeMembership.withLeaders(1, 1));
 
     // when
-    var found = queries.search(ALL).toCompletableFuture();
+    var found = queries.search(ALL, Cancellation.NEVER).toCompletableFuture();
     brokers.last().answer(new Rejection(Rejection.Reason.INVALID_STATE, "there is no history"));
 
     // then
@@ -179,7 +218,7 @@ class PartitionQueriesTest {
     PartitionQueries queries = queries(new FakeMembership(1, 0));
 
     // when
-    var found = queries.search(ALL).toCompletableFuture();
+    var found = queries.search(ALL, Cancellation.NEVER).toCompletableFuture();
     fixture.time.pass(GatewaySettings.defaults().requestTimeout().toMillis() - 1);
     assertFalse(found.isDone());
     fixture.time.pass(1);

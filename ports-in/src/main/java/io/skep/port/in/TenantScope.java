@@ -1,5 +1,6 @@
 package io.skep.port.in;
 
+import io.skep.port.out.Cancellation;
 import io.skep.domain.engine.Tenants;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -9,7 +10,8 @@ import java.util.regex.Pattern;
 /// @param isMultiTenant whether tenants are kept apart; if not, everything is the default tenant's
 ///   and nobody is kept from it
 /// @param tenantIds the caller's tenants; empty for all there are
-public record TenantScope(boolean isMultiTenant, List<String> tenantIds) {
+/// @param cancellation ends the searches that are made in this scope
+public record TenantScope(boolean isMultiTenant, List<String> tenantIds, Cancellation cancellation) {
   /// Multi-tenancy is off.
   public static final TenantScope OFF = new TenantScope(false, List.of());
 
@@ -18,6 +20,16 @@ public record TenantScope(boolean isMultiTenant, List<String> tenantIds) {
 
   public TenantScope {
     tenantIds = List.copyOf(tenantIds);
+  }
+
+  /// For a caller whose searches run to their end.
+  public TenantScope(boolean isMultiTenant, List<String> tenantIds) {
+    this(isMultiTenant, tenantIds, Cancellation.NEVER);
+  }
+
+  /// The same tenants, for a request whose searches can be cancelled.
+  public TenantScope until(Cancellation cancellation) {
+    return new TenantScope(isMultiTenant, tenantIds, cancellation);
   }
 
   /// Why a request cannot be about a tenant.

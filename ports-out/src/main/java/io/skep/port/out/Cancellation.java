@@ -7,6 +7,9 @@ import java.util.Set;
 /// Tells running work that its result is no longer wanted: the client has gone, or the deadline has
 /// passed. For any number of threads.
 public final class Cancellation {
+  /// For work that runs to its end. To cancel it does nothing.
+  public static final Cancellation NEVER = new Cancellation();
+
   private final long timeoutMs;
   private final Set<Runnable> actions = new LinkedHashSet<>();
   private volatile boolean isCancelled;
@@ -35,6 +38,7 @@ public final class Cancellation {
 
   /// Runs the actions, on the calling thread. Further calls do nothing.
   public void cancel() {
+    if (equals(NEVER)) return;
     List<Runnable> due;
     synchronized (this) {
       isCancelled = true;
@@ -49,6 +53,7 @@ public final class Cancellation {
   /// @param action must not block
   /// @return takes the action back, unless it has begun
   public Scheduler.Cancellable onCancel(Runnable action) {
+    if (equals(NEVER)) return () -> {};
     synchronized (this) {
       if (!isCancelled) {
         actions.add(action);

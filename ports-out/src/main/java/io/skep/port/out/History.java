@@ -27,7 +27,7 @@ public interface History {
 
   /// The same for a search that runs to its end.
   default CompletionStage<Hits> search(int partitionId, long position, Search search) {
-    return search(partitionId, position, search, new Cancellation());
+    return search(partitionId, position, search, Cancellation.NEVER);
   }
 
   /// Counts likewise.
@@ -38,6 +38,6 @@ public interface History {
 
   /// The same for a count that runs to its end.
   default CompletionStage<List<Tally.Group>> count(int partitionId, long position, Tally tally) {
-    return count(partitionId, position, tally, new Cancellation());
+    return count(partitionId, position, tally, Cancellation.NEVER);
   }
 }

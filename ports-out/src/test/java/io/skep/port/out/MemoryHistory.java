@@ -32,7 +32,7 @@ public final class MemoryHistory implements History {
   private final List<Waiting> waiting = new ArrayList<>();
   private long position = Long.MAX_VALUE;
 
-  private record Waiting(long position, Runnable search) {}
+  private record Waiting(long position, Runnable search, Cancellation cancellation) {}
 
   /// Adds an item, or replaces the one with this id.
   ///
@@ -69,6 +69,11 @@ public final class MemoryHistory implements History {
     ready.forEach(each -> each.search.run());
   }
 
+  /// Of each query that waits for its position, whether it was cancelled.
+  public List<Boolean> cancelled() {
+    return waiting.stream().map(each -> each.cancellation.isCancelled()).toList();
+  }
+
   private List<Hit> of(int partitionId, Entity entity) {
     return items
         .computeIfAbsent(partitionId, _ -> new LinkedHashMap<>())
@@ -84,7 +89,7 @@ public final class MemoryHistory implements History {
   public CompletionStage<Hits> search(
       int partitionId, long position, Search search, Cancellation cancellation) {
     var result = new CompletableFuture<Hits>();
-    whenIndexed(position, () -> result.complete(found(partitionId, search)));
+    whenIndexed(position, cancellation, () -> result.complete(found(partitionId, search)));
     return result;
   }
 
@@ -92,13 +97,13 @@ public final class MemoryHistory implements History {
   public CompletionStage<List<Tally.Group>> count(
       int partitionId, long position, Tally tally, Cancellation cancellation) {
     var result = new CompletableFuture<List<Tally.Group>>();
-    whenIndexed(position, () -> result.complete(counted(partitionId, tally)));
+    whenIndexed(position, cancellation, () -> result.complete(counted(partitionId, tally)));
     return result;
   }
 
-  private void whenIndexed(long position, Runnable search) {
+  private void whenIndexed(long position, Cancellation cancellation, Runnable search) {
     if (position <= this.position) search.run();
-    else waiting.add(new Waiting(position, search));
+    else waiting.add(new Waiting(position, search, cancellation));
   }
 
   private Hits found(int partitionId, Search search) {

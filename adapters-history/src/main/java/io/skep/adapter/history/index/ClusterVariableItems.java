@@ -30,7 +30,7 @@ final class ClusterVariableItems {
             .begin(ENTITY, variable.key())
             .set(ClusterVariableFields.NAME, variable.name())
             .set(ClusterVariableFields.VALUE, value)
-            .set(ClusterVariableFields.IS_TRUNCATED, value.length() > Field.CUT_CHARS)
+            .set(ClusterVariableFields.IS_TRUNCATED, Field.isLong(value))
             .set(
                 ClusterVariableFields.SCOPE,
                 isGlobal ? ClusterVariableScope.GLOBAL : ClusterVariableScope.TENANT)

@@ -53,7 +53,7 @@ final class FormerValues {
             .begin(Entity.VARIABLE_VALUE, number)
             .set(VariableValueFields.VARIABLE_KEY, updated.key())
             .set(VariableValueFields.VALUE, value)
-            .set(VariableValueFields.IS_TRUNCATED, value.length() > Field.CUT_CHARS)
+            .set(VariableValueFields.IS_TRUNCATED, Field.isLong(value))
             .set(VariableValueFields.REPLACED_DATE, timeMs)
             .set(VariableValueFields.PROCESS_INSTANCE_KEY, updated.processInstanceKey());
     if (at != null) row.set(VariableValueFields.ELEMENT_ID, at.element().id());

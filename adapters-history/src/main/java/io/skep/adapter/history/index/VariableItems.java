@@ -49,6 +49,6 @@ final class VariableItems {
     // The name also where it is known: it is found by both.
     return row.set(VariableFields.NAME, assignment.name())
         .set(VariableFields.VALUE, value)
-        .set(VariableFields.IS_TRUNCATED, value.length() > Field.CUT_CHARS);
+        .set(VariableFields.IS_TRUNCATED, Field.isLong(value));
   }
 }

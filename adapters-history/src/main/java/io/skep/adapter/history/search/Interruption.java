@@ -16,7 +16,7 @@ final class Interruption extends ProgressHandler {
   private static final int STEPS = 2_000;
 
   private final SQLiteConnection connection;
-  private volatile Cancellation cancellation = new Cancellation();
+  private volatile Cancellation cancellation = Cancellation.NEVER;
 
   Interruption(Connection connection) throws SQLException {
     this.connection = connection.unwrap(SQLiteConnection.class);
@@ -38,7 +38,7 @@ final class Interruption extends ProgressHandler {
     } finally {
       watch.cancel();
       synchronized (this) {
-        cancellation = new Cancellation();
+        cancellation = Cancellation.NEVER;
       }
     }
   }

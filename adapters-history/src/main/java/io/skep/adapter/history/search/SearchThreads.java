@@ -53,7 +53,7 @@ public final class SearchThreads implements AutoCloseable {
   ///
   /// @throws HistoryException if too many wait
   public void run(Runnable work) {
-    lane(false, new Cancellation()).execute(work);
+    lane(false, Cancellation.NEVER).execute(work);
   }
 
   /// Where a search runs. It throws [HistoryException] if too many wait.

@@ -1,5 +1,7 @@
 package io.skep.adapter.rest.command;
 
+import io.skep.domain.search.ConditionCheck;
+import io.skep.domain.search.Operator;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.JsonWriter;
 import io.skep.adapter.rest.http.Response;
@@ -59,7 +61,8 @@ record GlobalListenerSearch(
       return all;
     }
     List<String> wanted = said[0] == '[' ? texts(field, filter) : List.of(text(said));
-    return listener -> values.apply(listener).containsAll(wanted);
+    return listener ->
+        wanted.stream().allMatch(one -> holds(values, Operator.EQUAL, List.of(one)).test(listener));
   }
 
   private static Predicate<GlobalListener> compare(
@@ -68,19 +71,23 @@ record GlobalListenerSearch(
     if (said == null) return _ -> true;
     String one = text(said);
     return switch (operator) {
-      case "$eq" -> listener -> values.apply(listener).contains(one);
-      case "$neq" -> listener -> !values.apply(listener).contains(one);
-      // Nothing is ever missing.
-      case "$exists" -> _ -> one.equals("true");
-      case "$in" -> {
-        List<String> any = texts(operator, operators);
-        yield listener -> any.isEmpty() || values.apply(listener).stream().anyMatch(any::contains);
+      case "$eq" -> holds(values, Operator.EQUAL, List.of(one));
+      case "$neq" -> holds(values, Operator.NOT_EQUAL, List.of(one));
+      case "$exists" -> holds(values, Operator.EXISTS, List.of(one.equals("true")));
+      case "$in", "$notIn" -> {
+        List<Object> any = List.copyOf(texts(operator, operators));
+        // Clients send an empty array for what was not set.
+        if (any.isEmpty()) yield _ -> true;
+        yield holds(values, operator.equals("$in") ? Operator.IN : Operator.NOT_IN, any);
       }
-      case "$like" ->
-          listener ->
-              values.apply(listener).stream().anyMatch(value -> Wildcards.matches(one, value));
-      default -> throw operators.unreadable(operator, "$eq, $neq, $exists, $in or $like");
+      case "$like" -> holds(values, Operator.LIKE, List.of(one));
+      default -> throw operators.unreadable(operator, "$eq, $neq, $exists, $in, $notIn or $like");
     };
+  }
+
+  private static Predicate<GlobalListener> holds(
+      Function<GlobalListener, List<String>> values, Operator operator, List<Object> with) {
+    return listener -> ConditionCheck.compare(values.apply(listener), operator, with);
   }
 
   private static List<String> texts(String name, JsonBody body) {

@@ -1,5 +1,8 @@
 package io.skep.adapter.rest.http;
 
+import io.skep.port.out.Cancellation;
+import io.skep.port.in.Caller;
+import io.skep.port.in.TenantScope;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.skep.port.in.Access;
 import java.io.InputStream;
@@ -65,7 +68,7 @@ public final class Dispatcher {
                         headers,
                         body,
                         caller,
-                        access.tenants(caller))
+                        scope(match.route(), caller, client))
                     .streaming(stream);
             handle(
                 match.route().handler(), request, OldClient.of(client, headers.get("user-agent")));
@@ -73,6 +76,14 @@ public final class Dispatcher {
     } catch (RuntimeException e) {
       client.fail(e);
     }
+  }
+
+  /// What only reads ends when its client hangs up. A change goes on, with the searches it needs.
+  private TenantScope scope(RouteTable.Route route, Caller caller, Client client) {
+    if (route.permission() != Permission.LOOK) return access.tenants(caller);
+    var cancellation = new Cancellation();
+    client.onGone(cancellation::cancel);
+    return access.tenants(caller).until(cancellation);
   }
 
   private static void handle(Handler handler, Request request, Client client) {

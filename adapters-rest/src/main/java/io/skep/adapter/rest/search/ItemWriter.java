@@ -73,7 +73,7 @@ final class ItemWriter {
             field ->
                 field.is(Use.CUT)
                     && hit.value(field) instanceof String text
-                    && text.length() > Field.CUT_CHARS);
+                    && Field.isLong(text));
   }
 
   private static void write(Field field, Object value, JsonWriter out) {

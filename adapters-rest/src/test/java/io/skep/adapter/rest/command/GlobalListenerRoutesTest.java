@@ -97,6 +97,9 @@ class GlobalListenerRoutesTest {
           {"filter":{"priority":{"$in":[50,60]},"id":{"$like":"a*"}}}   | audit
           {"filter":{"id":{"$neq":"audit"}}}                            | guard
           {"sort":[{"field":"priority","order":"DESC"}]}                | guard,audit
+          {"filter":{"id":{"$notIn":["audit"]},"type":{"$exists":true}}} | guard
+          {"filter":{"type":{"$exists":false}}}                         | ''
+          {"filter":{"retries":{"$neq":"77"},"id":{"$in":[]}}}          | audit,guard
           {"page":{"from":1}}                                           | guard
           """)
   void shouldFindThoseThatAreAskedFor(String body, String ids) {
