@@ -113,7 +113,7 @@ record CombinedHistory(
   }
 
   /// Asks both until the page is complete; one round is usually enough.
-  private static Hits merge(Search search, Searcher files, PostgresSearcher postgres)
+  static Hits merge(Search search, Searcher files, PostgresSearcher postgres)
       throws SQLException {
     var merge = new PageMerge(search, List.of(FILES, POSTGRES), ResultReader.MOST_PAGE_CHARS);
     for (List<Ask> asks = merge.next(); !asks.isEmpty(); asks = merge.next())
@@ -126,7 +126,7 @@ record CombinedHistory(
     return merge.result();
   }
 
-  private static List<Tally.Group> sum(List<Tally.Group> here, List<Tally.Group> there) {
+  static List<Tally.Group> sum(List<Tally.Group> here, List<Tally.Group> there) {
     Map<List<Object>, Long> counts = new HashMap<>();
     for (Tally.Group group : here) counts.merge(group.values(), group.count(), Long::sum);
     for (Tally.Group group : there) counts.merge(group.values(), group.count(), Long::sum);

@@ -36,13 +36,14 @@ class SearchFormsTest {
               new Tally(entity, search.condition(), entity.fields().subList(0, 2), entity.key());
 
           // then
-          for (Query query : List.of(search, next, tally))
+          for (Query query : List.of(search, next, tally)) {
             assertEquals(query, QueryForm.read(QueryForm.write(query)));
             var run = new QueryMessage.Run(query, random.nextLong(), random.nextInt(60_000));
             assertEquals(run, QueryForm.readMessage(QueryForm.write(run)));
             assertEquals(query, QueryForm.read(QueryForm.write(run)), "as former versions read it");
             var cancel = new QueryMessage.Cancel(run.id());
             assertEquals(cancel, QueryForm.readMessage(QueryForm.write(cancel)));
+}
         });
   }
 

@@ -1,5 +1,6 @@
 package io.skep.adapter.history.postgres;
 
+import io.skep.adapter.history.search.SearchModel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.adapter.history.search.RandomItems;
@@ -24,7 +25,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/// Random searches find what [MemoryHistory] finds. `-Dseed=` repeats a run that failed.
+/// Random searches find what [SearchModel] finds. `-Dseed=` repeats a run that failed.
 @EnabledIfSystemProperty(named = PostgresServer.PORT, matches = "\\d+")
 class PostgresSearcherTest {
   private static final List<Entity> ENTITIES = PostgresTable.ENTITIES;
@@ -52,7 +53,7 @@ class PostgresSearcherTest {
   private static void run(RandomSearch draw, Connection connection) throws Exception {
     // given
     var items = new RandomItems(draw);
-    var model = new MemoryHistory();
+    var model = new SearchModel();
     Map<Entity, List<Hit>> all = new EnumMap<>(Entity.class);
     for (Entity entity : ENTITIES) {
       var hits = new ArrayList<Hit>();
@@ -62,7 +63,7 @@ class PostgresSearcherTest {
         hits.add(items.item(entity, id, instance));
       }
       all.put(entity, hits);
-      for (Hit hit : hits) model.put(1, entity, hit);
+      model.add(entity, hits);
     }
     var leaving =
         LongStream.range(0, INSTANCES).mapToObj(key -> new Leaving.Instance(key, 1, 2)).toList();
@@ -84,10 +85,8 @@ class PostgresSearcherTest {
       Tally tally = draw.tally(entity);
 
       // then
-      var expected = model.search(1, 0, search).toCompletableFuture().join();
-      assertEquals(expected, searcher.search(search), search::toString);
-      var groups = model.count(1, 0, tally).toCompletableFuture().join();
-      assertEquals(new HashSet<>(groups), new HashSet<>(searcher.count(tally)), tally::toString);
+      model.check(search, searcher::search);
+      model.check(tally, searcher.count(tally));
     }
   }
 }

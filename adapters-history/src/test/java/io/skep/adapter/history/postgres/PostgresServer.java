@@ -20,6 +20,9 @@ public final class PostgresServer implements AutoCloseable {
   /// The port on 127.0.0.1; without it there is no server.
   public static final String PORT = "skep.postgres.port";
 
+  /// The port of a PgBouncer in transaction mode in front of it, with one session for all clients.
+  public static final String POOLER_PORT = "skep.pgbouncer.port";
+
   private static final InetAddress HERE = InetAddress.getLoopbackAddress();
 
   private final String schema = "test_" + Long.toHexString(System.nanoTime());
@@ -80,11 +83,20 @@ public final class PostgresServer implements AutoCloseable {
     return new PostgresSettings(url(door.getLocalPort()), "skep", "", keepFor);
   }
 
+  /// The way through PgBouncer.
+  public PostgresSettings pooled() {
+    return new PostgresSettings(url(Integer.getInteger(POOLER_PORT)), "skep", "", null);
+  }
+
+  public String schema() {
+    return schema;
+  }
+
   private String url(int port) {
     return "jdbc:postgresql://127.0.0.1:%d/postgres?currentSchema=%s".formatted(port, schema);
   }
 
-  Connection connect() throws SQLException {
+  public Connection connect() throws SQLException {
     return DriverManager.getConnection(url(Integer.getInteger(PORT)), "skep", "");
   }
 

@@ -21,15 +21,14 @@ public record RandomItems(RandomSearch draw) {
     return new Hit(id, Arrays.asList(values));
   }
 
-  /// Leaves some empty, but not the times at which things begin.
+  /// Leaves some empty.
   private Object value(Field field) {
-    boolean isStart = field.name().matches("(start|creation|evaluation)(Date|Time)");
-    boolean isEmpty = !isStart && draw.random().nextInt(4) == 0;
+    boolean isEmpty = draw.random().nextInt(4) == 0;
     return switch (field.type()) {
       case TEXTS -> isEmpty ? List.of() : List.of(draw.text(), draw.text());
-      case TEXT, JSON -> isEmpty ? null : draw.text();
+      case TEXT, JSON -> isEmpty ? null : draw.text(field);
       case CHOICE -> isEmpty ? null : draw.oneOf(field.choices());
-      case KEY, INTEGER, DATE -> isEmpty ? null : (Long) (long) draw.random().nextInt(8);
+      case KEY, INTEGER, DATE -> isEmpty ? null : (Long) draw.number(field);
       case BOOLEAN -> isEmpty ? null : (Boolean) draw.random().nextBoolean();
     };
   }

@@ -1,5 +1,6 @@
 package io.skep.adapter.history.search;
 
+import java.util.stream.Stream;
 import io.skep.domain.search.Condition;
 import io.skep.domain.search.Cursor;
 import io.skep.domain.search.Entity;
@@ -18,10 +19,21 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
 /// Draws searches, and values that they may find.
-public record RandomSearch(SplittableRandom random) {
+///
+/// @param isWithinInstances whether related items are always those of the same process instance
+public record RandomSearch(SplittableRandom random, boolean isWithinInstances) {
   private static final List<String> TEXTS =
       List.of(
-          "", "a", "ab", "abc", "A", "a*", "?", "[a]", "]", "a\\", "'; --", "ä", "\uFFFD", "😀b");
+          "", "a", "ab", "abc", "A", "a*", "?", "[a]", "]", "a\\", "'; --", "ä", "\uFFFD", "😀b",
+          "\0", "a\0", "a\0b", "\1", "\0\2", "\1\2", "\uE000", "\uFFFF", "%", "_", "a\nb", "\"", "1", "1.0", "01", "10", "9", "null", " a", "a ");
+
+  /// Values of variables around the length at which they are cut. They are JSON, so they have no
+  /// control characters.
+  private static final List<String> LONG_TEXTS =
+      Stream.of("a".repeat(Field.CUT_CHARS - 1), "😀".repeat(Field.CUT_CHARS - 1), "😀".repeat(Field.CUT_CHARS / 2))
+          .flatMap(start -> Stream.of("", "a", "ab", "aa", "b", "😀", "😀a", "\uFFFD").map(start::concat))
+          .toList();
+
   private static final List<String> PATTERNS =
       List.of(
           "*",
@@ -36,8 +48,27 @@ public record RandomSearch(SplittableRandom random) {
           "a\\",
           "*a*b*c*d*",
           "\\a*",
-          "😀?");
+          "😀?",
+          "a?",
+          "a?b",
+          "?\2",
+          "*\0*",
+          "*\1",
+          "*\2",
+          "\0",
+          "\uE000",
+          "?\uE000*",
+          "\uFFFD",
+          "%",
+          "_",
+          "1*",
+          "a",
+          "*" + "a".repeat(200) + "?");
   private static final Operator[] OPERATORS = Operator.values();
+
+  public RandomSearch(SplittableRandom random) {
+    this(random, false);
+  }
 
   public <T> T oneOf(List<T> all) {
     return all.get(random.nextInt(all.size()));
@@ -47,15 +78,28 @@ public record RandomSearch(SplittableRandom random) {
     return oneOf(TEXTS);
   }
 
+  /// A text that a field may have.
+  public String text(Field field) {
+    if (!field.is(Use.CUT)) return text();
+    String text = random.nextBoolean() ? oneOf(LONG_TEXTS) : text();
+    return text.chars().anyMatch(c -> c < ' ') ? text(field) : text;
+  }
+
+  /// A number that a field may have. Keys are few, so that items are related.
+  public long number(Field field) {
+    if (field.type() != FieldType.INTEGER || random.nextInt(4) > 0) return random.nextInt(8);
+    return oneOf(List.of(-1L, 10L, (1L << 53) + 1, Long.MIN_VALUE, Long.MAX_VALUE));
+  }
+
   private Field field(Entity entity, Predicate<Field> fitting) {
     return oneOf(entity.fields().stream().filter(fitting).toList());
   }
 
   private Object value(Field field) {
     return switch (field.type()) {
-      case TEXT, TEXTS, JSON -> text();
+      case TEXT, TEXTS, JSON -> text(field);
       case CHOICE -> oneOf(field.choices());
-      case KEY, INTEGER, DATE -> (long) random.nextInt(8);
+      case KEY, INTEGER, DATE -> number(field);
       case BOOLEAN -> random.nextBoolean();
     };
   }
@@ -66,7 +110,8 @@ public record RandomSearch(SplittableRandom random) {
       case 4 -> new Condition.Any(conditions(entity, depth - 1));
       case 5 -> {
         Entity other = oneOf(List.of(Entity.VARIABLE, Entity.INCIDENT, Entity.JOB));
-        Predicate<Field> isKey = field -> field.type() == FieldType.KEY && field.is(Use.FILTER);
+        Predicate<Field> isKey = field -> field.type() == FieldType.KEY && field.is(Use.FILTER)
+            && (!isWithinInstances || field.name().equals("processInstanceKey"));
         if (entity.fields().stream().noneMatch(isKey)) yield Condition.ALWAYS;
         var related =
             new Condition.Related(
@@ -108,8 +153,8 @@ public record RandomSearch(SplittableRandom random) {
   public Search search(Entity entity, List<Hit> all) {
     var orders = new ArrayList<Order>();
     if (entity.fields().stream().anyMatch(field -> field.is(Use.SORT)))
-      for (int left = random.nextInt(3); left > 0; left--)
-        orders.add(new Order(field(entity, field -> field.is(Use.SORT)), random.nextBoolean()));
+      for (int left = random.nextInt(4); left > 0; left--)
+        orders.add(new Order(sorted(entity), random.nextBoolean()));
     Cursor place = all.isEmpty() ? null : Cursor.of(oneOf(all), orders);
     int limit = random.nextInt(20);
     var page =
@@ -118,7 +163,14 @@ public record RandomSearch(SplittableRandom random) {
           case 1 -> new Page(limit, 0, place, null);
           default -> new Page(limit, 0, null, place);
         };
-    return new Search(entity, condition(entity, 2), orders, page, random.nextBoolean());
+    return new Search(entity, random.nextInt(3) == 0 ? Condition.ALWAYS : condition(entity, 2), orders, page, random.nextBoolean());
+  }
+
+  /// Prefers those that are hard to sort by.
+  private Field sorted(Entity entity) {
+    Field field = field(entity, each -> each.is(Use.SORT));
+    boolean isHard = field.is(Use.CUT) || field.type() == FieldType.DATE;
+    return isHard || random.nextInt(3) == 0 ? field : sorted(entity);
   }
 
   public Tally tally(Entity entity) {

@@ -1,0 +1,161 @@
+package io.skep.adapter.history;
+
+import io.skep.adapter.history.postgres.PostgresHistory;
+import io.skep.adapter.history.postgres.PostgresServer;
+import io.skep.adapter.history.search.RandomFiles;
+import io.skep.adapter.history.search.RandomSearch;
+import io.skep.adapter.history.search.SearchModel;
+import io.skep.adapter.history.search.Searcher;
+import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.Leaving;
+import io.skep.adapter.history.store.Schema;
+import io.skep.adapter.history.store.Table;
+import io.skep.domain.Seeds;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Hit;
+import io.skep.domain.search.Search;
+import io.skep.domain.search.Tally;
+import io.skep.domain.view.ProcessInstanceFields;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Instances leave the files for PostgreSQL in any order, and some are in both for a while. Random
+/// searches find the same all along. `-Dseed=` repeats a run that failed.
+@EnabledIfSystemProperty(named = PostgresServer.PORT, matches = "\\d+")
+@Timeout(600)
+class CombinedSearchTest {
+  private static final List<Entity> ENTITIES =
+      Arrays.stream(Entity.values())
+          .filter(entity -> PostgresHistory.has(entity) && !Table.of(entity).isView())
+          .toList();
+  private static final int SEEDS = Integer.getInteger("seeds", 3);
+  private static final int ROUNDS = 4;
+  private static final int SEARCHES = 12;
+  private static final int INSTANCES = 8;
+  private static final int LAST_MS = 8;
+
+  @TempDir private Path directory;
+  private int files;
+
+  private RandomSearch draw;
+  private Connection writing;
+  private Searcher searcher;
+  private PostgresHistory postgres;
+
+  @Test
+  void shouldFindEachItemOnceWhereverItIs() {
+    Seeds.of(SEEDS, this::run);
+  }
+
+  private void run(SplittableRandom random) {
+    var database = new Database(directory.resolve(++files + ".db"));
+    try (var server = new PostgresServer();
+        var history = new PostgresHistory(server.settings(null));
+        Connection connection = database.openForWriting();
+        Connection reading = database.openForReading()) {
+      Schema.prepare(connection);
+      draw = new RandomSearch(random, true);
+      writing = connection;
+      searcher = new Searcher(reading);
+      postgres = history;
+      run();
+    } catch (Exception e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private void run() throws SQLException {
+    // given
+    fill();
+    var model = new SearchModel();
+    for (Entity entity : ENTITIES) model.add(entity, RandomFiles.all(searcher, entity));
+
+    for (int round = 0; round < ROUNDS; round++) {
+      // when
+      if (round > 0) moveSome();
+
+      // then
+      for (int i = 0; i < SEARCHES; i++) check(model, draw.oneOf(ENTITIES));
+    }
+  }
+
+  /// All rows belong to an instance, but for some decisions. No instance depends on another.
+  private void fill() throws SQLException {
+    new RandomFiles(draw).fill(writing, ENTITIES);
+    execute("UPDATE process_instance SET parentProcessInstanceKey = NULL");
+    execute("UPDATE process_instance SET endDate = 1 + coalesce(endDate, 0)");
+    execute("UPDATE decision_instance SET evaluationDate = 1 + coalesce(evaluationDate, 0)");
+    execute("UPDATE progress SET position = %d WHERE id = 2".formatted(LAST_MS));
+    for (Entity entity : ENTITIES) {
+      if (entity == Entity.PROCESS_INSTANCE) continue;
+      String key =
+          entity == Entity.DECISION_INSTANCE
+              ? "processInstanceKey"
+              : "coalesce(processInstanceKey, 0)";
+      execute("UPDATE %s SET processInstanceKey = 1 + %s".formatted(Table.of(entity), key));
+    }
+  }
+
+  private void moveSome() throws SQLException {
+    var instances = new ArrayList<Leaving.Instance>();
+    searcher.each(
+        Entity.PROCESS_INSTANCE,
+        "id",
+        draw.random().longs(4, 1, INSTANCES + 1).boxed().toList(),
+        hit ->
+            instances.add(
+                new Leaving.Instance(
+                    hit.id(), 0, ProcessInstanceFields.END_DATE.of(hit))));
+    List<Long> decisions =
+        RandomFiles.all(searcher, Entity.DECISION_INSTANCE).stream()
+            .filter(hit -> hit.value(Entity.DECISION_INSTANCE.processInstanceField()) == null)
+            .map(Hit::id)
+            .filter(_ -> draw.random().nextBoolean())
+            .toList();
+    postgres.move(1, new Leaving(instances, decisions), List.of(), searcher::each).join();
+    for (Leaving.Instance each : instances) {
+      if (draw.random().nextBoolean()) continue;
+      for (Entity entity : ENTITIES) {
+        String column = entity == Entity.PROCESS_INSTANCE ? "id" : "processInstanceKey";
+        execute("DELETE FROM %s WHERE %s = %d".formatted(Table.of(entity), column, each.key()));
+      }
+    }
+    for (long id : decisions)
+      if (draw.random().nextBoolean()) execute("DELETE FROM decision_instance WHERE id = " + id);
+  }
+
+  private void check(SearchModel model, Entity entity) throws SQLException {
+    Search search = draw.search(entity, model.all(entity));
+    Tally drawn = draw.tally(entity);
+    var tally = new Tally(entity, drawn.condition(), drawn.by(), null);
+    searcher.atOnce(
+        () ->
+            postgres.beside(
+                1,
+                searcher,
+                entity,
+                true,
+                there -> {
+                  model.check(search, page -> CombinedHistory.merge(page, searcher, there));
+                  model.check(
+                      tally, CombinedHistory.sum(searcher.count(tally), there.count(tally)));
+                  return null;
+                }));
+  }
+
+  private void execute(String sql) throws SQLException {
+    try (Statement statement = writing.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+}

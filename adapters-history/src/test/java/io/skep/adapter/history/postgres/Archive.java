@@ -1,0 +1,131 @@
+package io.skep.adapter.history.postgres;
+
+import io.skep.adapter.history.search.Searcher;
+import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.Leaving;
+import io.skep.adapter.history.store.Removal;
+import io.skep.adapter.history.store.Schema;
+import io.skep.domain.search.Condition;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Hit;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.Page;
+import io.skep.domain.search.Search;
+import io.skep.port.in.HistoryMoves.MoveReport;
+import io.skep.port.out.Cancellation;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/// A broker's way to PostgreSQL, with files whose rows the test writes itself.
+final class Archive implements AutoCloseable {
+  final PostgresHistory postgres;
+  private final Database database;
+  private final Connection files;
+
+  Archive(Path file, PostgresSettings settings) throws SQLException, IOException {
+    database = new Database(file);
+    files = database.openForWriting();
+    Schema.prepare(files);
+    postgres = new PostgresHistory(settings);
+  }
+
+  /// Waits until something holds; the test's time-out ends this.
+  static void await(Callable<Boolean> state) throws Exception {
+    while (!state.call()) Thread.sleep(20);
+  }
+
+  /// Writes an instance with one variable into the files.
+  ///
+  /// @param startMs 0 if it is unknown
+  /// @param endMs 0 if it runs
+  Leaving.Instance instance(long key, long startMs, long endMs, String value) throws SQLException {
+    execute(
+        "INSERT OR REPLACE INTO process_instance(id, startDate, endDate, state) VALUES(%d, nullif(%d, 0), nullif(%d, 0), 1)"
+            .formatted(key, startMs, endMs));
+    execute(
+        "INSERT OR REPLACE INTO variable(id, processInstanceKey, name, value) VALUES(%d, %d, 'v', '%s')"
+            .formatted(key + 1, key, value));
+    return new Leaving.Instance(key, startMs, endMs);
+  }
+
+  void execute(String sql) throws SQLException {
+    try (Statement statement = files.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  void open() {
+    postgres.open(1, this::read);
+  }
+
+  CompletableFuture<Void> move(int partitionId, Leaving leaving, Removal... removals) {
+    return postgres.move(partitionId, leaving, List.of(removals), this::read);
+  }
+
+  /// Moves instances of the first partition, and removes them from the files.
+  void move(Leaving.Instance... instances) throws SQLException {
+    move(1, new Leaving(List.of(instances), List.of())).join();
+    for (Leaving.Instance each : instances) forget(each.key());
+  }
+
+  void forget(long key) throws SQLException {
+    execute("DELETE FROM process_instance WHERE id = " + key);
+    execute("DELETE FROM variable WHERE processInstanceKey = " + key);
+  }
+
+  void delete(Removal.Kind kind, long what) {
+    move(1, new Leaving(List.of(), List.of()), new Removal(kind, what)).join();
+  }
+
+  private void read(Entity entity, String column, Collection<Long> keys, Searcher.Taker taker)
+      throws SQLException {
+    try (Connection connection = database.openForReading()) {
+      new Searcher(connection).each(entity, column, keys, taker);
+    }
+  }
+
+  /// What a search takes from PostgreSQL.
+  Hits search(int partitionId, Search search, Cancellation cancellation) throws SQLException {
+    try (Connection connection = database.openForReading()) {
+      var searcher = new Searcher(connection);
+      return searcher.until(
+          cancellation,
+          () ->
+              searcher.atOnce(
+                  () ->
+                      postgres.beside(
+                          partitionId,
+                          searcher,
+                          search.entity(),
+                          true,
+                          there -> there.search(search))));
+    }
+  }
+
+  static Search all(Entity entity) {
+    return new Search(entity, Condition.ALWAYS, List.of(), Page.first(1_000), true);
+  }
+
+  /// The numbers of the items that a search of the first partition takes from PostgreSQL.
+  List<Long> found(Entity entity) throws SQLException {
+    return search(1, all(entity), Cancellation.NEVER).hits().stream().map(Hit::id).toList();
+  }
+
+  String problems() {
+    return postgres.reports().stream().map(MoveReport::problem).collect(Collectors.joining());
+  }
+
+  @Override
+  public void close() throws SQLException {
+    postgres.close();
+    files.close();
+  }
+}

@@ -1,0 +1,274 @@
+package io.skep.adapter.history.postgres;
+
+import static io.skep.adapter.history.postgres.Archive.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.adapter.history.store.Leaving;
+import io.skep.adapter.history.store.Removal.Kind;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Hits;
+import io.skep.port.out.Cancellation;
+import io.skep.port.out.HistoryException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Servers as operators have them: of another encoding, published, pooled, slow, or with the tables
+/// of a former version.
+@EnabledIfSystemProperty(named = PostgresServer.PORT, matches = "\\d+")
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class PostgresOperationTest {
+  private static final Entity INSTANCE = Entity.PROCESS_INSTANCE;
+
+  @TempDir private Path directory;
+  private PostgresServer server;
+  private Archive archive;
+
+  @BeforeEach
+  void open() throws Exception {
+    server = new PostgresServer();
+    archive = new Archive(directory.resolve("1.db"), server.settings(null));
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    archive.close();
+    server.close();
+  }
+
+  /// Starts the broker again, with the same files.
+  private void restart(PostgresSettings settings) throws Exception {
+    archive.close();
+    archive = new Archive(directory.resolve("1.db"), settings);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"LATIN1", "SQL_ASCII"})
+  void shouldRefuseAnotherEncodingBeforeAnythingIsMoved(String encoding) throws Exception {
+    // given
+    String name = server.schema();
+    server.execute("CREATE DATABASE %s ENCODING '%s' TEMPLATE template0".formatted(name, encoding));
+    String url =
+        "jdbc:postgresql://127.0.0.1:%s/%s".formatted(System.getProperty(PostgresServer.PORT), name);
+
+    // when
+    restart(new PostgresSettings(url, "skep", "", null));
+    archive.open();
+
+    // then
+    await(() -> archive.problems().contains("to have the encoding UTF8, but it has " + encoding));
+    var thrown = assertThrows(HistoryException.class, () -> archive.found(INSTANCE));
+    assertTrue(thrown.getMessage().contains("UTF8"), thrown::getMessage);
+    restart(server.settings(null));
+    server.execute("DROP DATABASE %s WITH (FORCE)".formatted(name));
+  }
+
+  @Test
+  void shouldNameASchemaThatIsMissing() throws Exception {
+    restart(new PostgresSettings(server.settings(null).url() + "_not", "skep", "", null));
+
+    archive.open();
+
+    await(() -> archive.problems().contains("to have the schema " + server.schema() + "_not"));
+  }
+
+  private long tablesWithoutKey() throws SQLException {
+    return server.number(
+        "SELECT count(*) FROM pg_class c WHERE relkind = 'r' AND relnamespace = current_schema()::regnamespace"
+            + " AND NOT EXISTS(SELECT 1 FROM pg_constraint WHERE contype = 'p' AND conrelid = c.oid)");
+  }
+
+  /// Makes the tables as commit 3511c162 did, with an instance, its variable and flows.
+  private void formerTables() throws Exception {
+    try (var dump = PostgresOperationTest.class.getResourceAsStream("tables-of-3511c162.sql")) {
+      server.execute(new String(dump.readAllBytes(), UTF_8));
+    }
+    server.execute(
+        """
+        INSERT INTO process_instance(processInstanceKey, instanceEnd, onPartition, startDate, endDate)
+          VALUES (10, 2, 1, 1, 2), (11, 2, 1, 1, 2);
+        INSERT INTO variable(variableKey, instanceEnd, onPartition, processInstanceKey) VALUES (12, 2, 1, 10);
+        INSERT INTO sequence_flow(id, instanceEnd, onPartition, processInstanceKey)
+          VALUES (10, 2, 1, 10), (11, 2, 1, 10), (11, 2, 1, 11)
+        """);
+  }
+
+  @Test
+  void shouldGivePrimaryKeysToFormerTablesSoThatTheyCanBePublished() throws Exception {
+    // given
+    formerTables();
+    server.execute(
+        "CREATE PUBLICATION %s FOR TABLE process_instance, variable, sequence_flow, decision_instance"
+            .formatted(server.schema()));
+    assertThrows(SQLException.class, () -> server.execute("DELETE FROM variable"));
+
+    // when
+    archive.open();
+
+    // then
+    await(() -> tablesWithoutKey() == 0);
+    assertEquals(List.of(12L), archive.found(Entity.VARIABLE));
+    assertEquals(3, archive.found(Entity.SEQUENCE_FLOW).size());
+    archive.delete(Kind.PROCESS_INSTANCE, 10);
+    archive.move(archive.instance(20, 1, 2, "a"));
+    assertEquals(List.of(11L, 20L), archive.found(INSTANCE));
+    assertEquals("", archive.problems());
+    server.execute("DROP PUBLICATION " + server.schema());
+  }
+
+  @Test
+  void shouldLoseNoRowOfATableThatCannotHaveAPrimaryKey() throws Exception {
+    // given
+    formerTables();
+    server.execute("INSERT INTO variable SELECT * FROM variable");
+
+    // when
+    archive.open();
+
+    // then
+    await(() -> archive.problems().contains("cannot add primary keys"));
+    assertEquals(1, tablesWithoutKey());
+    archive.move(archive.instance(20, 1, 2, "a"));
+    assertEquals(List.of(12L, 12L, 21L), archive.found(Entity.VARIABLE));
+  }
+
+  @Test
+  void shouldMakeNewTablesWithPrimaryKeys() throws Exception {
+    archive.move(archive.instance(10, 1, 2, "a"));
+
+    assertEquals(0, tablesWithoutKey());
+  }
+
+  @Test
+  void shouldTellWhileOldInstancesCannotBeDeleted() throws Exception {
+    // given
+    archive.move(archive.instance(10, 1, 2, "a"));
+    server.execute("CREATE TABLE audit AS SELECT processInstanceKey FROM process_instance");
+    server.execute(
+        "ALTER TABLE audit ADD FOREIGN KEY (processInstanceKey) REFERENCES process_instance");
+
+    // when
+    restart(server.settings(Duration.ofDays(1)));
+    archive.open();
+
+    // then
+    await(() -> archive.problems().contains("cannot delete old instances in PostgreSQL"));
+    server.execute("DROP TABLE audit");
+    await(() -> archive.problems().isEmpty());
+    assertEquals(List.of(), archive.found(INSTANCE));
+  }
+
+  private long waitingStatements() throws SQLException {
+    return server.number(
+        "SELECT count(*) FROM pg_locks WHERE NOT granted AND relation = 'variable'::regclass");
+  }
+
+  /// Has a search wait in the server until it is cancelled or its time is over.
+  private void assertEndsInTheServer(Cancellation cancellation, boolean isCancelled)
+      throws Exception {
+    archive.move(archive.instance(10, 1, 2, "a"));
+    try (Connection other = server.connect();
+        Statement statement = other.createStatement()) {
+      other.setAutoCommit(false);
+      statement.execute("LOCK TABLE variable");
+      var search = new FutureTask<>(() -> archive.search(1, Archive.all(Entity.VARIABLE), cancellation));
+      Thread.ofPlatform().start(search);
+      if (isCancelled) {
+        await(() -> waitingStatements() == 1);
+        cancellation.cancel();
+      }
+      Throwable thrown = assertThrows(ExecutionException.class, search::get).getCause();
+      String reason = assertInstanceOf(HistoryException.class, thrown).getMessage();
+      assertTrue(reason.contains(isCancelled ? "user request" : "statement timeout"), reason);
+      assertEquals(0, waitingStatements());
+    }
+    assertEquals(List.of(11L), archive.found(Entity.VARIABLE));
+  }
+
+  @Test
+  void shouldEndASearchThatIsCancelled() throws Exception {
+    assertEndsInTheServer(new Cancellation(), true);
+  }
+
+  @Test
+  void shouldHaveTheServerEndASearchAtItsDeadline() throws Exception {
+    assertEndsInTheServer(new Cancellation(1_000), false);
+  }
+
+  @Test
+  void shouldFetchNoMoreThanAPageHasRoomFor() throws Exception {
+    // given
+    assertEquals(List.of(), archive.found(INSTANCE));
+    server.execute(
+        "INSERT INTO variable(variableKey, instanceEnd, onPartition, processInstanceKey, value)"
+            + " SELECT i, 2, 1, 1, repeat('a', 1000000) FROM generate_series(1, 100) i");
+    var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long before = threads.getCurrentThreadAllocatedBytes();
+
+    // when
+    Hits page = archive.search(1, Archive.all(Entity.VARIABLE), Cancellation.NEVER);
+
+    // then
+    assertTrue(page.isCut());
+    long bytes = threads.getCurrentThreadAllocatedBytes() - before;
+    assertTrue(bytes < 30_000_000, bytes + " bytes");
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = PostgresServer.POOLER_PORT, matches = "\\d+")
+  void shouldLeaveNothingInTheSessionsOfAPooler() throws Exception {
+    // given
+    restart(server.pooled());
+    archive.open();
+
+    // when
+    try (var other = new Archive(directory.resolve("2.db"), server.pooled())) {
+      for (int i = 1; i <= 12; i++) {
+        Archive one = i % 2 == 0 ? archive : other;
+        one.move(one.instance(10L * i, 1, 2, "a"));
+        assertEquals(i, one.found(Entity.VARIABLE).size());
+      }
+    }
+
+    // then
+    assertEquals(12, server.number("SELECT count(*) FROM variable"));
+    String url = PostgresUrl.of(server.pooled().url()).rest() + "?prepareThreshold=0";
+    try (Connection next = DriverManager.getConnection(url, "skep", "");
+        Statement statement = next.createStatement();
+        ResultSet left =
+            statement.executeQuery(
+                "SELECT name FROM pg_prepared_statements UNION ALL SELECT name FROM pg_settings"
+                    + " WHERE name ~ 'timeout|search_path|jit' AND source = 'session' AND setting <> reset_val")) {
+      assertEquals("", left.next() ? left.getString(1) : "");
+    }
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = PostgresServer.POOLER_PORT, matches = "\\d+")
+  void shouldEndASearchThatIsCancelledThroughAPooler() throws Exception {
+    restart(server.pooled());
+
+    assertEndsInTheServer(new Cancellation(), true);
+  }
+}
