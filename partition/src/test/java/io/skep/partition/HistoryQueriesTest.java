@@ -1,7 +1,5 @@
 package io.skep.partition;
 
-import io.skep.domain.search.QueryMessage;
-import io.skep.port.out.Reply;
 import static io.skep.partition.SimulatedPartition.create;
 import static io.skep.partition.SimulatedPartition.oneTask;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,11 +13,13 @@ import io.skep.domain.search.Condition;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Hit;
 import io.skep.domain.search.QueryForm;
+import io.skep.domain.search.QueryMessage;
 import io.skep.domain.search.ReadingCommand.QueryHistory;
 import io.skep.domain.search.ResultForm;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.port.out.MemoryHistory;
+import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Reason;
 import java.util.List;
 import java.util.Map;

@@ -113,8 +113,7 @@ record CombinedHistory(
   }
 
   /// Asks both until the page is complete; one round is usually enough.
-  static Hits merge(Search search, Searcher files, PostgresSearcher postgres)
-      throws SQLException {
+  static Hits merge(Search search, Searcher files, PostgresSearcher postgres) throws SQLException {
     var merge = new PageMerge(search, List.of(FILES, POSTGRES), ResultReader.MOST_PAGE_CHARS);
     for (List<Ask> asks = merge.next(); !asks.isEmpty(); asks = merge.next())
       for (Ask ask : asks)

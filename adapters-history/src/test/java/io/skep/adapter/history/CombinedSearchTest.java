@@ -114,8 +114,7 @@ class CombinedSearchTest {
         draw.random().longs(4, 1, INSTANCES + 1).boxed().toList(),
         hit ->
             instances.add(
-                new Leaving.Instance(
-                    hit.id(), 0, ProcessInstanceFields.END_DATE.of(hit))));
+                new Leaving.Instance(hit.id(), 0, ProcessInstanceFields.END_DATE.of(hit))));
     List<Long> decisions =
         RandomFiles.all(searcher, Entity.DECISION_INSTANCE).stream()
             .filter(hit -> hit.value(Entity.DECISION_INSTANCE.processInstanceField()) == null)

@@ -51,7 +51,8 @@ class SearchLimitsTest {
     fixture = new HistoryFixture(directory);
     fixture.engine.deploy(ModelBuilder.process("order").start("start").task("pay").end("end"));
     for (int i = 0; i < 9; i++)
-      instance = fixture.engine.create("order", "{\"text\":\"%s%d\"}".formatted("a".repeat(1_000_000), i));
+      instance =
+          fixture.engine.create("order", "{\"text\":\"%s%d\"}".formatted("a".repeat(1_000_000), i));
   }
 
   @AfterEach

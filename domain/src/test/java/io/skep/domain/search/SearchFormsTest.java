@@ -43,7 +43,7 @@ class SearchFormsTest {
             assertEquals(query, QueryForm.read(QueryForm.write(run)), "as former versions read it");
             var cancel = new QueryMessage.Cancel(run.id());
             assertEquals(cancel, QueryForm.readMessage(QueryForm.write(cancel)));
-}
+          }
         });
   }
 

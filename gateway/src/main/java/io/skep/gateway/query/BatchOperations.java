@@ -1,6 +1,5 @@
 package io.skep.gateway.query;
 
-import io.skep.port.out.Cancellation;
 import static io.skep.domain.view.BatchOperationFields.BATCH_OPERATION_KEY;
 import static io.skep.domain.view.BatchOperationFields.END_DATE;
 import static io.skep.domain.view.BatchOperationFields.OPERATIONS_COMPLETED_COUNT;
@@ -20,6 +19,7 @@ import io.skep.domain.search.Search;
 import io.skep.domain.view.BatchOperationState;
 import io.skep.domain.view.TypedField;
 import io.skep.port.in.TenantScope;
+import io.skep.port.out.Cancellation;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -73,7 +73,8 @@ final class BatchOperations {
       Condition all, Condition rest, Map<Long, Hit> byKey, Cancellation cancellation) {
     return partitions
         .search(
-            new Search(Entity.BATCH_OPERATION, rest, List.of(), Page.first(Page.MAX_LIMIT), false), cancellation)
+            new Search(Entity.BATCH_OPERATION, rest, List.of(), Page.first(Page.MAX_LIMIT), false),
+            cancellation)
         .thenCompose(
             page -> {
               List<Hit> parts = page.hits();

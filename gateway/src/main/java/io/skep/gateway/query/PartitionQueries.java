@@ -1,9 +1,5 @@
 package io.skep.gateway.query;
 
-import io.skep.port.out.Cancellation;
-import io.skep.domain.search.QueryMessage;
-import java.util.concurrent.atomic.AtomicLong;
-import io.skep.port.out.Scheduler;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer.HistoryRead;
 import io.skep.domain.engine.Rejection;
@@ -17,6 +13,7 @@ import io.skep.domain.search.PageMerge;
 import io.skep.domain.search.PartitionChoice;
 import io.skep.domain.search.Query;
 import io.skep.domain.search.QueryForm;
+import io.skep.domain.search.QueryMessage;
 import io.skep.domain.search.ReadingCommand.QueryHistory;
 import io.skep.domain.search.ResultForm;
 import io.skep.domain.search.Search;
@@ -25,9 +22,11 @@ import io.skep.gateway.TopologyWatch;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.ReadingException;
+import io.skep.port.out.Cancellation;
 import io.skep.port.out.Clock;
 import io.skep.port.out.Membership;
 import io.skep.port.out.Reply;
+import io.skep.port.out.Scheduler;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -37,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /// Asks the partitions that can have what a query is for, and makes one answer of theirs. It knows
@@ -102,7 +102,8 @@ final class PartitionQueries {
     Condition withValue =
         Condition.all(tally.condition(), Condition.compare(distinct, Operator.EXISTS, true));
     // All of one process instance is in one place, so no key is counted twice.
-    if (distinct.equals(tally.entity().processInstanceField())) return added(tally.with(withValue), cancellation);
+    if (distinct.equals(tally.entity().processInstanceField()))
+      return added(tally.with(withValue), cancellation);
     // Any other value may be on several partitions, and both in their files and in PostgreSQL.
     var by = new ArrayList<>(tally.by());
     by.add(distinct);
@@ -200,7 +201,9 @@ final class PartitionQueries {
   private static ReadingException cancelled() {
     return refused(
         new Reply.Refused(
-            Reply.Reason.TIMEOUT, "Expected the client to wait for its search, but it has gone", -1));
+            Reply.Reason.TIMEOUT,
+            "Expected the client to wait for its search, but it has gone",
+            -1));
   }
 
   private <T> void send(
@@ -216,7 +219,8 @@ final class PartitionQueries {
           boolean isLost =
               reply instanceof Reply.Refused refused
                   && refused.reason() == Reply.Reason.INTERRUPTED;
-          if (isLost && patience.leftMs() > 0 && !answer.isDone()) send(command, patience, reader, answer);
+          if (isLost && patience.leftMs() > 0 && !answer.isDone())
+            send(command, patience, reader, answer);
           else take(reply, reader, answer);
         });
   }

@@ -1,7 +1,5 @@
 package io.skep.gateway.query;
 
-import io.skep.port.out.Cancellation;
-import io.skep.domain.search.QueryMessage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -18,6 +16,7 @@ import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Query;
 import io.skep.domain.search.QueryForm;
+import io.skep.domain.search.QueryMessage;
 import io.skep.domain.search.ReadingCommand.QueryHistory;
 import io.skep.domain.search.ResultForm;
 import io.skep.domain.search.Search;
@@ -27,6 +26,7 @@ import io.skep.gateway.CommandGatewayFixture;
 import io.skep.gateway.TopologyWatch;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.ReadingException;
+import io.skep.port.out.Cancellation;
 import io.skep.port.out.FakeBrokers;
 import io.skep.port.out.FakeMembership;
 import io.skep.port.out.MemoryHistory;
@@ -139,7 +139,8 @@ class PartitionQueriesTest {
     PartitionQueries queries = queries(FakeMembership.withLeaders(3, 3));
 
     // when
-    var found = queries.search(Search.one(JOB, job(2, 3)), Cancellation.NEVER).toCompletableFuture();
+    var found =
+        queries.search(Search.one(JOB, job(2, 3)), Cancellation.NEVER).toCompletableFuture();
     brokers.sent.forEach(this::answer);
 
     // then
@@ -152,7 +153,12 @@ class PartitionQueriesTest {
     PartitionQueries queries = queries(FakeMembership.withLeaders(3, 3));
     for (long key : new long[] {0, 7, -1, job(4, 1)})
       assertTrue(
-          queries.search(Search.one(JOB, key), Cancellation.NEVER).toCompletableFuture().join().hits().isEmpty());
+          queries
+              .search(Search.one(JOB, key), Cancellation.NEVER)
+              .toCompletableFuture()
+              .join()
+              .hits()
+              .isEmpty());
     assertEquals(List.of(), brokers.sent);
   }
 

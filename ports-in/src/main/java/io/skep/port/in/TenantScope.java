@@ -1,7 +1,7 @@
 package io.skep.port.in;
 
-import io.skep.port.out.Cancellation;
 import io.skep.domain.engine.Tenants;
+import io.skep.port.out.Cancellation;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 ///   and nobody is kept from it
 /// @param tenantIds the caller's tenants; empty for all there are
 /// @param cancellation ends the searches that are made in this scope
-public record TenantScope(boolean isMultiTenant, List<String> tenantIds, Cancellation cancellation) {
+public record TenantScope(
+    boolean isMultiTenant, List<String> tenantIds, Cancellation cancellation) {
   /// Multi-tenancy is off.
   public static final TenantScope OFF = new TenantScope(false, List.of());
 

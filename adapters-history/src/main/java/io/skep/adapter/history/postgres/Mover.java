@@ -35,6 +35,9 @@ final class Mover {
   private final Duration keepFor;
   private volatile boolean isClosed;
 
+  /// Reads the files, `null` until the upkeep has begun.
+  private volatile LocalRows files;
+
   /// @param keepFor see [PostgresSettings]
   Mover(
       int partitionId,
@@ -110,24 +113,26 @@ final class Mover {
 
   /// Begins to look after the tables, whether anything is moved or not.
   ///
-  /// @param local reads the files
-  void begin(PrimaryKeys primaryKeys, LocalRows local) {
-    schedule(0, () -> keepUp(primaryKeys, local));
+  /// @param local reads the files, until this is called again
+  synchronized void begin(PrimaryKeys primaryKeys, LocalRows local) {
+    boolean isFirst = files == null;
+    files = local;
+    if (isFirst) schedule(0, () -> keepUp(primaryKeys));
   }
 
-  private void keepUp(PrimaryKeys primaryKeys, LocalRows local) {
+  private void keepUp(PrimaryKeys primaryKeys) {
     if (isOver()) return;
     long againMs = UPKEEP_MS;
     try {
       // Connects, checks the database and prepares the tables.
       connections.write(TIMEOUT_MS, _ -> null);
       againMs = addKeys(primaryKeys);
-      if (keepFor != null) removeOld(System.currentTimeMillis() - keepFor.toMillis(), local);
+      if (keepFor != null) removeOld(System.currentTimeMillis() - keepFor.toMillis());
       upkeep.succeeded();
     } catch (SQLException | RuntimeException e) {
       if (!isOver()) againMs = upkeep.failed(e);
     }
-    schedule(againMs, () -> keepUp(primaryKeys, local));
+    schedule(againMs, () -> keepUp(primaryKeys));
   }
 
   /// Tells after how many milliseconds to look again
@@ -141,7 +146,7 @@ final class Mover {
     }
   }
 
-  private void removeOld(long endMs, LocalRows local) throws SQLException {
+  private void removeOld(long endMs) throws SQLException {
     Progress progress = Progress.START;
     while (progress != null && !isOver()) {
       Progress from = progress;
@@ -151,7 +156,7 @@ final class Mover {
               connection -> {
                 PostgresConnections.lock(connection, partitionId);
                 return new PostgresDeletions(connection, partitionId)
-                    .removeOld(endMs, from, REMOVED_AT_ONCE, local);
+                    .removeOld(endMs, from, REMOVED_AT_ONCE, files);
               });
     }
   }

@@ -49,13 +49,6 @@ public final class SearchThreads implements AutoCloseable {
     return pool;
   }
 
-  /// Runs what takes long and cannot be cancelled.
-  ///
-  /// @throws HistoryException if too many wait
-  public void run(Runnable work) {
-    lane(false, Cancellation.NEVER).execute(work);
-  }
-
   /// Where a search runs. It throws [HistoryException] if too many wait.
   ///
   /// A search that is cancelled while it waits leaves the queue, and is run by the cancelling

@@ -3,12 +3,10 @@ package io.skep.adapter.history.postgres;
 import static io.skep.adapter.history.postgres.Archive.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.adapter.history.store.Leaving;
 import io.skep.adapter.history.store.Removal.Kind;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Hits;
@@ -70,7 +68,8 @@ class PostgresOperationTest {
     String name = server.schema();
     server.execute("CREATE DATABASE %s ENCODING '%s' TEMPLATE template0".formatted(name, encoding));
     String url =
-        "jdbc:postgresql://127.0.0.1:%s/%s".formatted(System.getProperty(PostgresServer.PORT), name);
+        "jdbc:postgresql://127.0.0.1:%s/%s"
+            .formatted(System.getProperty(PostgresServer.PORT), name);
 
     // when
     restart(new PostgresSettings(url, "skep", "", null));
@@ -192,7 +191,8 @@ class PostgresOperationTest {
         Statement statement = other.createStatement()) {
       other.setAutoCommit(false);
       statement.execute("LOCK TABLE variable");
-      var search = new FutureTask<>(() -> archive.search(1, Archive.all(Entity.VARIABLE), cancellation));
+      var search =
+          new FutureTask<>(() -> archive.search(1, Archive.all(Entity.VARIABLE), cancellation));
       Thread.ofPlatform().start(search);
       if (isCancelled) {
         await(() -> waitingStatements() == 1);

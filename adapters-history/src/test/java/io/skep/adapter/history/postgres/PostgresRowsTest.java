@@ -3,35 +3,21 @@ package io.skep.adapter.history.postgres;
 import static io.skep.adapter.history.postgres.Archive.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.history.store.Leaving;
 import io.skep.adapter.history.store.Removal.Kind;
 import io.skep.domain.search.Entity;
-import io.skep.domain.search.Hits;
 import io.skep.port.out.Cancellation;
-import io.skep.port.out.HistoryException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// What is in PostgreSQL stays as it should, whatever the files of a replica say.
 @EnabledIfSystemProperty(named = PostgresServer.PORT, matches = "\\d+")
@@ -123,7 +109,8 @@ class PostgresRowsTest {
     archive.move(archive.instance(10, 1, 2, "first"));
 
     // when
-    var moved = archive.move(1, new Leaving(List.of(archive.instance(10, 5, 6, "second")), List.of()));
+    var moved =
+        archive.move(1, new Leaving(List.of(archive.instance(10, 5, 6, "second")), List.of()));
 
     // then
     await(() -> archive.problems().contains("another process instance has it"));

@@ -1,10 +1,8 @@
 package io.skep.adapter.history.postgres;
 
-import io.skep.adapter.history.search.SearchModel;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.skep.adapter.history.search.RandomItems;
 import io.skep.adapter.history.search.RandomSearch;
+import io.skep.adapter.history.search.SearchModel;
 import io.skep.adapter.history.sql.ResultReader;
 import io.skep.adapter.history.store.Leaving;
 import io.skep.domain.Seeds;
@@ -13,11 +11,9 @@ import io.skep.domain.search.Hit;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.port.out.Cancellation;
-import io.skep.port.out.MemoryHistory;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;

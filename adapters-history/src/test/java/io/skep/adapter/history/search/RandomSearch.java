@@ -1,6 +1,5 @@
 package io.skep.adapter.history.search;
 
-import java.util.stream.Stream;
 import io.skep.domain.search.Condition;
 import io.skep.domain.search.Cursor;
 import io.skep.domain.search.Entity;
@@ -17,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Draws searches, and values that they may find.
 ///
@@ -25,13 +25,19 @@ public record RandomSearch(SplittableRandom random, boolean isWithinInstances) {
   private static final List<String> TEXTS =
       List.of(
           "", "a", "ab", "abc", "A", "a*", "?", "[a]", "]", "a\\", "'; --", "ä", "\uFFFD", "😀b",
-          "\0", "a\0", "a\0b", "\1", "\0\2", "\1\2", "\uE000", "\uFFFF", "%", "_", "a\nb", "\"", "1", "1.0", "01", "10", "9", "null", " a", "a ");
+          "\0", "a\0", "a\0b", "\1", "\0\2", "\1\2", "\uE000", "\uFFFF", "%", "_", "a\nb", "\"",
+          "1", "1.0", "01", "10", "9", "null", " a", "a ");
 
   /// Values of variables around the length at which they are cut. They are JSON, so they have no
   /// control characters.
   private static final List<String> LONG_TEXTS =
-      Stream.of("a".repeat(Field.CUT_CHARS - 1), "😀".repeat(Field.CUT_CHARS - 1), "😀".repeat(Field.CUT_CHARS / 2))
-          .flatMap(start -> Stream.of("", "a", "ab", "aa", "b", "😀", "😀a", "\uFFFD").map(start::concat))
+      Stream.of(
+              "a".repeat(Field.CUT_CHARS - 1),
+              "😀".repeat(Field.CUT_CHARS - 1),
+              "😀".repeat(Field.CUT_CHARS / 2))
+          .flatMap(
+              start ->
+                  Stream.of("", "a", "ab", "aa", "b", "😀", "😀a", "\uFFFD").map(start::concat))
           .toList();
 
   private static final List<String> PATTERNS =
@@ -110,8 +116,11 @@ public record RandomSearch(SplittableRandom random, boolean isWithinInstances) {
       case 4 -> new Condition.Any(conditions(entity, depth - 1));
       case 5 -> {
         Entity other = oneOf(List.of(Entity.VARIABLE, Entity.INCIDENT, Entity.JOB));
-        Predicate<Field> isKey = field -> field.type() == FieldType.KEY && field.is(Use.FILTER)
-            && (!isWithinInstances || field.name().equals("processInstanceKey"));
+        Predicate<Field> isKey =
+            field ->
+                field.type() == FieldType.KEY
+                    && field.is(Use.FILTER)
+                    && (!isWithinInstances || field.name().equals("processInstanceKey"));
         if (entity.fields().stream().noneMatch(isKey)) yield Condition.ALWAYS;
         var related =
             new Condition.Related(
@@ -163,7 +172,12 @@ public record RandomSearch(SplittableRandom random, boolean isWithinInstances) {
           case 1 -> new Page(limit, 0, place, null);
           default -> new Page(limit, 0, null, place);
         };
-    return new Search(entity, random.nextInt(3) == 0 ? Condition.ALWAYS : condition(entity, 2), orders, page, random.nextBoolean());
+    return new Search(
+        entity,
+        random.nextInt(3) == 0 ? Condition.ALWAYS : condition(entity, 2),
+        orders,
+        page,
+        random.nextBoolean());
   }
 
   /// Prefers those that are hard to sort by.

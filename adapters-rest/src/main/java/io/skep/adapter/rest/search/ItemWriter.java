@@ -71,9 +71,7 @@ final class ItemWriter {
     return fields.stream()
         .anyMatch(
             field ->
-                field.is(Use.CUT)
-                    && hit.value(field) instanceof String text
-                    && Field.isLong(text));
+                field.is(Use.CUT) && hit.value(field) instanceof String text && Field.isLong(text));
   }
 
   private static void write(Field field, Object value, JsonWriter out) {
