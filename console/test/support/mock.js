@@ -85,5 +85,6 @@ async function answerTo(call, entities, routes) {
   const [entity = '', key = ''] = call.path.split('/');
   const found = entities[entity]?.find((row) => Object.values(row).includes(key) && Object.entries(row).find(([name]) => name.endsWith('Key'))?.[1] === key);
   if (call.method === 'GET' && found) return { status: 200, body: found };
+  if (call.path === 'history/status') return { status: 200, body: { isComplete: true, partitions: [] } };
   return { status: 501, body: { type: 'about:blank', title: 'Not Implemented', status: 501, detail: `${call.method} /v2/${call.path} is not there`, instance: `/v2/${call.path}` } };
 }

@@ -3,6 +3,7 @@ import { parse } from './address.js';
 import { Problem, session } from './api.js';
 import { app, explain } from './app.js';
 import { render } from './dom.js';
+import { readGaps } from './gaps.js';
 import { keepFresh } from './live.js';
 import { shell } from './shell.js';
 import { signIn, restoreSession } from './sign-in.js';
@@ -45,6 +46,7 @@ async function read() {
     if (reading.signal.aborted) return true;
     now.problem = '';
     now.offline = now.signedOut = false;
+    void readGaps(app.redraw);
   } catch (error) {
     if (reading.signal.aborted) return true;
     now.offline = error instanceof Problem && (error.status === 0 || error.status === 503);

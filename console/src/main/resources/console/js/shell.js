@@ -1,6 +1,7 @@
 // The frame around every page: where one can go, what has happened, what is wrong.
 import { app, dismiss } from './app.js';
 import { h, s } from './dom.js';
+import { gapNotice } from './gaps.js';
 import { button } from './parts/ui.js';
 import { isSignedIn, signOut } from './sign-in.js';
 
@@ -40,7 +41,7 @@ export function shell(place, page, { problem, offline }) {
       })),
       h('div', { class: 'bar-end' }, isSignedIn() ? button('Sign out', signOut, { kind: 'plain' }) : null, button(THEME_NAMES[theme], nextTheme, { kind: 'plain', title: 'Change colours' }))),
     h('main', { id: 'content', key: 'main', tabindex: -1 },
-      problem ? h('div', { class: `problem ${offline ? 'offline' : ''}`, role: 'alert', key: 'problem' }, problem) : null, h('div', { class: 'page', key: `page-${app.address.path.join('/')}` }, page)),
+      problem ? h('div', { class: `problem ${offline ? 'offline' : ''}`, role: 'alert', key: 'problem' }, problem) : null, gapNotice(), h('div', { class: 'page', key: `page-${app.address.path.join('/')}` }, page)),
     app.dialog,
     app.notice ? h('div', { class: `notice ${app.notice.bad ? 'bad' : ''}`, role: app.notice.bad ? 'alert' : 'status', key: 'notice' }, h('span', null, app.notice.text), button('Dismiss', dismiss, { kind: 'plain' })) : null,
   ];

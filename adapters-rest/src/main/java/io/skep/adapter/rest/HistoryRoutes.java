@@ -1,5 +1,6 @@
 package io.skep.adapter.rest;
 
+import io.skep.adapter.rest.http.Client;
 import io.skep.adapter.rest.command.Problems;
 import io.skep.adapter.rest.http.JsonWriter;
 import io.skep.adapter.rest.http.Permission;
@@ -13,8 +14,6 @@ import io.skep.port.in.ReadingException;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /// Whether searches find everything.
 final class HistoryRoutes implements RouteTable.Source {
@@ -27,19 +26,20 @@ final class HistoryRoutes implements RouteTable.Source {
 
   @Override
   public void addTo(RouteTable table) {
-    table.requiring(Permission.IDENTIFIED).get("/v2/history/status", (_, _) -> status());
+    table.requiring(Permission.IDENTIFIED).get("/v2/history/status", (_, client) -> status(client));
   }
 
-  private CompletionStage<Response> status() {
-    return statuses
-        .all()
-        .thenApply(HistoryRoutes::response)
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedStage(
-                    ReadingException.replyOf(failure) instanceof Reply.Refused refused
-                        ? Problems.of(refused)
-                        : failure));
+  private void status(Client client) {
+    var _ =
+        statuses
+            .all()
+            .whenComplete(
+                (all, failure) -> {
+                  if (failure == null) client.answer(response(all));
+                  else if (ReadingException.replyOf(failure) instanceof Reply.Refused refused)
+                    client.fail(Problems.of(refused));
+                  else client.fail(new IllegalStateException(failure));
+                });
   }
 
   private static Response response(List<HistoryStatus> all) {
