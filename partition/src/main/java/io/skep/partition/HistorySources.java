@@ -62,7 +62,9 @@ final class HistorySources {
       if (peer instanceof Peer.Former(int nodeId, boolean isLeading)
           && isLeading
           && former != FormerHistory.NONE) return new Choice.Fetch(List.of(nodeId));
-    for (Peer peer : peers) {
+    // Of several reasons the operator is told the one that needs action.
+    for (Peer peer :
+        peers.stream().sorted(Comparator.comparing(Peer.Answering.class::isInstance)).toList()) {
       String reason = reasonToWait(self, own, peer, former);
       if (reason != null)
         return new Choice.Wait("broker %d, which %s".formatted(peer.nodeId(), reason));

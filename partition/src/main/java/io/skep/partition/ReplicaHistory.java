@@ -364,7 +364,11 @@ final class ReplicaHistory {
     resume(from.position, from.survey);
     // A survey is told once.
     start = new Start(-1, null);
-    then(feed.whenSecured(partitionId, from.position), _ -> ready(), this::fail);
+    // The survey has left out what later turns end, so a copy is whole only behind those.
+    then(
+        feed.whenSecured(partitionId, from.position),
+        _ -> then(feed.whenSecured(partitionId, from.survey.position()), _ -> ready(), this::fail),
+        this::fail);
   }
 
   // ---- what others ask

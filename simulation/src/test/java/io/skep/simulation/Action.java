@@ -27,6 +27,7 @@ record Action(int number, long atMs, Kind kind, long seed) {
     MODIFY(3),
     MIGRATE(3),
     BACK_UP(5),
+    DELETE(6),
     CRASH_BROKER(6, true),
     CRASH_ALL_BROKERS(2, true),
     CRASH_GATEWAY(1, true),
@@ -39,6 +40,9 @@ record Action(int number, long atMs, Kind kind, long seed) {
     STEP_DOWN(2, true),
     HAND_OVER(4, true),
     FILL_DISK(3, true),
+    FILL_HISTORY_DISK(2, true),
+    LOSE_HISTORY(2, true),
+    DAMAGE_HISTORY(2, true),
     STOP_EXPORT_TARGET(2, true);
 
     private final int weight;

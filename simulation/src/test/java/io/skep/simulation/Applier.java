@@ -1,6 +1,7 @@
 package io.skep.simulation;
 
 import io.skep.port.out.CheckpointStore.Image;
+import io.skep.port.out.HistoryException;
 import io.skep.port.out.PartitionLog.Proposal;
 import io.skep.port.out.Replica;
 import io.skep.simulation.Disk.Entry;
@@ -129,6 +130,7 @@ final class Applier {
   /// Begins a checkpoint, which is taken bit by bit while the replica goes on. What is not stored
   /// when the process dies is lost.
   private void takeCheckpoint() {
+    if (replica.postponesCheckpoint()) return;
     if (disk.store.isOpen()) keepCheckpoint();
     disk.store.begin(replica);
     checkpointIndex = appliedIndex;
@@ -147,7 +149,13 @@ final class Applier {
   }
 
   private void keepCheckpoint() {
-    Image image = disk.store.finish();
+    Image image;
+    try {
+      image = disk.store.finish();
+    } catch (HistoryException e) {
+      disk.store.fail();
+      return;
+    }
     observer.snapshot(checkpointIndex, image);
     disk.keep(image, checkpointIndex);
   }

@@ -3,8 +3,15 @@ package io.skep.simulation;
 import dagger.BindsInstance;
 import dagger.Component;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
+import io.skep.domain.engine.Answer.HistoryStatus;
 import io.skep.domain.engine.Command;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.HistoryState;
+import io.skep.domain.search.QueryForm;
+import io.skep.domain.search.ReadingCommand.QueryHistory;
+import io.skep.domain.search.ReadingCommand.ReadHistoryStatus;
+import io.skep.domain.search.Search;
 import io.skep.gateway.LeaderCallsModule;
 import io.skep.partition.BrokerUseCasesModule;
 import io.skep.port.in.DiskSettings;
@@ -20,7 +27,6 @@ import io.skep.port.out.HeapMemory;
 import io.skep.port.out.HistoryFeed;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.Membership;
-import io.skep.port.out.NoHistory;
 import io.skep.port.out.NoMetrics;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.PartitionLog;
@@ -39,12 +45,16 @@ import java.util.TreeMap;
 /// A broker from its start to its crash.
 final class BrokerProcess {
   private static final DiskSettings DISK = new DiskSettings(true, Duration.ofMillis(200), 100, 50);
+  private static final long SEARCH_MS = 700;
+  private static final byte[] ANY_SEARCH = QueryForm.write(Search.one(Entity.PROCESS_INSTANCE, 1L));
 
   final int nodeId;
   final Machine machine;
   final Member member;
   final SimulatedClient client;
   private final Cluster cluster;
+  private final HistoryStore store;
+  private final RecordStreams records;
   private final Map<Integer, RaftMember> logs = new TreeMap<>();
   private final PartitionCommands partitions;
 
@@ -75,6 +85,7 @@ final class BrokerProcess {
       ProcessReader reader,
       Set<RecordSink> records,
       HistoryFeed feed,
+      io.skep.port.out.History history,
       OperatorLog log,
       PartitionMetrics metrics,
       DataDisk disk,
@@ -86,6 +97,8 @@ final class BrokerProcess {
     this.member = member;
     this.cluster = cluster;
     this.client = new SimulatedClient(machine, cluster);
+    store = new HistoryStore(this, cluster);
+    records = new RecordStreams(this, cluster);
     var ports =
         new Ports(
             machine,
@@ -95,8 +108,9 @@ final class BrokerProcess {
             this::open,
             Plants.codec(cluster),
             Plants.reader(nodeId, cluster),
-            Set.of(new RecordStreams(this, cluster)),
-            new NoHistory(),
+            Set.of(records),
+            store,
+            store,
             new Operator(),
             NoMetrics.create(),
             new WatchedDisk(),
@@ -105,6 +119,25 @@ final class BrokerProcess {
         DaggerBrokerProcess_Broker.factory().create(ports, cluster.partitionSettings(nodeId), DISK);
     this.partitions = Plants.receiver(broker.partitions(), cluster);
     broker.node().start();
+    machine.schedule(SEARCH_MS, this::search);
+  }
+
+  /// Whether a replica answers is for the partition to decide. [HistoryStore] checks what with.
+  private void search() {
+    machine.schedule(SEARCH_MS, this::search);
+    int partitionId = 1 + cluster.random().nextInt(cluster.partitionCount());
+    submit(partitionId, new QueryHistory(partitionId, ANY_SEARCH), (_, _) -> {}, _ -> {});
+  }
+
+  /// Whether a replica's history follows the log, has written all, and can still be written.
+  boolean hasHistoryAtRest(int partitionId) {
+    var status = new HistoryStatus[1];
+    submit(
+        partitionId,
+        new ReadHistoryStatus(partitionId, true),
+        (_, _) -> {},
+        reply -> status[0] = (HistoryStatus) ((Reply.Answered) reply).answer());
+    return status[0].state() == HistoryState.READY && store.secure(partitionId, 0);
   }
 
   private PartitionLog open(Replicas partition, Replica replica) {
@@ -146,6 +179,7 @@ final class BrokerProcess {
     @Override
     public void snapshot(long index, Image state) {
       cluster.history().snapshot(partitionId, index, state);
+      cluster.historyModel().logCut(nodeId, partitionId, records.persisted(partitionId));
     }
 
     @Override

@@ -26,5 +26,17 @@ enum Bug {
   /// A checkpoint takes the place of the log while its records are not on disk.
   CHECKPOINT_WITHOUT_RECORDS,
   /// The replicas are told that an exporter has what it was not given yet.
-  ACKNOWLEDGED_BEFORE_EXPORT
+  ACKNOWLEDGED_BEFORE_EXPORT,
+  /// A history is taken to have what a snapshot has jumped over.
+  ANSWERS_AFTER_SNAPSHOT,
+  /// The position of a history outlives its rows.
+  ANSWERS_AFTER_LOST_DISK,
+  /// A history that cannot be written says nothing, and checkpoints go on.
+  LOG_CUT_BY_FAILED_WRITER,
+  /// A copy of a history is added to the rows that were there.
+  DELETED_INSTANCE_COMES_BACK,
+  /// What a survey finds is dated to that moment.
+  MADE_UP_DATE,
+  /// A history that is built from the state passes for whole.
+  GAP_NOT_RECORDED
 }

@@ -45,6 +45,11 @@ final class Cluster {
   private final History history;
   private final Map<String, Disk> disks = new TreeMap<>();
   private final Map<String, KeptRecords> keptRecords = new TreeMap<>();
+  private final Map<String, HistoryFile> historyFiles = new TreeMap<>();
+  private final List<HistoryFile.Content> historyCopies = new ArrayList<>();
+  private final HistoryModel historyModel = new HistoryModel(this);
+  private final Set<Integer> fullHistoryDisks = new TreeSet<>();
+  private boolean hasLostHistory;
   private final ExportTarget target;
   private final Set<Integer> fullDisks = new TreeSet<>();
   private final Map<Integer, BrokerProcess> brokers = new TreeMap<>();
@@ -152,10 +157,53 @@ final class Cluster {
 
   void clearDisk(int nodeId) {
     fullDisks.remove(nodeId);
+    fullHistoryDisks.remove(nodeId);
   }
 
   boolean isDiskFull(int nodeId) {
     return fullDisks.contains(nodeId);
+  }
+
+  // ---- histories that can be searched
+
+  HistoryModel historyModel() {
+    return historyModel;
+  }
+
+  HistoryFile historyFile(int nodeId, int partitionId) {
+    return historyFiles.computeIfAbsent(nodeId + "/" + partitionId, _ -> new HistoryFile());
+  }
+
+  /// All that were ever on their way, by their numbers.
+  List<HistoryFile.Content> historyCopies() {
+    return historyCopies;
+  }
+
+  void fillHistoryDisk(int nodeId) {
+    fullHistoryDisks.add(nodeId);
+  }
+
+  boolean isHistoryDiskFull(int nodeId) {
+    return fullHistoryDisks.contains(nodeId) || isDiskFull(nodeId);
+  }
+
+  /// Of a broker that is down.
+  void loseHistory(int nodeId) {
+    hasLostHistory = true;
+    for (int p = 1; p <= partitionCount; p++) {
+      HistoryFile file = historyFile(nodeId, p);
+      long position = bugs.contains(Bug.ANSWERS_AFTER_LOST_DISK) ? file.content().position() : 0;
+      file.write(new HistoryFile.Content(position, new TreeMap<>(), List.of()), true);
+    }
+  }
+
+  void damageHistory(int nodeId, int partitionId) {
+    hasLostHistory = true;
+    historyFile(nodeId, partitionId).isDamaged = true;
+  }
+
+  boolean hasLostHistory() {
+    return hasLostHistory;
   }
 
   // ---- processes
@@ -226,6 +274,7 @@ final class Cluster {
     for (int p = 1; p <= partitionCount; p++) {
       tally.count(What.WRITES_LOST, disk(nodeId, p).crash(random));
       keptRecords(nodeId, p).crash(random);
+      historyFile(nodeId, p).crash(random);
     }
     brokers.values().forEach(other -> other.client.lost(nodeId));
     gateways.values().forEach(gateway -> gateway.client.lost(nodeId));

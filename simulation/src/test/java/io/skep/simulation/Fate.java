@@ -74,6 +74,10 @@ final class Fate {
           case STEP_DOWN -> stepDown(random);
           case HAND_OVER -> handOver(random);
           case FILL_DISK -> fillDisk(random);
+          case DELETE -> operators.delete(random);
+          case FILL_HISTORY_DISK -> fillHistoryDisk(random);
+          case LOSE_HISTORY -> loseHistory(random);
+          case DAMAGE_HISTORY -> damageHistory(random);
         };
     told.add("%3d. at %5d ms: %s".formatted(action.number(), cluster.timeline().nowMs(), what));
   }
@@ -205,6 +209,33 @@ final class Fate {
     cluster.fillDisk(nodeId);
     later(500 + random.nextInt(8_000), () -> cluster.clearDisk(nodeId));
     return "the disk of broker-%d fills up".formatted(nodeId);
+  }
+
+  /// Commands go on meanwhile.
+  private String fillHistoryDisk(SplittableRandom random) {
+    int nodeId = random.nextInt(cluster.brokerCount());
+    cluster.fillHistoryDisk(nodeId);
+    later(500 + random.nextInt(8_000), () -> cluster.clearDisk(nodeId));
+    return "the disk of the history of broker-%d fills up".formatted(nodeId);
+  }
+
+  /// Of one broker, mostly; or of so many that perhaps nobody has it any more.
+  private String loseHistory(SplittableRandom random) {
+    int first = random.nextInt(cluster.brokerCount());
+    int count = random.nextBoolean() ? 1 : Math.max(1, cluster.brokerCount() - random.nextInt(2));
+    for (int i = 0; i < count; i++) {
+      int nodeId = (first + i) % cluster.brokerCount();
+      crash(nodeId, 200 + random.nextInt(3_000));
+      cluster.loseHistory(nodeId);
+    }
+    return "%d brokers from broker-%d on crash and lose their history".formatted(count, first);
+  }
+
+  private String damageHistory(SplittableRandom random) {
+    int nodeId = random.nextInt(cluster.brokerCount());
+    int partitionId = 1 + random.nextInt(cluster.partitionCount());
+    cluster.damageHistory(nodeId, partitionId);
+    return "the history of partition %d on broker-%d is damaged".formatted(partitionId, nodeId);
   }
 
   private String stopExportTarget(long ms) {

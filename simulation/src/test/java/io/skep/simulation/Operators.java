@@ -5,6 +5,10 @@ import static io.skep.simulation.Clients.TENANT;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.RandomModel;
+import io.skep.domain.engine.batch.BatchCommand.CreateBatch;
+import io.skep.domain.engine.batch.BatchItem;
+import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.engine.batch.BatchWork;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.AdHocCommand.ActivateActivities;
 import io.skep.domain.engine.element.AdHocCommand.Activity;
@@ -104,6 +108,21 @@ final class Operators {
 
   private static Command signal(String name) {
     return new BroadcastSignal(name, JsonObject.empty(), TENANT);
+  }
+
+  /// Deletes some instances that have ended from the history.
+  String delete(SplittableRandom random) {
+    int partitionId = 1 + random.nextInt(cluster.partitionCount());
+    List<BatchItem> items =
+        cluster.historyModel().ended(partitionId).stream()
+            .filter(_ -> random.nextBoolean())
+            .map(key -> new BatchItem(key, key))
+            .toList();
+    if (items.isEmpty()) return "nothing to delete";
+    send(
+        new CreateBatch(partitionId, 0, BatchWork.of(BatchType.DELETE_PROCESS_INSTANCE), items),
+        random);
+    return "delete %d instances of partition %d".formatted(items.size(), partitionId);
   }
 
   String suspend(SplittableRandom random) {

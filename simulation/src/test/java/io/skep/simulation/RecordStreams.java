@@ -4,7 +4,9 @@ import io.skep.domain.engine.Record;
 import io.skep.domain.search.ReadingCommand.ReadRecords;
 import io.skep.port.out.RecordSink;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /// Where a broker's records go: into the [History], and to the [RecordStream] of their partition.
@@ -16,6 +18,7 @@ final class RecordStreams implements RecordSink {
   private final BrokerProcess broker;
   private final Cluster cluster;
   private final List<RecordStream> streams = new ArrayList<>();
+  private final Map<Integer, Long> persisted = new HashMap<>();
 
   RecordStreams(BrokerProcess broker, Cluster cluster) {
     this.broker = broker;
@@ -49,8 +52,14 @@ final class RecordStreams implements RecordSink {
 
   @Override
   public void persist(int partitionId, long position) {
+    persisted.put(partitionId, position);
     if (!cluster.bugs().contains(Bug.CHECKPOINT_WITHOUT_RECORDS))
       streams.get(partitionId - 1).persist();
+  }
+
+  /// The position of the last checkpoint.
+  long persisted(int partitionId) {
+    return persisted.get(partitionId);
   }
 
   @Override

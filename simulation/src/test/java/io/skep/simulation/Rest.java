@@ -103,6 +103,9 @@ final class Rest {
             .formatted(broker.nodeId, applied, partitionId);
       }
     }
+    for (BrokerProcess broker : cluster.brokers())
+      if (!broker.hasHistoryAtRest(partitionId))
+        return "broker %d lacks the history of partition %d".formatted(broker.nodeId, partitionId);
     State state = cluster.history().state(partitionId, leader.log(partitionId).state());
     int messages = state.messages().size();
     return messages == 0 ? "" : "partition %d keeps %d messages".formatted(partitionId, messages);
@@ -114,6 +117,13 @@ final class Rest {
       Image first = cluster.brokers().getFirst().log(p).state();
       for (BrokerProcess broker : cluster.brokers())
         assertArrayEquals(first.bytes(), broker.log(p).state().bytes(), "state of partition " + p);
+      for (BrokerProcess broker : cluster.brokers()) {
+        cluster.historyModel().check(broker.nodeId, p);
+        assertEquals(
+            cluster.historyFile(0, p).content(),
+            cluster.historyFile(broker.nodeId, p).content(),
+            "history of partition " + p);
+      }
       State state = cluster.history().state(p, first);
       StateInvariants.check(state, true);
       assertEquals(0, state.elements().size(), "elements");

@@ -225,7 +225,7 @@ final class IndexWriter implements AutoCloseable {
           if (!isIncomplete()) draining.update();
 
           // If it ends before nothing is missing, it starts anew.
-          setProgress(1, isIncomplete() ? 0 : gathered);
+          setProgress(1, isIncomplete() || gathered < surveyedUpTo ? 0 : gathered);
           setProgress(2, Math.max(writtenMs, lastMs));
           if (batch.isPurged()) Coverage.clear(connection);
           // A transaction that changes no page syncs nothing.

@@ -1,7 +1,7 @@
 package io.skep.adapter.rest;
 
-import io.skep.adapter.rest.http.Client;
 import io.skep.adapter.rest.command.Problems;
+import io.skep.adapter.rest.http.Client;
 import io.skep.adapter.rest.http.JsonWriter;
 import io.skep.adapter.rest.http.Permission;
 import io.skep.adapter.rest.http.Response;
