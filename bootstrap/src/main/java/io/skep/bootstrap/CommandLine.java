@@ -57,6 +57,8 @@ record CommandLine(Task task, Role role, Path configFile, List<String> settings)
         instance KEY      Shows one: what it waits for, its incidents and variables
         set KEY           Sets variables
         cancel KEY..      Cancels instances
+        migrate KEY       Has an instance go on by another version; --dry-run tells what would happen
+        modify KEY        Moves, activates and terminates elements; likewise
         jobs, incidents   List jobs and what went wrong
         retry KEY         Tries again what went wrong
         publish MESSAGE   Publishes a message; broadcast SIGNAL broadcasts a signal

@@ -110,14 +110,18 @@ class RouteRolesTest {
       OPERATE POST /v2/process-instances/deletion
       OPERATE POST /v2/process-instances/incident-resolution
       OPERATE POST /v2/process-instances/migration
+      OPERATE POST /v2/process-instances/migration/dry-run
       OPERATE POST /v2/process-instances/modification
+      OPERATE POST /v2/process-instances/modification/dry-run
       OPERATE POST /v2/process-instances/resumption
       OPERATE POST /v2/process-instances/suspension
       OPERATE POST /v2/process-instances/{}/cancellation
       OPERATE POST /v2/process-instances/{}/deletion
       OPERATE POST /v2/process-instances/{}/incident-resolution
       OPERATE POST /v2/process-instances/{}/migration
+      OPERATE POST /v2/process-instances/{}/migration/dry-run
       OPERATE POST /v2/process-instances/{}/modification
+      OPERATE POST /v2/process-instances/{}/modification/dry-run
       OPERATE POST /v2/process-instances/{}/resumption
       OPERATE POST /v2/process-instances/{}/suspension
       OPERATE POST /v2/resources/{}/deletion

@@ -94,6 +94,13 @@ final class Api {
             .build());
   }
 
+  byte[] file(String path) {
+    HttpResponse<byte[]> response = send(request(path).setHeader("Accept", "*/*").build());
+    if (response.statusCode() < 300) return response.body();
+    throw new Problem.Refusal(
+        response.statusCode(), explain(response.statusCode(), parse(response)));
+  }
+
   private HttpRequest.Builder request(String path) {
     var request = HttpRequest.newBuilder(URI.create(base + root + path)).timeout(ANSWER);
     request.header("Accept", "application/json, application/problem+json");
@@ -101,10 +108,9 @@ final class Api {
     return request;
   }
 
-  private JsonNode exchange(HttpRequest request) {
-    HttpResponse<byte[]> response;
+  private HttpResponse<byte[]> send(HttpRequest request) {
     try {
-      response = client.send(request, BodyHandlers.ofByteArray());
+      return client.send(request, BodyHandlers.ofByteArray());
     } catch (ConnectException | HttpConnectTimeoutException e) {
       throw new Problem(
           "Expected a gateway at %s, but nobody answers there. Start one with 'skep broker', or name another by %s"
@@ -121,6 +127,10 @@ final class Api {
       Thread.currentThread().interrupt();
       throw new Problem("Interrupted before %s had answered".formatted(base), e);
     }
+  }
+
+  private JsonNode exchange(HttpRequest request) {
+    HttpResponse<byte[]> response = send(request);
     JsonNode body = parse(response);
     if (response.statusCode() < 300) return body;
     // The Monitoring API names its pages, and the REST API has a detail for all that it refuses.

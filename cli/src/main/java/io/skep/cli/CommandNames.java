@@ -14,6 +14,8 @@ public final class CommandNames {
           "instance",
           "set",
           "cancel",
+          "migrate",
+          "modify",
           "jobs",
           "incidents",
           "retry",

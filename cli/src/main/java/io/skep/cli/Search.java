@@ -30,6 +30,11 @@ final class Search {
     return where(field, Long.toString(key));
   }
 
+  Search whereNumber(String field, long number) {
+    filter.put(field, number);
+    return this;
+  }
+
   Search where(String field, boolean value) {
     filter.put(field, value);
     return this;

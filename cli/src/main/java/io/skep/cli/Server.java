@@ -40,6 +40,11 @@ final class Server {
     return api().send("GET", path, null);
   }
 
+  /// What is at a path and is no JSON.
+  byte[] file(String path) {
+    return api().file(path);
+  }
+
   JsonNode post(String path, JsonNode body) {
     return api().send("POST", path, body);
   }

@@ -86,6 +86,8 @@ public final class Terminal {
       case "instance" -> Instance.class;
       case "set" -> SetVariables.class;
       case "cancel" -> Cancel.class;
+      case "migrate" -> Migrate.class;
+      case "modify" -> Modify.class;
       case "jobs" -> Jobs.class;
       case "incidents" -> Incidents.class;
       case "retry" -> Retry.class;

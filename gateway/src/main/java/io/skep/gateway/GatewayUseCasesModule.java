@@ -3,6 +3,7 @@ package io.skep.gateway;
 import dagger.Binds;
 import dagger.Module;
 import io.skep.gateway.query.QueryModule;
+import io.skep.port.in.BatchDryRuns;
 import io.skep.port.in.Batches;
 import io.skep.port.in.ChangeWatch;
 import io.skep.port.in.ClusterChanges;
@@ -35,6 +36,9 @@ public interface GatewayUseCasesModule {
 
   @Binds
   Batches batches(BatchesUseCase useCase);
+
+  @Binds
+  BatchDryRuns batchDryRuns(BatchDryRunsUseCase useCase);
 
   @Binds
   ChangeWatch changes(ChangeWatchUseCase useCase);

@@ -363,6 +363,33 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{processInstanceKey}/modification/dry-run:
+    parameters:
+      - {name: processInstanceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [instances]
+      operationId: tryModification
+      summary: Tell what a modification would do, or be refused as it would be
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                activateInstructions: {type: array, items: {$ref: '#/components/schemas/Activation'}}
+                terminateInstructions: {type: array, items: {$ref: '#/components/schemas/Termination'}}
+                moveInstructions: {type: array, items: {$ref: '#/components/schemas/Move'}}
+                operationReference: {type: integer, format: int64}
+      responses:
+        '200':
+          description: What would happen. Nothing has changed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DryRun'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{processInstanceKey}/migration:
     parameters:
       - {name: processInstanceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
@@ -383,6 +410,34 @@ paths:
                 operationReference: {type: integer, format: int64}
       responses:
         '204': {description: It is done.}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{processInstanceKey}/migration/dry-run:
+    parameters:
+      - {name: processInstanceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [instances]
+      operationId: tryMigration
+      summary: Tell what a migration would do, or be refused as it would be
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [targetProcessDefinitionKey, mappingInstructions]
+              properties:
+                targetProcessDefinitionKey: {$ref: '#/components/schemas/Key'}
+                mappingInstructions: {type: array, items: {$ref: '#/components/schemas/Mapping'}}
+                operationReference: {type: integer, format: int64}
+      responses:
+        '200':
+          description: What would happen. Nothing has changed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DryRun'}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
@@ -1235,6 +1290,29 @@ paths:
                   batchOperationType: {type: string}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/migration/dry-run:
+    post:
+      tags: [batches]
+      operationId: tryMigrationOfMany
+      summary: Tell what a batch of migrations would do, and which would be refused
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [migrationPlan]
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of process instances. A property that names no value, such as an empty $in, is refused"}
+                migrationPlan: {type: object, additionalProperties: true, description: "With targetProcessDefinitionKey and mappingInstructions"}
+      responses:
+        '200':
+          description: What would happen. Nothing has changed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BatchDryRun'}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/modification:
     post:
       tags: [batches]
@@ -1261,6 +1339,29 @@ paths:
                 properties:
                   batchOperationKey: {$ref: '#/components/schemas/Key'}
                   batchOperationType: {type: string}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/modification/dry-run:
+    post:
+      tags: [batches]
+      operationId: tryModificationOfMany
+      summary: Tell what a batch of modifications would do, and which would be refused
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [moveInstructions]
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of process instances. A property that names no value, such as an empty $in, is refused"}
+                moveInstructions: {type: array, items: {$ref: '#/components/schemas/Mapping'}}
+      responses:
+        '200':
+          description: What would happen. Nothing has changed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BatchDryRun'}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{key}/incident-resolution:
@@ -2130,6 +2231,69 @@ components:
       properties:
         sourceElementId: {type: string}
         targetElementId: {type: string}
+    DryRun:
+      type: object
+      required: [processInstanceKey, resultingState, newIncidents, hasMoreSteps, omittedEffects, effects]
+      properties:
+        processInstanceKey: {$ref: '#/components/schemas/Key'}
+        resultingState: {type: string, enum: [ACTIVE, SUSPENDED, TERMINATING, TERMINATED, COMPLETED]}
+        newIncidents: {type: integer}
+        hasMoreSteps: {type: boolean, description: "Whether more than 500 steps would follow. The others were not tried"}
+        omittedEffects: {type: integer, description: "How many there are beyond the first 1,000"}
+        effects: {type: array, items: {$ref: '#/components/schemas/Effect'}}
+    Effect:
+      type: object
+      required: [subject, action]
+      properties:
+        subject: {$ref: '#/components/schemas/EffectSubject'}
+        action: {$ref: '#/components/schemas/EffectAction'}
+        key: {type: [string, 'null'], description: "Of the subject; null if that does not exist yet"}
+        processInstanceKey: {type: [string, 'null'], description: "Null if that does not exist yet"}
+        elementId: {type: [string, 'null'], description: "Of what is migrated, in the target"}
+        elementType: {type: string}
+        sourceElementId: {type: [string, 'null'], description: "Of an element that is migrated"}
+        jobType: {type: string}
+        dueDate: {type: string, format: date-time}
+        name: {type: string, description: "Of a message, signal or variable"}
+        correlationKey: {type: string}
+        errorType: {type: string}
+        errorMessage: {type: string}
+    EffectSubject:
+      type: string
+      enum: [ELEMENT, JOB, USER_TASK, TIMER, MESSAGE_SUBSCRIPTION, SIGNAL_SUBSCRIPTION, CONDITIONAL_SUBSCRIPTION, COMPENSATION_SUBSCRIPTION, INCIDENT, VARIABLE, SIGNAL]
+    EffectAction:
+      type: string
+      enum: [MIGRATED, ACTIVATED, COMPLETED, TERMINATING, TERMINATED, CREATED, UPDATED, CANCELED, TRIGGERED, RESOLVED, BROADCAST]
+    BatchDryRun:
+      type: object
+      required: [batchOperationType, selectedCount, acceptedCount, refusedCount, effects, refusals]
+      properties:
+        batchOperationType: {type: string}
+        selectedCount: {type: integer, description: "Instances that the batch would take"}
+        acceptedCount: {type: integer}
+        refusedCount: {type: integer}
+        completedCount: {type: integer, description: "Instances that would complete at once"}
+        terminatedCount: {type: integer, description: "Instances that would be terminated, at once or after their listeners"}
+        withNewIncidentsCount: {type: integer}
+        incompleteCount: {type: integer, description: "Instances with more steps or effects than a dry run tells"}
+        effects:
+          type: array
+          items:
+            type: object
+            properties:
+              subject: {$ref: '#/components/schemas/EffectSubject'}
+              action: {$ref: '#/components/schemas/EffectAction'}
+              count: {type: integer, format: int64}
+        refusals:
+          type: array
+          description: The 100 most frequent reasons.
+          items:
+            type: object
+            properties:
+              reason: {type: string}
+              message: {type: string, description: "With KEY in place of the instance's key"}
+              count: {type: integer}
+              processInstanceKeys: {type: array, items: {$ref: '#/components/schemas/Key'}, description: "The first 100"}
     StartedInstance:
       type: object
       required: [processDefinitionKey, processInstanceKey]

@@ -53,7 +53,9 @@ public final class InstanceRoutes implements RouteTable.Source {
                 InstanceRoutes::created))
         .requiring(Permission.OPERATE)
         .post(ONE + "modification", CommandCall.done(commands, Modifications::read))
-        .post(ONE + "migration", CommandCall.done(commands, InstanceRoutes::migrate));
+        .post(ONE + "migration", CommandCall.done(commands, InstanceRoutes::migrate))
+        .post(ONE + "modification/dry-run", DryRuns.of(commands, Modifications::read))
+        .post(ONE + "migration/dry-run", DryRuns.of(commands, InstanceRoutes::migrate));
     add(table, "cancellation", CancelProcessInstance::new);
     add(table, "suspension", SuspendProcessInstance::new);
     add(table, "resumption", ResumeProcessInstance::new);

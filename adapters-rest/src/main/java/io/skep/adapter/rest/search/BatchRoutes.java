@@ -27,12 +27,14 @@ final class BatchRoutes implements RouteTable.Source {
   private final BatchSelection selection;
   private final Batches batches;
   private final BatchStart start;
+  private final BatchDryRunCall dryRun;
 
   @Inject
-  BatchRoutes(BatchSelection selection, Batches batches, BatchStart start) {
+  BatchRoutes(BatchSelection selection, Batches batches, BatchStart start, BatchDryRunCall dryRun) {
     this.selection = selection;
     this.batches = batches;
     this.start = start;
+    this.dryRun = dryRun;
   }
 
   @Override
@@ -44,8 +46,10 @@ final class BatchRoutes implements RouteTable.Source {
         .post(many + "cancellation", many(BatchType.CANCEL_PROCESS_INSTANCE))
         .post(many + "incident-resolution", many(BatchType.RESOLVE_INCIDENT))
         .post(many + "{key}/incident-resolution", ReadCall.of(this::resolveOfOne))
-        .post(many + "migration", ReadCall.of(this::migrate))
-        .post(many + "modification", ReadCall.of(this::modify))
+        .post(many + "migration", ReadCall.of(request -> migrate(request, start::run)))
+        .post(many + "migration/dry-run", ReadCall.of(request -> migrate(request, dryRun::run)))
+        .post(many + "modification", ReadCall.of(request -> modify(request, start::run)))
+        .post(many + "modification/dry-run", ReadCall.of(request -> modify(request, dryRun::run)))
         .post(many + "suspension", many(BatchType.SUSPEND_PROCESS_INSTANCE))
         .post(many + "resumption", many(BatchType.RESUME_PROCESS_INSTANCE))
         .post(many + "deletion", many(BatchType.DELETE_PROCESS_INSTANCE))
@@ -67,7 +71,12 @@ final class BatchRoutes implements RouteTable.Source {
     return ReadCall.of(request -> start.run(request, BatchWork.of(type), filter(request)));
   }
 
-  private CompletionStage<Response> migrate(Request request) {
+  /// Begins a batch, or tries it.
+  private interface Run {
+    CompletionStage<Response> of(Request request, BatchWork work, Condition filter);
+  }
+
+  private static CompletionStage<Response> migrate(Request request, Run run) {
     Condition filter = filter(request, "migrationPlan");
     JsonNode plan = needed(ReadCall.body(request), "migrationPlan");
     String target = needed(plan, "targetProcessDefinitionKey").asText();
@@ -81,13 +90,13 @@ final class BatchRoutes implements RouteTable.Source {
       throw Unreadable.property(
           "migrationPlan.targetProcessDefinitionKey", "a key, which is a whole number", target);
     }
-    return start.run(
+    return run.of(
         request,
         new BatchWork(BatchType.MIGRATE_PROCESS_INSTANCE, targetKey, mappings, List.of()),
         filter);
   }
 
-  private CompletionStage<Response> modify(Request request) {
+  private static CompletionStage<Response> modify(Request request, Run run) {
     Condition filter = filter(request, "moveInstructions");
     var moves = new ArrayList<Move>();
     for (JsonNode each : needed(ReadCall.body(request), "moveInstructions")) {
@@ -95,7 +104,7 @@ final class BatchRoutes implements RouteTable.Source {
       String target = text(each, "targetElementId");
       moves.add(new Move(source, -1, target, Ancestry.INFERRED, -1, List.of()));
     }
-    return start.run(
+    return run.of(
         request, new BatchWork(BatchType.MODIFY_PROCESS_INSTANCE, 0, List.of(), moves), filter);
   }
 

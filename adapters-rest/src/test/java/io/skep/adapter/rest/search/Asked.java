@@ -12,6 +12,7 @@ import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.search.Entity;
 import io.skep.gateway.query.QueryFixture;
+import io.skep.port.in.BatchDryRuns;
 import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
 import java.io.IOException;
@@ -32,6 +33,10 @@ final class Asked {
   final QueryFixture cluster = new QueryFixture();
   final RouteTable table = new RouteTable();
   final List<RecordedBatches.Begun> batches = new ArrayList<>();
+
+  /// Set by a test that asks for one.
+  BatchDryRuns dryRuns;
+
   private TenantScope tenants = TenantScope.OFF;
 
   Asked() {
@@ -42,7 +47,13 @@ final class Asked {
             new SearchRoutes(cluster.queries),
             new DefinitionRoutes(cluster.queries),
             new InstanceParts(cluster.queries, cluster.trees),
-            new BatchRoutes(cluster.selection, recorded, start),
+            new BatchRoutes(
+                cluster.selection,
+                recorded,
+                start,
+                new BatchDryRunCall(
+                    cluster.selection,
+                    (work, items, tenantIds) -> dryRuns.tryOut(work, items, tenantIds))),
             new DeletionRoutes(cluster.selection, start),
             new ElementCounts(cluster.instances),
             new InstanceCounts(cluster.instances),

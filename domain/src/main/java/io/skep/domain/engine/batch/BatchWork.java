@@ -1,6 +1,9 @@
 package io.skep.domain.engine.batch;
 
+import io.skep.domain.engine.Command;
 import io.skep.domain.engine.instance.ModificationCommand.Mapping;
+import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
+import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.Move;
 import java.util.List;
 
@@ -32,6 +35,21 @@ public record BatchWork(
   /// The same work under another reference, 0 for none.
   public BatchWork referenced(long reference) {
     return new BatchWork(type, targetDefinitionKey, mappings, moves, reference);
+  }
+
+  /// What a migration or a modification asks of one instance.
+  ///
+  /// @throws IllegalStateException if the work is of another type
+  public Command changeOf(long processInstanceKey) {
+    return switch (type) {
+      case MIGRATE_PROCESS_INSTANCE ->
+          new MigrateProcessInstance(processInstanceKey, targetDefinitionKey, mappings);
+      case MODIFY_PROCESS_INSTANCE ->
+          new ModifyProcessInstance(processInstanceKey, List.of(), List.of(), List.of(), moves);
+      default ->
+          throw new IllegalStateException(
+              "Expected a migration or a modification, but it is " + type);
+    };
   }
 
   /// Whether brokers before logic version 3 cannot read it.

@@ -16,8 +16,6 @@ import io.skep.domain.engine.batch.BatchEvent.BatchItemEnded;
 import io.skep.domain.engine.incident.Incident;
 import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
-import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
-import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.instance.SuspensionCommand.ResumeProcessInstance;
 import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
 import io.skep.domain.engine.job.Job;
@@ -92,12 +90,7 @@ public final class Batches {
     return switch (work.type()) {
       case CANCEL_PROCESS_INSTANCE -> List.of(new CancelProcessInstance(instance));
       case RESOLVE_INCIDENT -> resolve(item.key(), state);
-      case MIGRATE_PROCESS_INSTANCE ->
-          List.of(
-              new MigrateProcessInstance(instance, work.targetDefinitionKey(), work.mappings()));
-      case MODIFY_PROCESS_INSTANCE ->
-          List.of(
-              new ModifyProcessInstance(instance, List.of(), List.of(), List.of(), work.moves()));
+      case MIGRATE_PROCESS_INSTANCE, MODIFY_PROCESS_INSTANCE -> List.of(work.changeOf(instance));
       case SUSPEND_PROCESS_INSTANCE -> List.of(new SuspendProcessInstance(instance));
       case RESUME_PROCESS_INSTANCE -> List.of(new ResumeProcessInstance(instance));
       case DELETE_PROCESS_INSTANCE, DELETE_DECISION_INSTANCE -> List.of();

@@ -1,0 +1,97 @@
+package io.skep.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "migrate",
+    description =
+        "Has instances go on by another version or process. Elements with the same id are mapped to each other.")
+final class Migrate implements Runnable {
+  @Mixin private Change change;
+
+  @Option(names = "--to-process", paramLabel = "ID", description = "The target: the same process")
+  private String toProcess;
+
+  @Option(names = "--to-version", paramLabel = "N", description = "Of the target: the newest")
+  private Long toVersion;
+
+  @Option(
+      names = {"--map", "-m"},
+      paramLabel = "SOURCE=TARGET",
+      description =
+          "Ids of an element or sequence flow and of what takes its place. SOURCE= maps it to nothing: a timer is then set anew")
+  private List<String> mapped = List.of();
+
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    var mappings = new LinkedHashMap<String, String>();
+    for (String each : mapped) mappings.put(Change.pair(each)[0], Change.pair(each)[1]);
+    if (change.isBatch() && change.version() == null)
+      throw new Problem.Misuse("Expected --version with --process: a mapping is for one version");
+    JsonNode source =
+        change.isBatch()
+            ? definition(change.process(), change.version(), change.tenant())
+            : server.get("/process-instances/" + change.key());
+    String sourceId = Output.text(source, "processDefinitionId");
+    JsonNode target =
+        definition(
+            toProcess == null ? sourceId : toProcess, toVersion, Output.text(source, "tenantId"));
+    Set<String> inTarget = elementsOf(target);
+    for (String id : elementsOf(source))
+      if (inTarget.contains(id) && !mappings.containsValue(id)) mappings.putIfAbsent(id, id);
+
+    ObjectNode plan = plan(target, mappings);
+    String done =
+        "Migrated the instance to %s, version %s"
+            .formatted(
+                Table.printable(Output.text(target, "processDefinitionId")),
+                Output.text(target, "version"));
+    JsonNode body = change.isBatch() ? change.batch().set("migrationPlan", plan) : plan;
+    change.send("migration", body, done, server, output);
+  }
+
+  /// Finds a version of a process; the newest if it is `null`.
+  private JsonNode definition(String id, Long version, String tenant) {
+    Search search =
+        new Search("process-definitions")
+            .where("processDefinitionId", id)
+            .where("tenantId", tenant);
+    if (version != null) search.whereNumber("version", version);
+    JsonNode found = search.newestFirst("version").limit(1).ask(server).path("items").path(0);
+    if (!found.isMissingNode()) return found;
+    throw new Problem(
+        "Expected %sprocess '%s', but there is none. 'skep processes --all-versions' lists them"
+            .formatted(version == null ? "a " : "version " + version + " of ", id));
+  }
+
+  private Set<String> elementsOf(JsonNode definition) {
+    String key = Output.text(definition, "processDefinitionKey");
+    byte[] file = server.file("/process-definitions/" + key + "/xml");
+    return ElementIds.of(file, Output.text(definition, "processDefinitionId"));
+  }
+
+  private static ObjectNode plan(JsonNode target, Map<String, String> mappings) {
+    ObjectNode plan = JsonNodeFactory.instance.objectNode();
+    plan.put("targetProcessDefinitionKey", Output.text(target, "processDefinitionKey"));
+    ArrayNode instructions = plan.putArray("mappingInstructions");
+    mappings.forEach(
+        (from, to) -> {
+          if (!to.isEmpty())
+            instructions.addObject().put("sourceElementId", from).put("targetElementId", to);
+        });
+    return plan;
+  }
+}
