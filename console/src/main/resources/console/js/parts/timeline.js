@@ -50,12 +50,13 @@ export class Timeline {
 
   /** @param {ProcessInstance} instance */
   view(instance) {
-    const start = Date.parse(instance.startDate);
+    // A history that was built from the state may not know when an instance began.
+    const start = Date.parse(instance.startDate ?? this.#steps.find((one) => one.startDate)?.startDate ?? instance.endDate ?? '') || Date.now();
     const whole = Math.max(1, (instance.endDate ? Date.parse(instance.endDate) : Date.now()) - start);
     // An operation comes before the steps that it has begun, which have its time.
     const rows = [
       ...this.#operations.map((one) => ({ atMs: Date.parse(one.processedDate), row: operation(one, start, whole) })),
-      ...this.#steps.filter((one) => one.type !== 'PROCESS').map((one) => ({ atMs: Date.parse(one.startDate), row: this.#step(one, start, whole) })),
+      ...this.#steps.filter((one) => one.type !== 'PROCESS').map((one) => ({ atMs: Date.parse(one.startDate) || start, row: this.#step(one, start, whole) })),
     ].sort((a, b) => a.atMs - b.atMs);
     return h('div', { class: 'timeline' }, h('div', { class: 'scale quiet', 'aria-hidden': 'true' }, h('span', null, when(instance.startDate)), h('span', null, span(whole / 2)), h('span', null, span(whole))),
       h('ol', null, rows.map(({ row }) => row)),
@@ -64,8 +65,9 @@ export class Timeline {
 
   /** @param {ElementInstance} one @param {number} start @param {number} whole */
   #step(one, start, whole) {
-    const from = Math.max(0, (Date.parse(one.startDate) - start) / whole);
-    const length = Math.max(0, ((one.endDate ? Date.parse(one.endDate) : Date.now()) - Date.parse(one.startDate)) / whole);
+    const began = Date.parse(one.startDate) || start;
+    const from = Math.max(0, (began - start) / whole);
+    const length = Math.max(0, ((one.endDate ? Date.parse(one.endDate) : Date.now()) - began) / whole);
     const jobs = this.#jobs.get(one.elementInstanceKey) ?? [];
     const told = new Set(jobs.map((job) => job.errorMessage));
     const incidents = (this.#incidents.get(one.elementInstanceKey) ?? []).map(({ creationTime, state, errorMessage }) => `Incident at ${when(creationTime)}${state === 'RESOLVED' ? ', resolved' : ''}${told.has(errorMessage) ? '' : `: ${errorMessage}`}`);

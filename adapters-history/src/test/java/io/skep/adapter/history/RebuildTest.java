@@ -26,10 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// What the files do not know comes from the state of the engine.
 @Timeout(60)
 class RebuildTest {
-  /// The state does not know when things began, nor what has come of them before.
+  /// The state does not know when jobs and incidents began, nor what has come of them before.
   private static final Set<String> UNKNOWN =
       Set.of(
-          "startDate",
           "creationTime",
           "lastUpdateTime",
           "errorMessage",
