@@ -1,19 +1,20 @@
 package io.skep.e2e;
 
-import org.junit.jupiter.api.Test;
-import java.net.http.HttpRequest;
-import io.camunda.zeebe.client.ZeebeClient;
-import org.junit.jupiter.api.Tag;
-import java.net.http.HttpResponse;
-import org.junit.jupiter.api.io.TempDir;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import org.junit.jupiter.api.Timeout;
-import java.util.ArrayList;
-import java.util.List;
-import java.nio.file.Path;
+
+import io.camunda.zeebe.client.ZeebeClient;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /// What a broker keeps of the history: through a restore, and for how long.
 @Tag("slow")
@@ -81,7 +82,8 @@ class KeptHistoryIT {
       // when
       Path home = directory.resolve(name);
       var restore =
-          withStore(SkepProcess.of(home, "restore", "--backup", "7", "--to", home + "/data")).launch();
+          withStore(SkepProcess.of(home, "restore", "--backup", "7", "--to", home + "/data"))
+              .launch();
       assertEquals(0, restore.exitCode(), restore::log);
 
       // then
@@ -99,9 +101,7 @@ class KeptHistoryIT {
   @Test
   void shouldForgetInTimeWhileNothingHappens() throws Exception {
     try (var skep =
-            SkepProcess.broker(directory)
-                .with("SKEP_BROKER_HISTORY_KEEPFOR", "2s")
-                .start();
+            SkepProcess.broker(directory).with("SKEP_BROKER_HISTORY_KEEPFOR", "2s").start();
         var client = skep.client()) {
       // given
       Models.deploy(client, Models.oneTask("order", "pay"));

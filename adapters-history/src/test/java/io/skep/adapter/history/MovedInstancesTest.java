@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.skep.adapter.history.postgres.PostgresServer;
 import io.skep.domain.engine.EngineFixture;
@@ -418,6 +419,21 @@ class MovedInstancesTest {
 
     // then
     assertEquals(1, moved());
+  }
+
+  @Test
+  void shouldTakeTheHistoryOfARemovedPartition() throws Exception {
+    // given
+    fixture.restart(settings("history", 1_000));
+    long key = complete("{\"n\":1}");
+
+    // when
+    fixture.handOver(100_000, _ -> fail("there is no batch operation"));
+
+    // then
+    assertEquals(0, inFiles("history"));
+    assertEquals(1, server.number("SELECT count(*) FROM variable WHERE onPartition = 0"));
+    assertEquals(1, fixture.search(Search.one(Entity.PROCESS_INSTANCE, key)).total());
   }
 
   @Test

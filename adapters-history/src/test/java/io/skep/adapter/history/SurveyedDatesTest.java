@@ -1,41 +1,42 @@
 package io.skep.adapter.history;
 
-import io.skep.domain.engine.element.task.Assignment;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import io.skep.domain.engine.batch.BatchType;
-import io.skep.domain.search.Page;
-import io.skep.domain.engine.EngineFixture;
-import org.junit.jupiter.api.io.TempDir;
-import io.skep.domain.engine.EngineSurvey;
-import java.util.stream.Collectors;
-import io.skep.domain.engine.Engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.EngineSurvey;
+import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.batch.BatchCommand;
+import io.skep.domain.engine.batch.BatchItem;
+import io.skep.domain.engine.batch.BatchStatus;
+import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.engine.batch.BatchWork;
+import io.skep.domain.engine.element.InstanceDetails;
+import io.skep.domain.engine.element.task.Assignment;
 import io.skep.domain.engine.instance.InstanceCommand;
 import io.skep.domain.engine.job.JobKind;
-import java.util.ArrayList;
-import io.skep.domain.engine.batch.BatchStatus;
-import java.util.Arrays;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.skep.domain.search.Entity;
 import io.skep.domain.search.Condition;
-import io.skep.domain.search.Hit;
-import java.time.Duration;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import java.util.List;
 import io.skep.domain.search.Cursor;
-import io.skep.domain.engine.batch.BatchWork;
-import io.skep.domain.engine.ModelBuilder;
-import java.util.Map;
-import io.skep.domain.engine.batch.BatchItem;
+import io.skep.domain.search.Entity;
+import io.skep.domain.search.Hit;
 import io.skep.domain.search.Order;
-import io.skep.domain.engine.batch.BatchCommand;
-import org.junit.jupiter.api.Timeout;
-import io.skep.domain.view.ProcessInstanceFields;
-import io.skep.domain.engine.element.InstanceDetails;
+import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
+import io.skep.domain.view.ProcessInstanceFields;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a history shows that was built from the state: what is known there, and nothing else.
@@ -150,7 +151,9 @@ class SurveyedDatesTest {
     for (Cursor after = null; ; ) {
       var page = new Page(2, 0, after, null);
       List<Hit> hits =
-          fixture.search(new Search(Entity.PROCESS_INSTANCE, Condition.ALWAYS, orders, page, false)).hits();
+          fixture
+              .search(new Search(Entity.PROCESS_INSTANCE, Condition.ALWAYS, orders, page, false))
+              .hits();
       if (hits.isEmpty()) break;
       for (Hit hit : hits) starts.add(ProcessInstanceFields.START_DATE.of(hit));
       after = Cursor.of(hits.getLast(), orders);
@@ -160,7 +163,8 @@ class SurveyedDatesTest {
     fixture.expire();
 
     // then
-    List<Long> rising = Arrays.asList(null, null, null, EngineFixture.START_MS, EngineFixture.START_MS);
+    List<Long> rising =
+        Arrays.asList(null, null, null, EngineFixture.START_MS, EngineFixture.START_MS);
     assertEquals(isDescending ? rising.reversed() : rising, starts);
     assertEquals(List.of(), fixture.all(Entity.PROCESS_INSTANCE));
   }
