@@ -39,6 +39,9 @@ final class GatewaySide implements Side {
                 "--zeebe.broker.network.commandApi.port=0",
                 "--zeebe.broker.network.internalApi.port=0",
                 "--zeebe.broker.network.monitoringApi.port=0",
+                // As the peers, unless it is asked for.
+                "--skep.broker.history.enabled="
+                    + System.getenv().getOrDefault("SKEP_BROKER_HISTORY_ENABLED", "false"),
                 "--zeebe.broker.data.directory=" + folder.resolve("skep")));
     broker.await("Next:");
     return new GatewaySide(broker, port, folder);
