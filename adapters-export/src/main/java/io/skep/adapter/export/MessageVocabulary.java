@@ -48,6 +48,7 @@ final class MessageVocabulary {
           subscription("MIGRATED", waiting, NO_MESSAGE, _ -> {});
       case MessageEvent.StartReleased _,
           MessageEvent.StartMigrated _,
+          MessageEvent.SubscriptionPaused _,
           MessageEvent.MessageMigrated _ ->
           null;
     };

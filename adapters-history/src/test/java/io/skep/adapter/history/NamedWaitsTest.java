@@ -44,7 +44,7 @@ class NamedWaitsTest {
     List<Map<String, Object>> waits = fixture.all(Entity.WAIT_STATE);
     Set<Object> incidents =
         fixture.all(Entity.INCIDENT).stream()
-            .filter(each -> !each.get("state").equals("RESOLVED"))
+            .filter(each -> each.get("state").equals("ACTIVE"))
             .map(each -> each.get("elementInstanceKey"))
             .collect(toSet());
     var state = fixture.engine.state();

@@ -169,6 +169,9 @@ public enum Feature {
 
   // Logic version 4: loops, variables, deployment and faults.
 
+  /// A suspended instance keeps its place among those that wait for a message.
+  PAUSED_SUBSCRIPTIONS(4),
+
   /// An output mapping to a member changes the variable of the scope that it is written to.
   MEMBER_TARGETS(4),
 

@@ -116,7 +116,9 @@ public final class EngineFixture {
   ///
   /// @param looks how many looks at a model go well
   Step processWithFault(Command command, int looks) {
-    return engine.processWithFault(command, looks, nowMs, ++request);
+    Step step = engine.processWithFault(command, looks, nowMs, ++request);
+    listener.accept(step);
+    return step;
   }
 
   /// Cuts even small processes into many turns.

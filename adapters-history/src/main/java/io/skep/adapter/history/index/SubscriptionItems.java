@@ -89,6 +89,7 @@ final class SubscriptionItems {
           MessageEvent.MessageRejected _,
           MessageEvent.SubscriptionDeleted _,
           MessageEvent.SubscriptionMigrated _,
+          MessageEvent.SubscriptionPaused _,
           MessageEvent.MessageMigrated _,
           MessageEvent.StartMigrated _,
           MessageEvent.StartReleased _ -> {}

@@ -7,6 +7,7 @@ import io.skep.domain.engine.incident.IncidentType;
 import io.skep.domain.engine.incident.Incidents;
 import io.skep.domain.engine.message.CorrelationCommand.CorrelateAwaited;
 import io.skep.domain.engine.message.MessageCommand.CorrelateMessage;
+import io.skep.domain.engine.message.MessageCommand.ReopenSubscription;
 import io.skep.domain.engine.message.ProcessSubscriptions;
 import io.skep.domain.engine.signal.SignalCommand.ReachListeners;
 import java.util.List;
@@ -20,14 +21,26 @@ public final class StepFaults {
   public static void stop(Command step, RuntimeException bug, Turn turn) {
     switch (step) {
       // Its partition waits for an answer, and can give the message to another instance.
-      case CorrelateMessage message -> ProcessSubscriptions.refuse(message, turn);
-      case CorrelateAwaited message -> ProcessSubscriptions.refuse(message, turn);
+      case CorrelateMessage message -> {
+        ProcessSubscriptions.refuse(message, turn);
+        stopWaiting(message.subscriptionKey(), bug, turn);
+      }
+      case CorrelateAwaited message -> {
+        ProcessSubscriptions.refuse(message, turn);
+        stopWaiting(message.subscriptionKey(), bug, turn);
+      }
       case ReachListeners reach -> {
         Part listener = turn.state().signalSubscriptions().get(reach.upToKey());
         if (listener != null) stop(listener.elementInstanceKey(), step, bug, turn);
       }
       default -> stop(Steps.elementOf(step, turn), step, bug, turn);
     }
+  }
+
+  private static void stopWaiting(long subscriptionKey, RuntimeException bug, Turn turn) {
+    Part waiting = turn.state().processSubscriptions().get(subscriptionKey);
+    if (waiting != null)
+      stop(waiting.elementInstanceKey(), new ReopenSubscription(subscriptionKey), bug, turn);
   }
 
   private static void stop(long elementInstanceKey, Command step, RuntimeException bug, Turn turn) {

@@ -36,6 +36,8 @@ final class Suspensions {
         instance -> {
           for (long job : instance.parts(PartKind.JOB)) Jobs.suspend(job, turn);
           for (long timer : instance.parts(PartKind.TIMER)) Timers.suspend(timer, turn);
+          for (long subscription : instance.parts(PartKind.MESSAGE_SUBSCRIPTION))
+            ProcessSubscriptions.pause(subscription, turn);
         },
         turn);
     turn.answer(new Answer.Done(key));
@@ -56,7 +58,7 @@ final class Suspensions {
         root,
         instance -> {
           for (long subscription : instance.parts(PartKind.MESSAGE_SUBSCRIPTION))
-            ProcessSubscriptions.reopen(subscription, instance, turn);
+            ProcessSubscriptions.reopen(subscription, turn);
         },
         turn);
     turn.answer(new Answer.Done(key));

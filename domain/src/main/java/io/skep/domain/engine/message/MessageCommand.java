@@ -79,6 +79,27 @@ public sealed interface MessageCommand extends Command {
     }
   }
 
+  /// The instance is suspended: messages pass it over until its subscription is opened again.
+  record PauseSubscription(long subscriptionKey) implements MessageCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().needing(Feature.PAUSED_SUBSCRIPTIONS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Opens a subscription of an instance on this partition again. Never comes from outside.
+  record ReopenSubscription(long subscriptionKey) implements MessageCommand {
+    private static final CommandKind KIND = CommandKind.step();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
   /// The instance was migrated to a process with another id.
   record MigrateSubscription(long subscriptionKey, String bpmnProcessId) implements MessageCommand {
     private static final CommandKind KIND =

@@ -28,6 +28,9 @@ public sealed interface MessageEvent extends Event {
   /// The instance no longer waits, and has not got the message.
   record MessageRejected(long key, Waiting waiting, long messageKey) implements MessageEvent {}
 
+  /// Messages pass the instance over, or do so no more. It keeps its place among those who wait.
+  record SubscriptionPaused(long key, boolean isPaused) implements MessageEvent {}
+
   /// The instance no longer waits.
   record SubscriptionDeleted(long key, Waiting waiting) implements MessageEvent {}
 

@@ -5,10 +5,13 @@ import io.skep.domain.json.JsonObject;
 
 /// An instance's waiting for a message, on the partition of the correlation key.
 public final class MessageSubscription extends Row {
+  /// In place of a message's key while the instance is suspended.
+  static final long PAUSED = -1;
+
   private final long key;
   private Waiting waiting;
 
-  /// The message that is on its way to the instance, 0 if there is none.
+  /// The message that is on its way to the instance, 0 if there is none, or [#PAUSED].
   long messageKey;
 
   /// Of that message, which may have expired when it is refused; `null` if there is none.
@@ -46,6 +49,10 @@ public final class MessageSubscription extends Row {
 
   public long messageKey() {
     return messageKey;
+  }
+
+  boolean isPaused() {
+    return messageKey == PAUSED;
   }
 
   /// Whether it can take a message now: one at a time.

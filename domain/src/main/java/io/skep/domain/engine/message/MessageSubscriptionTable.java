@@ -109,9 +109,17 @@ public final class MessageSubscriptionTable {
         if (rows.get(key).isFree()) {
           unindex(waiting, key);
           remove(key);
+        } else if (rows.get(key).isPaused()) {
+          remove(key);
         } else {
           rows.edit(key).closing = true;
         }
+      }
+      case MessageEvent.SubscriptionPaused(long key, boolean isPaused) -> {
+        Waiting waiting = rows.get(key).waiting();
+        setMessage(key, isPaused ? MessageSubscription.PAUSED : 0, null);
+        if (isPaused) unindex(waiting, key);
+        else byAddress.add(waiting.address(), waiting.bpmnProcessId(), key);
       }
       case MessageEvent.SubscriptionMigrated(long key, Waiting waiting) -> {
         MessageSubscription row = rows.edit(key);
@@ -148,14 +156,14 @@ public final class MessageSubscriptionTable {
     MessageSubscription row = rows.get(key);
     row.waiting().write(out);
     out.writeLong(row.messageKey).writeBoolean(row.closing);
-    if (row.messageKey != 0) out.writeBytes(row.variables.text());
+    if (row.messageKey > 0) out.writeBytes(row.variables.text());
   }
 
   public void load(Aggregate owner, StateReader in) {
     var row = new MessageSubscription(owner.key(), Waiting.read(in));
     row.messageKey = in.readLong();
     row.closing = in.readBoolean();
-    if (row.messageKey != 0) row.variables = JsonObject.ofCanonical(in.readBytes());
+    if (row.messageKey > 0) row.variables = JsonObject.ofCanonical(in.readBytes());
     rows.load(owner.key(), owner, row);
   }
 

@@ -29,9 +29,26 @@ final class MessageSubscriptions {
   }
 
   static void open(Waiting waiting, Turn turn) {
+    MessageSubscription known = turn.state().messageSubscriptions().get(waiting.subscriptionKey());
+    if (known != null) {
+      if (!known.isPaused()) return;
+      turn.append(new MessageEvent.SubscriptionPaused(known.key(), false));
+      takeNext(known.waiting(), turn);
+      return;
+    }
     turn.append(new SubscriptionCreated(turn.nextKey(), waiting));
     send(waiting, new ConfirmSubscription(waiting.subscriptionKey(), here(turn)), turn);
     takeNext(waiting, turn);
+  }
+
+  /// A message that is on its way is refused by the instance, which ends the subscription here.
+  static void pause(long key, Turn turn) {
+    MessageSubscription subscription = turn.state().messageSubscriptions().get(key);
+    if (subscription == null || !subscription.isFree()) return;
+    // Within one partition the resumption may have overtaken this, if it was left for a later turn.
+    long instance = subscription.waiting().processInstanceKey();
+    if (Routing.ofKey(instance) != here(turn) || turn.state().elements().suspended().has(instance))
+      turn.append(new MessageEvent.SubscriptionPaused(subscription.key(), true));
   }
 
   /// Gives the oldest message that is kept to somebody who is free for it.

@@ -127,7 +127,9 @@ public final class MessageTable {
               message -> message.take(started.subscription().bpmnProcessId()));
       case MessageEvent.MessageMigrated(long key, String bpmnProcessId) ->
           changeTakers(key, message -> message.take(bpmnProcessId));
-      case MessageEvent.SubscriptionMigrated _, MessageEvent.StartMigrated _ -> {}
+      case MessageEvent.SubscriptionMigrated _,
+          MessageEvent.SubscriptionPaused _,
+          MessageEvent.StartMigrated _ -> {}
       case SubscriptionCreated _, MessageCorrelated _, SubscriptionDeleted _, StartReleased _ -> {}
     }
   }

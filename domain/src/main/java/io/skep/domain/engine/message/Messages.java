@@ -23,6 +23,8 @@ public final class Messages {
       case StartNext(String processId, String correlationKey, String tenantId) ->
           startNext(new Subject(tenantId, processId, correlationKey), turn);
       case OpenSubscription(Waiting waiting) -> MessageSubscriptions.open(waiting, turn);
+      case MessageCommand.PauseSubscription(long key) -> MessageSubscriptions.pause(key, turn);
+      case MessageCommand.ReopenSubscription(long key) -> ProcessSubscriptions.reopen(key, turn);
       case CloseSubscription(long key) -> MessageSubscriptions.close(key, turn);
       case MessageCommand.MigrateSubscription migrate -> MigratedMessages.migrate(migrate, turn);
       case AcceptMessage(long key, long messageKey) ->

@@ -60,7 +60,7 @@ public final class MigratedMessages {
     if (before.bpmnProcessId().equals(to)) return;
     turn.append(new SubscriptionMigrated(subscription.key(), before.of(to)));
     Message underWay =
-        subscription.messageKey() == 0
+        subscription.messageKey() <= 0
             ? null
             : turn.state().messages().get(subscription.messageKey());
     if (underWay != null && underWay.isFor(to))

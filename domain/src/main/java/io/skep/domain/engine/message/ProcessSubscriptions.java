@@ -2,6 +2,7 @@ package io.skep.domain.engine.message;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.event.Subscriptions;
@@ -22,6 +23,10 @@ public final class ProcessSubscriptions {
   public static void open(ElementInstance self, Start start, Turn turn) {
     long key = turn.nextKey();
     turn.append(new SubscriptionOpening(key, self.key(), start, self.place()));
+    announce(key, self, start, turn);
+  }
+
+  private static void announce(long key, ElementInstance self, Start start, Turn turn) {
     var waiting =
         new Waiting(
             key,
@@ -40,10 +45,24 @@ public final class ProcessSubscriptions {
     Mail.deliver(partitionOf(start, turn), new CloseSubscription(key), turn);
   }
 
-  /// Begins to wait anew once its process instance is resumed: the partition of the correlation key
-  /// has forgotten it if a message came meanwhile, and may have kept that message.
-  public static void reopen(long key, ElementInstance self, Turn turn) {
+  /// Its process instance was suspended just now.
+  public static void pause(long key, Turn turn) {
+    if (!turn.has(Feature.PAUSED_SUBSCRIPTIONS)) return;
     Start start = turn.state().processSubscriptions().get(key).start();
+    Mail.deliver(partitionOf(start, turn), new MessageCommand.PauseSubscription(key), turn);
+  }
+
+  /// Waits again once its process instance goes on. The partition of the correlation key has paused
+  /// the subscription, or has forgotten it when a message was refused, and may have kept messages.
+  public static void reopen(long key, Turn turn) {
+    ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
+    if (subscription == null) return;
+    ElementInstance self = turn.state().elements().get(subscription.elementInstanceKey());
+    Start start = subscription.start();
+    if (turn.has(Feature.PAUSED_SUBSCRIPTIONS)) {
+      announce(key, self, start, turn);
+      return;
+    }
     close(key, self, turn);
     open(self, start, turn);
   }

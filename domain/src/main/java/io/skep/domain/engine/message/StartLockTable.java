@@ -92,6 +92,7 @@ public final class StartLockTable {
           hold(instanceKey, subject);
       case MessagePublished _,
           MessageEvent.SubscriptionMigrated _,
+          MessageEvent.SubscriptionPaused _,
           MessageEvent.MessageMigrated _,
           MessageExpired _,
           SubscriptionCreated _,
