@@ -37,7 +37,7 @@ final class HistoryKeys {
           ValueType.number(0, Integer.MAX_VALUE),
           "1000000",
           "The most process instances that have ended and can still be searched for, in each partition;"
-              + " those that ended first go first");
+              + " those that ended first go first, called instances with their root");
 
   static final Key<String> POSTGRES_URL =
       Key.optional(
