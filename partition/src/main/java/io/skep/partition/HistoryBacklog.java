@@ -3,6 +3,7 @@ package io.skep.partition;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.decision.DecisionEvent.DecisionEvaluated;
 import io.skep.domain.engine.variable.VariableEvent.Assignment;
+import io.skep.domain.engine.variable.VariableEvent.ItemUpdated;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -101,6 +102,8 @@ final class HistoryBacklog {
       // Expressions make values that no entry has brought.
       JsonObject document =
           switch (event) {
+            // It shares nearly all of its list with the one before.
+            case ItemUpdated _ -> null;
             case Assignment assignment -> assignment.document();
             case DecisionEvaluated evaluated -> evaluated.variables();
             default -> null;
