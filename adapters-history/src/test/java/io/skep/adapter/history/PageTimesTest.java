@@ -16,6 +16,7 @@ import io.skep.domain.engine.job.JobCommand.FailJob;
 import io.skep.domain.engine.job.JobEvent.JobCreated;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.Condition;
+import io.skep.domain.search.Cursor;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
@@ -72,6 +73,19 @@ class PageTimesTest {
       newest("a value that one has", with(1), 1);
       newest("a value that one in a hundred has", with(0), INSTANCES / 100);
       newest("a value that half have", with(-1), INSTANCES / 2 - 1);
+      var byStart = List.of(new Order(ProcessInstanceFields.START_DATE, true));
+      var deep =
+          new Search(
+              INSTANCE,
+              Condition.ALWAYS,
+              byStart,
+              new Page(1, INSTANCES - 2 * PAGE, null, null),
+              false);
+      Cursor place = Cursor.of(searcher.search(deep).hits().getFirst(), byStart);
+      measure(
+          "one of the last pages",
+          new Search(INSTANCE, Condition.ALWAYS, byStart, new Page(PAGE, 0, place, null), false),
+          INSTANCES);
       Entity element = Entity.ELEMENT_INSTANCE;
       Condition its = ElementInstanceFields.PROCESS_INSTANCE_KEY.equalTo(key);
       measure(

@@ -10,6 +10,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.skep.port.in.Access;
+import io.skep.port.out.Cancellation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -27,6 +28,7 @@ class HttpServerTest {
 
   private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final BlockingQueue<Client> held = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Cancellation> searches = new LinkedBlockingQueue<>();
   private final RouteTable table = routes();
 
   private RouteTable routes() {
@@ -40,6 +42,9 @@ class HttpServerTest {
             (_, _) -> {
               throw new IllegalStateException("a \"fault\"");
             });
+    routes
+        .requiring(Permission.LOOK)
+        .get("/search", (request, _) -> searches.add(request.tenants().cancellation()));
     return routes;
   }
 
@@ -168,6 +173,21 @@ class HttpServerTest {
 
     // then
     assertTrue(gone.await(10, TimeUnit.SECONDS));
+  }
+
+  @Test
+  void shouldCancelTheSearchesOfAClientThatGoes() throws Exception {
+    // given
+    var cancelled = new CountDownLatch(1);
+    send("GET /search HTTP/1.1\r\nHost: x\r\n\r\n");
+    searches.take().onCancel(cancelled::countDown);
+    assertEquals(1, cancelled.getCount());
+
+    // when
+    socket.close();
+
+    // then
+    assertTrue(cancelled.await(30, TimeUnit.SECONDS));
   }
 
   @Test
