@@ -1,6 +1,7 @@
 package io.skep.adapter.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.ModelBuilder;
@@ -19,6 +20,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,7 +50,8 @@ class DroppedBytesTest {
   }
 
   private boolean filesHave(String text) throws IOException {
-    for (Path each : List.of(file(), Path.of(file() + "-wal")))
+    // In the direction in which pages move meanwhile.
+    for (Path each : List.of(Path.of(file() + "-wal"), file()))
       if (Files.exists(each) && Files.readString(each, StandardCharsets.ISO_8859_1).contains(text))
         return true;
     return false;
@@ -83,6 +86,38 @@ class DroppedBytesTest {
   }
 
   @Test
+  void shouldOverwriteRowsThatHaveMovedBetweenPages() throws Exception {
+    try (var fixture = fixture(1_000)) {
+      // given: values grow after they were written
+      var random = new SplittableRandom(1);
+      var keys = new ArrayList<Long>();
+      for (int i = 0; i < 400; i++) keys.add(fixture.engine.create("order", "{\"text\":1}"));
+      for (int round = 0; round < 3; round++) {
+        fixture.all(Entity.JOB);
+        for (int i = 0; i < keys.size(); i++) {
+          String text = (i % 2 == 0 ? "secret " : "public ").repeat(1 + random.nextInt(60));
+          fixture.engine.setVariables(keys.get(i), "{\"text\":\"%s\"}".formatted(text));
+        }
+      }
+      keys.forEach(fixture.engine::cancel);
+      fixture.all(Entity.JOB);
+
+      // when
+      var work = BatchWork.of(BatchType.DELETE_PROCESS_INSTANCE);
+      for (int i = 0; i < keys.size(); i += 2) {
+        var item = new BatchItem(keys.get(i), keys.get(i));
+        fixture.engine.process(new BatchCommand.CreateBatch(1, 0, work, List.of(item)));
+        fixture.engine.process(new BatchCommand.ContinueBatches());
+      }
+
+      // then
+      assertEquals(200, fixture.all(Entity.VARIABLE).size());
+      await(() -> Files.size(Path.of(file() + "-wal")) == 0);
+      assertFalse(filesHave("secret"));
+    }
+  }
+
+  @Test
   void shouldGiveBackTheRoomOfWhatHasExpired() throws Exception {
     try (var fixture = fixture(0)) {
       // given
@@ -104,7 +139,7 @@ class DroppedBytesTest {
       long marked = complete(fixture, "secret");
       long kept = complete(fixture, "public");
       fixture.all(Entity.VARIABLE);
-      fixture.restart();
+      fixture.history().close(1);
       try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file());
           Statement statement = connection.createStatement()) {
         statement.executeUpdate("PRAGMA secure_delete = OFF; PRAGMA auto_vacuum = NONE; VACUUM");
@@ -115,6 +150,7 @@ class DroppedBytesTest {
       assertTrue(filesHave("secret secret"));
 
       // when
+      fixture.restart();
       long running = fixture.engine.create("order");
 
       // then
