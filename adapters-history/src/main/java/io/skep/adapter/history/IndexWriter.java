@@ -18,6 +18,7 @@ import io.skep.adapter.history.store.StoredValues;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.history.HistoryEvent;
+import io.skep.domain.engine.purge.PurgeEvent;
 import io.skep.domain.search.HistoryGap;
 import io.skep.port.out.HistoryFeed.Survey;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Gathers what turns have done, and writes it in one transaction together with the position that
@@ -33,6 +35,10 @@ import java.util.List;
 final class IndexWriter implements AutoCloseable {
   /// So many items of a survey are gathered before they are written.
   private static final int SURVEYED_AT_ONCE = 10_000;
+
+  /// Turns that cannot be indexed share a gap if they follow each other within so many
+  /// milliseconds. A bug that hits every instance would else make a gap for each.
+  private static final long SAME_GAP_MS = 3_600_000;
 
   private final int partitionId;
   private final Connection connection;
@@ -57,6 +63,9 @@ final class IndexWriter implements AutoCloseable {
   private boolean isFromStart = true;
 
   private List<HistoryGap> gaps;
+
+  /// Those of turns that could not be indexed, until they are written.
+  private final List<HistoryGap> unindexed = new ArrayList<>();
 
   /// Where what is missing comes from, `null` if nothing is.
   private Survey survey;
@@ -145,10 +154,30 @@ final class IndexWriter implements AutoCloseable {
       write(false);
     // A turn has more records than events, so these numbers are its own.
     long number = Routing.key(partitionId, seen - turn.events().size());
-    for (Event event : turn.events()) indexer.apply(event, turn.timeMs(), ++number);
+    boolean isIndexed = true;
+    for (Event event : turn.events()) {
+      isIndexed &= indexer.apply(event, turn.timeMs(), ++number);
+      if (event instanceof PurgeEvent) unindexed.clear();
+    }
+    if (!isIndexed) noteUnindexed(turn);
     gathered = seen;
     // Tests set the clock back.
     lastMs = Math.max(lastMs, turn.timeMs());
+  }
+
+  /// Depends on the log alone, not on when rows are written: all replicas get the same gaps.
+  private void noteUnindexed(Turn turn) {
+    long timeMs = turn.timeMs();
+    var gap = new HistoryGap(seen - turn.events().size(), seen, timeMs, timeMs);
+    List<HistoryGap> before = unindexed.isEmpty() && !batch.isPurged() ? gaps : unindexed;
+    if (!before.isEmpty() && Math.abs(timeMs - before.getLast().toMs()) <= SAME_GAP_MS) {
+      HistoryGap last = before.getLast();
+      gap =
+          new HistoryGap(
+              last.after(), seen, Math.min(last.fromMs(), timeMs), Math.max(last.toMs(), timeMs));
+      unindexed.remove(last);
+    }
+    unindexed.add(gap);
   }
 
   private void startAfter(long position, Survey now) throws SQLException {
@@ -228,13 +257,15 @@ final class IndexWriter implements AutoCloseable {
           setProgress(1, isIncomplete() || gathered < surveyedUpTo ? 0 : gathered);
           setProgress(2, Math.max(writtenMs, lastMs));
           if (batch.isPurged()) Coverage.clear(connection);
+          for (HistoryGap gap : unindexed) Coverage.add(connection, gap);
           // A transaction that changes no page syncs nothing.
           if (durably) execute("UPDATE progress SET position = position + 1 WHERE id = 3");
         });
     if (durably) execute("PRAGMA synchronous = NORMAL");
     places.written();
     if (batch.isDropping()) space.dropped();
-    if (batch.isPurged()) gaps = List.of();
+    if (batch.isPurged() || !unindexed.isEmpty()) gaps = Coverage.gaps(connection);
+    unindexed.clear();
     batch.clear();
     written = gathered;
     writtenMs = Math.max(writtenMs, lastMs);

@@ -35,10 +35,8 @@ import io.skep.domain.engine.usertask.UserTaskEvent;
 import io.skep.domain.engine.usertask.UserTaskWaiting;
 import io.skep.domain.engine.variable.VariableEvent;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +44,7 @@ import org.slf4j.LoggerFactory;
 public final class Indexer {
   private static final Logger LOG = LoggerFactory.getLogger(Indexer.class);
 
-  private final AtomicLong failedEvents = new AtomicLong();
+  private long failedEvents;
   private final Set<Class<?>> failedKinds = new HashSet<>();
   private final Batch batch;
   private final Places places;
@@ -93,34 +91,31 @@ public final class Indexer {
     jobs.isSurveying = isSurveying;
   }
 
-  /// How many events could not be indexed since this was made. Any thread may ask.
-  public long failedEvents() {
-    return failedEvents.get();
-  }
-
-  /// Takes the next event. One that cannot be indexed is logged and counted, see [#failedEvents]:
-  /// it would fail again at each retry and on each replica, and stop the history for good.
+  /// Takes the next event. One that cannot be indexed is logged and passed over: it would fail
+  /// again at each retry and on each replica, and stop the history for good.
   ///
   /// @param timeMs of its turn, epoch milliseconds; [Row#UNKNOWN_TIME] if it comes from a survey
   /// @param number tells it from all others of any partition
+  /// @return whether it is indexed
   /// @throws RuntimeException if what was written before cannot be read; a retry may succeed
-  public void apply(Event event, long timeMs, long number) {
+  public boolean apply(Event event, long timeMs, long number) {
     try {
       index(event, timeMs, number);
+      return true;
     } catch (RuntimeException e) {
       if (e.getCause() instanceof SQLException) throw e;
-      failed(event, timeMs, e);
+      failed(event, e);
+      return false;
     }
   }
 
-  private void failed(Event event, long timeMs, RuntimeException cause) {
-    long count = failedEvents.incrementAndGet();
+  private void failed(Event event, RuntimeException cause) {
+    long count = ++failedEvents;
     // A bug may hit every instance: after the first of each kind, only each doubling is logged.
     if (!failedKinds.add(event.getClass()) && Long.bitCount(count) != 1) return;
     LOG.error(
-        "Expected to index {} of {}, but it failed. Searches may not show that change; {} events have failed so far",
+        "Expected to index a {}, but it failed. The history has a gap there; {} events have failed so far",
         event.getClass().getSimpleName(),
-        Instant.ofEpochMilli(timeMs),
         count,
         cause);
   }
