@@ -41,6 +41,19 @@ test('should say why an instance has stopped, and repair it there', async () => 
   assert.deepEqual(open.problems, []);
 });
 
+test('should say on every page that the history has a gap', async () => {
+  server.close();
+  const { entities, routes } = demo();
+  server = await serve(entities, { ...routes, 'GET history/status': () => ({ isComplete: false, partitions: [{ partitionId: 2, state: 'READY', gaps: [{ from: null, to: '2026-03-02T09:14:07Z' }] }] }) });
+
+  for (const address of ['', 'instances']) {
+    await go(address);
+    await open.page.getByText(/The history has a gap until .+ on partition 2/).waitFor();
+  }
+
+  assert.deepEqual(open.problems, []);
+});
+
 test('should show markup in variables as text, and save what was typed', async () => {
   await go(`instance/${STOPPED}`);
 

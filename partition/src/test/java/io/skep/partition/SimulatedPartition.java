@@ -33,6 +33,10 @@ final class SimulatedPartition {
   private static final long WORKER_TIMEOUT_MS = 60_000;
 
   final SimulatedLog log = new SimulatedLog();
+
+  /// Whom replicas ask for a history; to be set before they start.
+  List<Integer> holders = List.of();
+
   private final BrokerWorld world;
   private final int partitionId;
   private final Map<Integer, Held> held = new TreeMap<>();
@@ -66,6 +70,7 @@ final class SimulatedPartition {
     var scheduler = new MortalScheduler(world.time);
     var replica =
         new PartitionReplica(world.origin(partitionId), world.environment(nodeId, scheduler));
+    replica.history().follow(holders);
     var store = snapshot == null ? new CheckpointStore() : CheckpointStore.of(snapshot);
     if (snapshot != null) restore(replica, store);
     SimulatedLog.Member member = log.join(nodeId, replica, appliedIndex);

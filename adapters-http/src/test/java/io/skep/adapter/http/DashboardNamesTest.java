@@ -8,6 +8,8 @@ import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.Topology;
+import io.skep.domain.engine.Answer.HistoryStatus;
+import io.skep.domain.search.HistoryState;
 import io.skep.port.in.NodeStatus.DiskReport;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import java.nio.file.Files;
@@ -73,7 +75,9 @@ class DashboardNamesTest {
     partitions.role(1, 3);
     monitoring.gateway.started("CompleteJob");
     monitoring.gateway.ended("CompleteJob", "OK", 1);
-    monitoring.status.partitions = List.of(new PartitionReport(1, "LEADER", 1, 1, 1, 1, 1, true));
+    var history = new HistoryStatus(1, HistoryState.READY, 1, 1, List.of(), "");
+    monitoring.status.partitions =
+        List.of(new PartitionReport(1, "LEADER", 1, 1, 1, 1, 1, true, true, history));
     monitoring.status.disks = List.of(new DiskReport("data", 3, 2, 1, true, true));
     var partition = new PartitionState(1, PartitionRole.LEADER, 1, true);
     monitoring.topology =

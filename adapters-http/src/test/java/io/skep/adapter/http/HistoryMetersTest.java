@@ -4,7 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.engine.Answer.HistoryStatus;
+import io.skep.domain.search.HistoryGap;
+import io.skep.domain.search.HistoryState;
 import io.skep.port.in.HistoryMoves.MoveReport;
+import io.skep.port.in.NodeStatus.PartitionReport;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -15,6 +19,48 @@ class HistoryMetersTest {
   @AfterEach
   void stop() {
     fixture.close();
+  }
+
+  private void report(HistoryState state, String problem, HistoryGap... gaps) {
+    var history = new HistoryStatus(1, state, 70, 70, List.of(gaps), problem);
+    fixture.status.partitions =
+        List.of(new PartitionReport(1, "LEADER", 1, 90, 9, 9, 3, true, true, history));
+  }
+
+  private void assertHas(String path, String... parts) throws Exception {
+    String body = fixture.read(path).body();
+    for (String part : parts) assertTrue(body.contains(part), body);
+  }
+
+  @Test
+  void shouldBeDownWhileAHistoryCannotBeWrittenOrIsIncomplete() throws Exception {
+    report(HistoryState.FAILING, "the disk is full");
+    assertEquals(503, fixture.read("/health").statusCode());
+    assertHas("/health", "partition 1 is FAILING: the disk is full");
+    assertHas(
+        "/metrics",
+        "skep_history_failing{partition=\"1\"} 1.0",
+        "skep_history_incomplete{partition=\"1\"} 0.0");
+    assertHas("/actuator/partitions", "\"state\":\"FAILING\"", "\"position\":70");
+
+    report(HistoryState.INCOMPLETE, "it waits for broker 2");
+    assertEquals(503, fixture.read("/health").statusCode());
+    assertHas(
+        "/metrics",
+        "skep_history_failing{partition=\"1\"} 0.0",
+        "skep_history_incomplete{partition=\"1\"} 1.0");
+  }
+
+  @Test
+  void shouldNameAGapAndStayWell() throws Exception {
+    report(HistoryState.READY, "", new HistoryGap(0, 50, 0, 60_000));
+
+    assertEquals(200, fixture.read("/health").statusCode());
+    assertHas("/health", "a gap from the beginning to 1970-01-01T00:01:00Z");
+    assertHas(
+        "/metrics",
+        "skep_history_gaps{partition=\"1\"} 1.0",
+        "skep_history_gap_end_timestamp_seconds{partition=\"1\"} 60.0");
   }
 
   @Test
@@ -28,8 +74,7 @@ class HistoryMetersTest {
 
     // then
     assertEquals(200, health.statusCode());
-    assertTrue(health.body().contains("partition 2 keeps"), health.body());
-    assertTrue(health.body().contains("90 seconds ago: refused"), health.body());
+    assertTrue(health.body().contains("for 90 seconds partition 2 refused"), health.body());
     assertFalse(health.body().contains("partition 1"), health.body());
     String name = "skep_history_move_waiting_seconds";
     assertTrue(metrics.body().contains(name + "{partition=\"1\"} 0.0"), metrics.body());

@@ -132,6 +132,33 @@ class ClusterLogTest {
   }
 
   @Test
+  void shouldTakeTheLeadFromTheHighestPriorityWhileThatIsUnfit() {
+    // given
+    startAll();
+    RecordingReplica.await("broker 0 to lead", () -> cluster.broker(0).leads(1));
+
+    // when
+    for (int nodeId = 0; nodeId < 3; nodeId++) cluster.broker(nodeId).replica().unfit = 0;
+
+    // then
+    awaitRebalanced(1);
+    cluster.commit("after");
+
+    // and when
+    for (int nodeId = 0; nodeId < 3; nodeId++) cluster.broker(nodeId).replica().unfit = -1;
+    awaitRebalanced(0);
+  }
+
+  private void awaitRebalanced(int nodeId) {
+    RecordingReplica.await(
+        "broker %d to lead".formatted(nodeId),
+        () -> {
+          cluster.leader(1).log().rebalance();
+          return cluster.broker(nodeId).leads(1);
+        });
+  }
+
+  @Test
   void shouldHoldCommandsBackWhileTheLeadMovesToWhereItShouldBe() {
     // given
     cluster.start(1);

@@ -139,6 +139,14 @@ public class RecordingReplica implements Replica {
     return true;
   }
 
+  /// The member that this replica takes to be unfit to lead, -1 for none.
+  volatile int unfit = -1;
+
+  @Override
+  public boolean isFitToLead(int nodeId) {
+    return nodeId != unfit;
+  }
+
   @Override
   public boolean isAwaited() {
     return awaited && awaitedOnceHeld;
