@@ -94,6 +94,19 @@ groups:
         annotations:
           summary: "Records of partition {{ $labels.partition }} were exported as ERROR records by {{ $labels.instance }}"
 
+      - alert: SkepDocumentDiskFails
+        expr: increase(skep_documents_disk_failures_total[10m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of documents fails on {{ $labels.instance }}"
+
+      - alert: SkepDocumentsMissing
+        expr: skep_documents_missing > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has no good copy of {{ $value }} documents"
+
       - alert: SkepBackupOld
         expr: time() - max(skep_backup_last_completed_timestamp_seconds) > 2 * 86400
         for: 15m

@@ -1640,11 +1640,13 @@ paths:
               type: object
               required: [file]
               properties:
-                file: {type: string, format: binary}
+                file: {type: string, format: binary, description: "Needs no file name"}
                 metadata: {$ref: '#/components/schemas/DocumentMetadata'}
       responses:
-        '201': {description: It is kept., content: {application/json: {schema: {$ref: '#/components/schemas/DocumentReference'}}}}
+        '201': {description: It is synced on a majority of its brokers., content: {application/json: {schema: {$ref: '#/components/schemas/DocumentReference'}}}}
         '409': {description: There is one with this id., content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}}
+        '413': {description: The file is larger than skep.documents.maxFileSize., content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}}
+        '507': {description: All documents together are at a limit., content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/documents/batch:
     post:
@@ -1659,7 +1661,7 @@ paths:
               type: object
               required: [files]
               properties:
-                files: {type: array, items: {type: string, format: binary}}
+                files: {type: array, maxItems: 128, items: {type: string, format: binary}}
                 metadataList: {type: array, items: {$ref: '#/components/schemas/DocumentMetadata'}, description: "One for each file"}
       responses:
         '201':
@@ -1689,7 +1691,7 @@ paths:
     get:
       tags: [documents]
       operationId: getDocument
-      summary: The content of a document
+      summary: The content of a document, checked by its hash
       parameters:
         - {name: contentHash, in: query, schema: {type: string}, description: "Refused if the content has another"}
       responses:
@@ -1710,7 +1712,7 @@ paths:
     post:
       tags: [documents]
       operationId: linkDocument
-      summary: An address by which anybody can read the document for a while
+      summary: An address by which anybody can read this content for a while, at any gateway
       requestBody:
         required: false
         content:

@@ -1,0 +1,94 @@
+package io.skep.adapter.rest.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+class FormStreamTest {
+  private static final String TYPE = "multipart/form-data; boundary=\"x\"";
+  private static final byte[] FORM =
+      """
+      --x
+      Content-Disposition: form-data; name="a"
+      X-Note: Grüße
+
+      one
+      --x
+      content-disposition: form-data; name=b; filename="c; d, ä.txt"
+
+
+      --x
+      Content-Disposition: form-data; name=e; filename="=?utf-8?B?w6QudHh0?="; filename*=utf-8''%C3%A4.txt
+
+      --y
+      --x--"""
+          .replace("\n", "\r\n")
+          .getBytes(UTF_8);
+
+  private static List<String> read(String type, byte[] body) {
+    var form = new FormStream(new Request("POST", "/", Map.of(), Map.of(), _ -> type, body));
+    var parts = new ArrayList<String>();
+    for (FormStream.Item part; (part = form.next()) != null; ) {
+      String text = new String(part.bytes(1_000), UTF_8);
+      String note = part.headers().get("x-note");
+      parts.add("%s|%s|%s|%s".formatted(part.name(), part.fileName(), note, text));
+    }
+    return parts;
+  }
+
+  @Test
+  void shouldGiveNamesHeadersAndContents() {
+    assertEquals(
+        List.of("a|null|Grüße|one", "b|c; d, ä.txt|null|", "e|ä.txt|null|--y"), read(TYPE, FORM));
+  }
+
+  @Test
+  void shouldRefuseAFormThatIsCutOff() {
+    for (int length = "--x\r\n".length(); length < FORM.length; length++) {
+      byte[] cut = Arrays.copyOf(FORM, length);
+      assertThrows(Problem.class, () -> read(TYPE, cut), "at " + length);
+    }
+  }
+
+  @Test
+  void shouldRefuseAFormWithoutABoundary() {
+    assertThrows(Problem.class, () -> read("multipart/form-data", FORM));
+    assertThrows(Problem.class, () -> read("application/json", FORM));
+  }
+
+  @Test
+  void shouldReadOrRefuseAnyBytes() {
+    long seed = Long.getLong("seed", System.nanoTime());
+    var random = new SplittableRandom(seed);
+    for (int i = 0; i < 2_000; i++) {
+      byte[] form = FORM.clone();
+      for (int j = 0; j < 3; j++) form[random.nextInt(form.length)] = (byte) random.nextInt(128);
+      try {
+        assertTrue(read(TYPE, form).size() <= 3);
+      } catch (Problem problem) {
+        assertEquals(400, problem.status());
+      } catch (RuntimeException e) {
+        throw new AssertionError("Repeat with -Dseed=" + seed, e);
+      }
+    }
+  }
+
+  @Test
+  void shouldNameTheLimitOfAFormThatIsReadAtOnce() {
+    String part = "--x\r\nContent-Disposition: form-data; name=a; filename=b\r\n\r\nc\r\n";
+    assertEquals(128, Part.read(TYPE, (part.repeat(128) + "--x--\r\n").getBytes(UTF_8)).size());
+
+    byte[] more = (part.repeat(129) + "--x--\r\n").getBytes(UTF_8);
+    String detail = assertThrows(Problem.class, () -> Part.read(TYPE, more)).detail();
+
+    assertTrue(detail.contains("at most 128 parts"), detail);
+  }
+}
