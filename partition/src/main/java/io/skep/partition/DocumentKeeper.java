@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -40,6 +41,8 @@ final class DocumentKeeper {
   private final Partition partition;
   private final DocumentCopies copies;
   private final DocumentFetches fetches;
+  private final DocumentScrub scrub;
+  private final Executor thread;
   private final Clock clock;
   private final OperatorLog log;
   private final Semaphore wakeUps = new Semaphore(0);
@@ -75,15 +78,19 @@ final class DocumentKeeper {
     }
   }
 
+  /// @param thread runs the rounds until the keeper is stopped
   DocumentKeeper(
       Partition partition,
       DocumentCopies copies,
       DocumentFetches fetches,
+      Executor thread,
       Clock clock,
       OperatorLog log) {
     this.partition = partition;
     this.copies = copies;
     this.fetches = fetches;
+    this.scrub = new DocumentScrub(copies, clock);
+    this.thread = thread;
     this.clock = clock;
     this.log = log;
   }
@@ -96,8 +103,7 @@ final class DocumentKeeper {
 
   void wake() {
     if (isStopped) return;
-    if (isStarted.compareAndSet(false, true))
-      Thread.ofPlatform().daemon().name("documents").start(this::run);
+    if (isStarted.compareAndSet(false, true)) thread.execute(this::run);
     else if (wakeUps.availablePermits() == 0) wakeUps.release();
   }
 
@@ -150,6 +156,7 @@ final class DocumentKeeper {
     boolean isSwept = sweep(listing, sizes.keySet());
     int fetched = fetch(missing);
     count(listing, missing.size() - fetched);
+    scrub.goOn(listing.documents());
     return isSwept && fetched == missing.size();
   }
 

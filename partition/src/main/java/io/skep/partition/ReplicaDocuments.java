@@ -56,7 +56,14 @@ final class ReplicaDocuments implements DocumentKeeper.Partition {
     this.ownCommands = ownCommands;
     var fetches =
         new DocumentFetches(copies, this::peers, environment.brokers()::get, environment.clock());
-    keeper = new DocumentKeeper(this, copies, fetches, environment.clock(), environment.log());
+    keeper =
+        new DocumentKeeper(
+            this,
+            copies,
+            fetches,
+            Thread.ofPlatform().daemon().name("documents")::start,
+            environment.clock(),
+            environment.log());
   }
 
   /// `null` for a partition that has no documents.

@@ -36,7 +36,6 @@ final class DirectoryFiles implements DocumentDirectory {
   private static final String IN_DATA = "documents";
   private static final String KEY_FILE = "links.key";
   private static final int KEY_BYTES = 32;
-  private static final SecureRandom RANDOM = new SecureRandom();
 
   /// A longer first line is a file that has lost its head.
   private static final int MAX_HEAD_BYTES = 16 << 20;
@@ -198,7 +197,7 @@ final class DirectoryFiles implements DocumentDirectory {
       // A power cut may have left the name without its content.
       if (Files.exists(file) && Files.size(file) == 0) Files.delete(file);
       byte[] key = new byte[KEY_BYTES];
-      RANDOM.nextBytes(key);
+      new SecureRandom().nextBytes(key);
       create(file, out -> out.write(key));
     }
     return linkKey();
