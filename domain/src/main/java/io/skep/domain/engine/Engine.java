@@ -237,7 +237,8 @@ public final class Engine {
     else run(own, seed, request, -1);
   }
 
-  /// Runs a change as far as one turn goes, and takes the turn back.
+  /// Runs a change as far as one turn goes, and takes the turn back. A bug is not isolated as an
+  /// incident here: what an isolating turn has done cannot be taken back.
   private void tryOut(DryRun dryRun, long seed) {
     long lastKey = state.lastKey();
     Answer answer;

@@ -153,6 +153,9 @@ public enum Feature {
   /// An active element remembers which events it does not wait for because of an incident.
   DEFERRED_EVENTS(4),
 
+  /// An inclusive join that waits for a parallel one goes on after it, also if it is checked first.
+  READY_JOINS_FIRST(4),
+
   /// A migration or modification can be tried without changing anything.
   DRY_RUNS(4),
 

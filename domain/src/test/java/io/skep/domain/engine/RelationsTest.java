@@ -43,6 +43,13 @@ class RelationsTest {
   }
 
   @Test
+  void shouldEndAlikeWithMigrationsThatAddAndRemoveListeners() {
+    holds(
+        EnumSet.of(MIGRATION, Interference.OTHER_LISTENERS),
+        EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION));
+  }
+
+  @Test
   void shouldEndAlikeWithRestarts() {
     holds(EnumSet.of(RESTART), EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION, MIGRATION));
   }

@@ -41,6 +41,8 @@ final class ScriptedRun {
     SUSPENSION,
     /// To an equal model.
     MIGRATION,
+    /// The second version has listeners if the first has none, and the other way round.
+    OTHER_LISTENERS,
     RESTART,
     /// Turns end after a few steps, so that the others come between the steps of one command.
     SHORT_TURNS
@@ -69,7 +71,12 @@ final class ScriptedRun {
     cues = new Cues(first.script());
     deploy(first);
     if (has(Interference.MIGRATION))
-      deploy(new ScriptedModel(modelSeed, has(Interference.LISTENERS), true, names));
+      deploy(
+          new ScriptedModel(
+              modelSeed,
+              has(Interference.LISTENERS) != has(Interference.OTHER_LISTENERS),
+              true,
+              names));
   }
 
   private boolean has(Interference interference) {
@@ -136,6 +143,8 @@ final class ScriptedRun {
   }
 
   private void migrate(ElementInstance instance) {
+    // Refused: no cancel listener of the target would take the place of the one that is asked.
+    if (has(Interference.OTHER_LISTENERS) && instance.state() == ElementState.TERMINATING) return;
     var source = instance.definition();
     var target =
         engine.state().processes().version(source.bpmnProcessId(), 3 - source.version(), TENANT);

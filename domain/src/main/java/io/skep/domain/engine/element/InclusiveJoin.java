@@ -1,10 +1,12 @@
 package io.skep.domain.engine.element;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementCommand.ActivateElement;
 import io.skep.domain.engine.element.container.AdHocActivation;
 import io.skep.domain.engine.element.event.LinkThrowEvent;
 import io.skep.domain.engine.element.gateway.InclusiveGateway;
+import io.skep.domain.engine.element.gateway.ParallelGateway;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -130,6 +132,7 @@ final class InclusiveJoin {
   /// Joins may wait for each other in a circle, or for one that waits for ever. If nothing else
   /// moves in the scope, the first of them goes on.
   private boolean isFirstInCircle(ElementInstance scope, Turn turn) {
+    if (turn.has(Feature.READY_JOINS_FIRST) && hasReadyParallelJoin(scope)) return false;
     InclusiveJoin first = null;
     for (InclusiveJoin join : scope.definition().model().inclusiveJoins()) {
       if (!join.isIn(scope) || join.arrived(scope).isEmpty()) continue;
@@ -137,6 +140,19 @@ final class InclusiveJoin {
       if (first == null) first = join;
     }
     return first == this;
+  }
+
+  /// Whether a parallel join has all its tokens. The step that takes them is yet to come.
+  private static boolean hasReadyParallelJoin(ElementInstance scope) {
+    ProcessModel model = scope.definition().model();
+    long[] waiting = scope.attachments().countedTokens;
+    for (int i = 0; i < waiting.length; i += 2) {
+      Element join = model.element(model.flows().get((int) waiting[i]).target());
+      if (join instanceof ParallelGateway
+          && join.node().incoming().stream().allMatch(flow -> scope.tokensOn(flow) > 0))
+        return true;
+    }
+    return false;
   }
 
   private boolean isIn(ElementInstance scope) {

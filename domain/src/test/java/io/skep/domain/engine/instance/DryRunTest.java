@@ -23,6 +23,7 @@ import io.skep.domain.engine.dryrun.InstanceFate;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.Move;
+import io.skep.domain.expression.FakeExpression;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -138,6 +139,20 @@ class DryRunTest {
     assertTrue(tried.isUnfinished());
     assertEquals(Effects.MAX_LISTED, tried.effects().size());
     assertTrue(tried.omittedEffects() > 0);
+  }
+
+  @Test
+  void shouldChangeNothingIfAStepMeetsABug() {
+    // given
+    migration.begin(old().task("work").pass("bad").outputs(FakeExpression.faulty()), next());
+    long digest = partition.digest();
+
+    // when
+    Answer answer = partition.process(new DryRun(move("work", "bad"))).answer();
+
+    // then
+    assertRejected(Reason.PROCESSING_ERROR, answer);
+    assertEquals(digest, partition.digest());
   }
 
   @Test

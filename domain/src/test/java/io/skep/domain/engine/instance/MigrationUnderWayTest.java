@@ -252,6 +252,26 @@ class MigrationUnderWayTest {
   }
 
   @Test
+  void shouldNotHaveAnInclusiveJoinOvertakeAParallelOneThatIsAboutToGoOn() {
+    // given a token at the inclusive join, and the step of the parallel join left for a later turn
+    migration.begin(joins(old()), joins(next()));
+    partition.limitFollowUps(1);
+    partition.complete(partition.activate("work"), "{}");
+
+    // when
+    migration.migrate();
+    partition.settle();
+
+    // then
+    assertEquals(List.of("after"), migration.jobs());
+  }
+
+  private static ModelBuilder joins(ModelBuilder model) {
+    model.parallel("fork").task("work").parallel("both").inclusive("any").task("after");
+    return model.at("fork").to("both").at("fork").to("any");
+  }
+
+  @Test
   void shouldMigrateASuspendedInstanceWithTheStepsThatItHolds() {
     // given
     partition.deploy(old().task("first").task("second"));
