@@ -177,7 +177,8 @@ final class OrderLoad implements AutoCloseable {
   /// Activates the order's job, and returns its path.
   private String activate(String id) {
     String request =
-        "{\"type\":\"%s\",\"worker\":\"packer\",\"timeout\":3600000,\"maxJobsToActivate\":1,\"requestTimeout\":3000}".formatted(id);
+        "{\"type\":\"%s\",\"worker\":\"packer\",\"timeout\":3600000,\"maxJobsToActivate\":1,\"requestTimeout\":3000}"
+            .formatted(id);
     JsonNode jobs = api.post("/v2/jobs/activation", request).get("jobs");
     if (jobs.isEmpty()) throw new Outage("No job came for " + id);
     return "/v2/jobs/" + jobs.get(0).get("jobKey").asText();

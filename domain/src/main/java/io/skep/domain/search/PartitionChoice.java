@@ -3,6 +3,12 @@ package io.skep.domain.search;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.cluster.layout.ChangeStep;
+import io.skep.domain.view.ElementInstanceFields;
+import io.skep.domain.view.IncidentFields;
+import io.skep.domain.view.JobFields;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.UserTaskFields;
+import io.skep.domain.view.VariableFields;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -10,19 +16,20 @@ import java.util.stream.IntStream;
 /// Which partitions can have what a query asks for.
 public final class PartitionChoice {
 
-  /// What belongs to a process instance is where the instance is, those that it calls included.
+  /// What belongs to a process instance is where the instance is, those that it calls included. By
+  /// name, since other entities have these keys too.
   private static final Set<String> KEYS_OF_INSTANCES =
       Set.of(
-          "processInstanceKey",
-          "parentProcessInstanceKey",
-          "rootProcessInstanceKey",
-          "elementInstanceKey",
-          "elementInstanceScopeKey",
-          "scopeKey",
-          "variableKey",
-          "jobKey",
-          "userTaskKey",
-          "incidentKey");
+          ProcessInstanceFields.PROCESS_INSTANCE_KEY.name(),
+          ProcessInstanceFields.PARENT_PROCESS_INSTANCE_KEY.name(),
+          ProcessInstanceFields.ROOT_PROCESS_INSTANCE_KEY.name(),
+          ElementInstanceFields.ELEMENT_INSTANCE_KEY.name(),
+          ElementInstanceFields.ELEMENT_INSTANCE_SCOPE_KEY.name(),
+          VariableFields.SCOPE_KEY.name(),
+          VariableFields.VARIABLE_KEY.name(),
+          JobFields.JOB_KEY.name(),
+          UserTaskFields.USER_TASK_KEY.name(),
+          IncidentFields.INCIDENT_KEY.name());
 
   private PartitionChoice() {}
 
