@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /// What the scopes of a process instance do once the elements have ended that a modification
-/// terminates. A scope in which nothing is left is terminated; all others go on.
+/// terminates. A scope in which nothing is left is terminated; all others go on. So does an empty
+/// ad-hoc sub-process, unless the modification activates something outside of it.
 final class ModifiedScopes {
   private final Set<Long> ending;
   private final Set<Long> gaining;
@@ -72,6 +73,8 @@ final class ModifiedScopes {
   private AfterEndings after(ElementInstance scope, boolean keeps) {
     if (!(scope.element() instanceof AdHocSubProcess adHoc))
       return keeps ? AfterEndings.CONTINUE : AfterEndings.TERMINATE;
+    // Its last token has moved out. To complete as well would make a second token behind it.
+    if (!keeps && !gaining.isEmpty()) return AfterEndings.TERMINATE;
     // The worker hears of an activity that takes the place of another when that one ends.
     boolean asks = adHoc.work() != null && !gaining.contains(scope.key());
     return asks ? AfterEndings.ASK_WORKER : AfterEndings.CONTINUE;

@@ -103,6 +103,36 @@ class AdHocEndingsTest {
     assertEquals(List.of("choose"), repairs.jobs());
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, look", "true, review", "false, look", "false, review"})
+  void shouldBeTerminatedWhenItsLastTokenIsMovedOut(boolean hasWorker, String activity) {
+    // given
+    create(hasWorker ? BY_WORKER : AdHocDraft.of("steps"), "[\"%s\"]".formatted(activity));
+    if (hasWorker) choose(false, false, activity);
+
+    // when
+    repairs.move(activity, "ship");
+    partition.restart();
+    partition.work("tell");
+
+    // then
+    assertEquals(List.of("ship"), repairs.jobs());
+    partition.work("ship");
+    partition.assertNothingLeft();
+  }
+
+  @Test
+  void shouldGoOnWhenOneOfSeveralTokensIsMovedOut() {
+    // given
+    create(AdHocDraft.of("steps"), "[\"look\",\"left\"]");
+
+    // when
+    repairs.move("look", "ship");
+
+    // then
+    assertEquals(List.of("left", "ship"), repairs.jobs());
+  }
+
   @Test
   void shouldKeepAMovedTokenInItsActivation() {
     // given
