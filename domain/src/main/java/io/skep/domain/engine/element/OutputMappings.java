@@ -41,8 +41,7 @@ final class OutputMappings {
     boolean isOwn = Loops.isIteration(self) || self.scopeKey() == 0;
     for (int i = 0; i < outputs.size(); i++) {
       String name = outputs.name(i);
-      if (withMembers.contains(name))
-        Variables.setLocal(scopeOf(name), self.processInstanceKey(), outputs, i, turn);
+      if (withMembers.contains(name)) writeMembers(name, outputs, i);
       else Variables.merge(isOwn ? self.key() : self.scopeKey(), outputs, i, turn);
     }
   }
@@ -55,21 +54,42 @@ final class OutputMappings {
     return at < 0 ? null : scope.value(at);
   }
 
-  /// The nearest scope that has a variable, else the process instance.
-  private long scopeOf(String name) {
-    long key = self.scopeKey() == 0 || isOfTheLoop(name) ? self.key() : self.scopeKey();
-    while (key != self.processInstanceKey()) {
-      VariableScope scope = turn.state().variables().get(key);
-      if (scope != null && scope.indexOf(name) >= 0) break;
-      key = turn.state().elements().get(key).scopeKey();
-    }
-    return key;
+  private void writeMembers(String name, JsonObject outputs, int member) {
+    Variables.setLocal(scopeOf(name), self.processInstanceKey(), outputs, member, turn);
+    // A local variable of that name would hide the mapped members from the loop's result.
+    if (isInResult(name) && has(self.key(), name))
+      Variables.setLocal(self.key(), self.processInstanceKey(), outputs, member, turn);
   }
 
-  /// Whether it is the item of a multi-instance activity, or is named in its result.
+  /// The nearest scope outside the element that has a variable, else the process instance. An
+  /// activity of a loop keeps its item, its result variable, and what only its result asks for.
+  private long scopeOf(String name) {
+    if (self.scopeKey() == 0 || (isOfTheLoop(name) && has(self.key(), name))) return self.key();
+    long key = self.scopeKey();
+    while (key != self.processInstanceKey() && !has(key, name))
+      key = turn.state().elements().get(key).scopeKey();
+    return !has(key, name) && isInResult(name) && has(self.key(), name) ? self.key() : key;
+  }
+
+  private boolean has(long scopeKey, String name) {
+    VariableScope scope = turn.state().variables().get(scopeKey);
+    return scope != null && scope.indexOf(name) >= 0;
+  }
+
   private boolean isOfTheLoop(String name) {
-    return turn.state().elements().get(self.scopeKey()).element() instanceof MultiInstance loop
-        && (name.equals(loop.item()) || (loop.result() != null && names(loop.result(), name)));
+    MultiInstance loop = loop();
+    return loop != null && (name.equals(loop.item()) || name.equals(loop.resultVariable()));
+  }
+
+  private boolean isInResult(String name) {
+    MultiInstance loop = loop();
+    return loop != null && loop.result() != null && names(loop.result(), name);
+  }
+
+  /// The multi-instance that runs the element, `null` if there is none.
+  private MultiInstance loop() {
+    if (!Loops.isIteration(self)) return null;
+    return (MultiInstance) turn.state().elements().get(self.scopeKey()).element();
   }
 
   private static boolean names(Expression expression, String variable) {

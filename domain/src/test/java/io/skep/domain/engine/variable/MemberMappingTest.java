@@ -90,6 +90,19 @@ class MemberMappingTest {
   }
 
   @Test
+  void shouldChangeAnOuterVariableThatTheResultOfALoopReads() {
+    var result =
+        FakeExpression.of(
+            "[customer]",
+            visible -> JsonObject.ofCanonical(visible.context().variable("customer")));
+    var each = new Each(false, FakeExpression.list("items", 1), "item", "all", result, null);
+
+    assertEquals(
+        "{\"customer\":{\"number\":4,\"town\":\"Bern\"},\"all\":[{\"number\":4,\"town\":\"Bern\"}]}",
+        resultOf(order().each(each).task("ask").outputs(TOWN), ANSWER));
+  }
+
+  @Test
   void shouldTakeTheLocalVariableUnderLogic3() {
     partition.follow(3);
 
