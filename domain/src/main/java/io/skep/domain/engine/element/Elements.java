@@ -197,6 +197,7 @@ public final class Elements {
       completeInstance(self, turn);
       return;
     }
+    OutputCollections.writeAtEnd(self, turn);
     turn.append(new ElementCompleted(self.place()));
     if (EarlyEnds.follow(self, turn)) return;
     if (self.endedBy() >= 0) {

@@ -5,6 +5,7 @@ import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.container.MultiInstance;
 import io.skep.domain.engine.variable.Sizes;
 import io.skep.domain.engine.variable.VariableEvent.ItemUpdated;
+import io.skep.domain.engine.variable.VariableEvent.VariableUpdated;
 import io.skep.domain.engine.variable.VariableScope;
 import io.skep.domain.engine.variable.Variables;
 import io.skep.domain.json.ChunkedArray;
@@ -55,6 +56,20 @@ final class OutputCollections {
     if (!Sizes.fits(self, loop.results(), changed, turn)) return false;
     set(whole, loop, changed, turn);
     return true;
+  }
+
+  /// Writes a list that was changed in place as a whole, since exporters get no record of single
+  /// items. To be called for each instance that ends, completed or terminated.
+  static void writeAtEnd(ElementInstance self, Turn turn) {
+    if (!(self.element() instanceof MultiInstance loop)) return;
+    Loop state = self.attachments().loop;
+    if (state == null || state.size() <= MAX_REWRITTEN_ITEMS || state.completed() == 0) return;
+    VariableScope variables = turn.state().variables().get(self.key());
+    int at = variables == null ? -1 : variables.indexOf(loop.results());
+    if (at < 0 || !turn.has(Feature.ITEMWISE_OUTPUT_COLLECTION)) return;
+    var list = JsonObject.of(List.of(loop.results()), List.of(variables.value(at)));
+    turn.append(
+        new VariableUpdated(variables.key(at), self.key(), self.processInstanceKey(), list, 0));
   }
 
   private static boolean raiseChanged(ElementInstance self, MultiInstance loop, Turn turn) {

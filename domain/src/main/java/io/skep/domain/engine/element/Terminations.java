@@ -115,6 +115,7 @@ final class Terminations {
       Messages.release(key, turn);
     }
     if (self.callerKey() != 0) turn.append(new CalledProcessEnded(self.callerKey()));
+    OutputCollections.writeAtEnd(self, turn);
     turn.append(new ElementTerminated(self.place()));
     if (self.aroundKey() == 0) return 0;
     ElementInstance around = turn.state().elements().get(self.aroundKey());

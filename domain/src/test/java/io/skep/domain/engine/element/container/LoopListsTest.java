@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.engine.Each;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.Repairs;
 import io.skep.domain.engine.job.ActivatedJob;
 import io.skep.domain.engine.variable.VariableEvent.VariableUpdated;
 import io.skep.domain.expression.FakeExpression;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -85,6 +87,7 @@ class LoopListsTest {
     // then
     long whole = partition.elements("work").getFirst().key();
     assertEquals("{\"all\":[" + "null,".repeat(129) + "129]}", partition.variables(whole));
+    assertEquals(0, rewritten.get());
 
     // when
     for (ActivatedJob job : jobs.subList(0, 129)) partition.complete(job, "{}");
@@ -92,7 +95,32 @@ class LoopListsTest {
     // then
     String all = IntStream.range(0, 130).mapToObj(Integer::toString).collect(joining(","));
     assertEquals("{\"all\":[" + all + "]}", partition.resultOf(request));
-    assertEquals(0, rewritten.get());
+    assertEquals(1, rewritten.get());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldWriteALongListOnceWhenTheLoopIsTerminated(boolean isCanceled) {
+    // given
+    var written = new ArrayList<String>();
+    deploy(Each.times(200).inSequence().collecting("item", "all"));
+    long instance = partition.create("order");
+    partition.work("work", "work");
+    partition.restart();
+    partition.onStep(
+        step -> {
+          for (var event : step.events())
+            if (event instanceof VariableUpdated updated)
+              written.add(new String(updated.value(), UTF_8));
+        });
+
+    // when
+    if (isCanceled) partition.cancel(instance);
+    else new Repairs(partition).terminate(partition.elements("work").getFirst().key());
+
+    // then
+    assertEquals(List.of("[0,1" + ",null".repeat(198) + "]"), written);
+    partition.assertNothingLeft();
   }
 
   @Test
