@@ -2,7 +2,9 @@ package io.skep.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -39,18 +41,7 @@ final class Instance implements Runnable {
         Output.text(instance, "endDate").isEmpty()
             ? Output.text(instance, "startDate")
             : Output.text(instance, "endDate"));
-    var waits = new Waits(server, Long.toString(key));
-    show(
-        active,
-        new Table("WAITS AT", "FOR", "SINCE", "KEY"),
-        (item, table) -> {
-          if (Output.text(item, "type").equals("PROCESS")) return;
-          table.row(
-              Output.text(item, "elementId"),
-              waits.of(item),
-              Output.text(item, "startDate"),
-              Output.text(item, "elementInstanceKey"));
-        });
+    showWaits(instance, active, !incidents.isEmpty());
     show(
         incidents,
         new Table("INCIDENT", "AT", "TYPE", "MESSAGE"),
@@ -65,6 +56,8 @@ final class Instance implements Runnable {
       if (!Table.whole(message).equals(Table.printable(message)))
         output.say("%n%s: %s", Output.text(incident, "incidentKey"), Table.whole(message));
     }
+    var running = new HashSet<String>();
+    active.forEach(item -> running.add(Output.text(item, "elementInstanceKey")));
     show(
         variables,
         new Table("VARIABLE", "VALUE", "SCOPE"),
@@ -72,9 +65,44 @@ final class Instance implements Runnable {
             table.row(
                 Output.text(item, "name"),
                 Output.text(item, "value"),
-                Output.text(item, "scopeKey").equals(Long.toString(key))
-                    ? ""
-                    : Output.text(item, "scopeKey")));
+                scope(Output.text(item, "scopeKey"), running)));
+  }
+
+  private void showWaits(JsonNode instance, JsonNode active, boolean hasIncidents) {
+    String instanceKey = Long.toString(key);
+    var waits = new Waits(server, instanceKey);
+    var table = new Table("WAITS AT", "FOR", "SINCE", "KEY");
+    String listener = waits.ofProcess();
+    if (!listener.isEmpty())
+      table.row(
+          Output.text(instance, "processDefinitionId"),
+          listener,
+          Output.text(instance, "startDate"),
+          instanceKey);
+    boolean hasReason = hasIncidents || waits.hasAny();
+    for (JsonNode item : active) {
+      if (Output.text(item, "type").equals("PROCESS")) continue;
+      String reason = waits.of(item);
+      hasReason |= !reason.isEmpty();
+      table.row(
+          Output.text(item, "elementId"),
+          reason,
+          Output.text(item, "startDate"),
+          Output.text(item, "elementInstanceKey"));
+    }
+    show(table);
+    // A token at a join is no element instance, so no wait state names it.
+    if (!hasReason && Output.text(instance, "state").equals("ACTIVE"))
+      output.say(
+          "%nNo element waits. If it stays so, tokens wait at a joining gateway for a branch that does not come:%n"
+              + "skep modify %s --activate GATEWAY stands in for that branch.",
+          instanceKey);
+  }
+
+  /// @param running keys of the active element instances
+  private String scope(String scopeKey, Set<String> running) {
+    if (scopeKey.equals(Long.toString(key))) return "";
+    return running.contains(scopeKey) ? scopeKey : scopeKey + " (ended)";
   }
 
   private Search of(String entity) {
@@ -87,6 +115,10 @@ final class Instance implements Runnable {
 
   private void show(JsonNode items, Table table, Row row) {
     items.forEach(item -> row.of(item, table));
+    show(table);
+  }
+
+  private void show(Table table) {
     if (table.isEmpty()) return;
     output.say("");
     output.table(table);

@@ -9,10 +9,12 @@ import java.util.Map;
 /// Says in words what the elements of an instance wait for, by their wait states.
 final class Waits {
   private final Map<String, String> byElement = new HashMap<>();
+  private final String instance;
   private final Map<String, JsonNode> jobs;
   private final Map<String, JsonNode> tasks;
 
   Waits(Server server, String instance) {
+    this.instance = instance;
     jobs = byKey(of("jobs", instance).without("endTime"), "jobKey", server);
     tasks = byKey(of("user-tasks", instance).without("completionDate"), "userTaskKey", server);
     for (JsonNode state : of("element-instances/wait-states", instance).all(server)) {
@@ -20,6 +22,16 @@ final class Waits {
       if (!words.isEmpty())
         byElement.merge(Output.text(state, "elementInstanceKey"), words, (a, b) -> a + "; " + b);
     }
+  }
+
+  /// Whether any element, or the process itself, waits for something.
+  boolean hasAny() {
+    return !byElement.isEmpty();
+  }
+
+  /// The job of the process' own listener; empty if there is none.
+  String ofProcess() {
+    return byElement.getOrDefault(instance, "");
   }
 
   /// Empty if the element is just there for others.

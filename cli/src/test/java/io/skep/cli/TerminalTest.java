@@ -295,6 +295,71 @@ class TerminalTest {
         result.out());
   }
 
+  private void answerWithAnActiveInstance() {
+    api.answers(
+        "GET /v2/process-instances/9",
+        """
+        {"processDefinitionId":"order","processDefinitionVersion":1,"state":"ACTIVE",
+         "startDate":"2026-12-20T11:12:13.456Z","endDate":null}""");
+  }
+
+  @Test
+  void shouldTellThatAnInstanceWaitsForAListenerOfItsProcess() {
+    // given
+    answerWithAnActiveInstance();
+    api.answers(
+        "POST /v2/element-instances/wait-states/search",
+        """
+        {"items":[{"elementInstanceKey":"9",
+          "details":{"waitStateType":"JOB","jobKey":"11","jobType":"clean-up"}}]}""");
+
+    // when
+    Result result = api.type("instance", "9");
+
+    // then
+    assertEquals(
+        """
+        order, version 1: active since 2026-12-20 11:12:13
+
+        WAITS AT  FOR           SINCE                KEY
+        order     job clean-up  2026-12-20 11:12:13  9
+        """,
+        result.out());
+  }
+
+  @Test
+  void shouldPointToJoinsIfAnInstanceWaitsForNothingElse() {
+    // given
+    answerWithAnActiveInstance();
+
+    // when
+    Result result = api.type("instance", "9");
+
+    // then
+    assertTrue(result.out().contains("skep modify 9 --activate GATEWAY"), result.out());
+  }
+
+  @Test
+  void shouldMarkVariablesOfScopesThatHaveEnded() {
+    // given
+    answerWithAnActiveInstance();
+    api.answers(
+        "POST /v2/element-instances/search",
+        "{\"items\":[{\"type\":\"CALL_ACTIVITY\",\"elementInstanceKey\":\"12\"}]}");
+    api.answers(
+        "POST /v2/variables/search",
+        """
+        {"items":[{"name":"item","value":"1","scopeKey":"10"},
+          {"name":"item","value":"2","scopeKey":"12"}]}""");
+
+    // when
+    Result result = api.type("instance", "9");
+
+    // then
+    assertTrue(result.out().endsWith("10 (ended)\nitem      2      12\n"), result.out());
+    assertFalse(result.out().contains("GATEWAY"), result.out());
+  }
+
   @Test
   void shouldGiveProgramsWhatTheServerSaid() throws IOException {
     api.answers("POST /v2/jobs/search", "{\"items\":[{\"jobKey\":\"1\"}]}");
