@@ -21,8 +21,8 @@ import io.skep.port.out.HistoryFeed.Survey;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// Knows whether this replica's history is complete, and makes it so. See ADR 33.
@@ -31,13 +31,11 @@ import java.util.function.Consumer;
 /// [HistoryBacklog], from the log behind the last checkpoint, or from another replica. What none of
 /// them has is recorded as a gap.
 ///
-/// Called on any thread. Nothing here waits: each step goes on in a callback, which is void if
-/// another inspection has begun meanwhile.
+/// Called on any thread. Nothing here waits: see [RecoverySteps].
 final class ReplicaHistory {
   /// Memory for backlogs, which all partitions share.
   private static final long BACKLOG_BYTES = 16 << 20;
 
-  private static final long FIRST_RETRY_MS = 100;
   private static final long LONGEST_RETRY_MS = 5_000;
   private static final long LONGEST_WAIT_MS = 1_000;
 
@@ -52,13 +50,13 @@ final class ReplicaHistory {
   private final HistoryPeers peers;
   private final HistoryBacklog backlog;
   private final HistoryNotices notices;
+  private final RecoverySteps steps;
   private final Runnable changed;
 
   /// `null` if the log cannot be run again.
   private final Runnable replay;
 
   private volatile HistoryState state;
-  private volatile long inspection;
   private volatile boolean isStarted;
   private boolean isClosed;
   private String problem = "";
@@ -79,7 +77,6 @@ final class ReplicaHistory {
   private Start start;
 
   private FormerHistory former = FormerHistory.UNKNOWN;
-  private int retries;
   private int copies;
 
   private record Start(long position, Survey survey) {}
@@ -100,6 +97,7 @@ final class ReplicaHistory {
     this.turns = turns;
     this.changed = changed;
     this.replay = replay;
+    steps = new RecoverySteps(this, environment.scheduler(), this::fail);
     peers = new HistoryPeers(partitionId, environment);
     notices = new HistoryNotices(partitionId, environment);
     backlog = new HistoryBacklog(BACKLOG_BYTES / Math.max(partitionId, origin.messagePartitions()));
@@ -170,7 +168,7 @@ final class ReplicaHistory {
 
   private void inspect() {
     abandon();
-    then(feed.inspect(partitionId), this::inspected, this::fail);
+    steps.then(feed.inspect(partitionId), this::inspected);
   }
 
   private void inspected(Stored found) {
@@ -180,7 +178,7 @@ final class ReplicaHistory {
       if (storedPosition() >= backlog.after() && storedPosition() < backlog.end()) {
         // Shows whether the store can be written, before the partition is disturbed by a replay.
         resume(backlog.after(), null);
-        then(feed.whenSecured(partitionId, backlog.end()), _ -> inspect(), this::fail);
+        steps.then(feed.whenSecured(partitionId, backlog.end()), _ -> inspect());
         return;
       }
       backlog.restart();
@@ -202,7 +200,7 @@ final class ReplicaHistory {
 
   private void goOn() {
     resume(backlog.after(), null);
-    if (state == FAILING) then(feed.whenSecured(partitionId, position), _ -> ready(), this::fail);
+    if (state == FAILING) steps.then(feed.whenSecured(partitionId, position), _ -> ready());
     else ready();
   }
 
@@ -210,8 +208,7 @@ final class ReplicaHistory {
   ///
   /// @param survey of the state at that position, if the store lacks what is before; else `null`
   private void resume(long after, Survey survey) {
-    long current = inspection;
-    feed.resume(partitionId, after, failure -> ifCurrent(current, () -> fail(failure)));
+    feed.resume(partitionId, after, steps.callback(this::fail));
     if (survey != null) feed.startAfter(partitionId, after, survey);
     for (Turn turn : backlog.turns())
       if (turn.position() > after)
@@ -224,7 +221,7 @@ final class ReplicaHistory {
 
   private void ready() {
     if (state != OPENING) notices.ready(feed.gaps(partitionId));
-    retries = 0;
+    steps.succeeded();
     start = null;
     become(READY, "");
     compareLater();
@@ -236,8 +233,7 @@ final class ReplicaHistory {
     replay.run();
   }
 
-  private void fail(Throwable failure) {
-    Throwable cause = unwrap(failure);
+  private void fail(Throwable cause) {
     notices.failed(cause);
     become(FAILING, cause.getMessage());
     retry(LONGEST_RETRY_MS);
@@ -245,13 +241,13 @@ final class ReplicaHistory {
 
   private void retry(long longestMs) {
     abandon();
-    later(Math.min(longestMs, FIRST_RETRY_MS << Math.min(retries++, 10)), this::inspect);
+    steps.retry(longestMs, this::inspect);
   }
 
   // ---- other replicas
 
   private void seek() {
-    then(peers.ask(), this::choose, this::fail);
+    steps.then(peers.ask(), this::choose);
   }
 
   private void choose(List<Peer> answers) {
@@ -278,12 +274,9 @@ final class ReplicaHistory {
     notices.fetching(source, isComplete ? "it has gaps" : lack());
     // What comes from now on is more likely to be needed than what has come.
     if (backlog.isCut()) backlog.restart();
-    long current = inspection;
-    then(
-        peers.fetch(
-            source,
-            (offset, piece) -> receive(current, offset, piece),
-            () -> inspection == current),
+    BooleanSupplier current = steps.current();
+    steps.then(
+        peers.fetch(source, (offset, piece) -> receive(current, offset, piece), current),
         fetched -> {
           if (fetched == HistoryPeers.Fetched.INSTALLED) {
             inspect();
@@ -293,15 +286,16 @@ final class ReplicaHistory {
           retry(LONGEST_WAIT_MS);
         },
         failure -> {
-          become(INCOMPLETE, unwrap(failure).getMessage());
+          become(INCOMPLETE, failure.getMessage());
           notices.waiting(problem);
           // Each try has the other broker make a copy.
           retry(4 * LONGEST_RETRY_MS);
         });
   }
 
-  private synchronized CompletionStage<Void> receive(long current, long offset, byte[] piece) {
-    if (inspection != current)
+  private synchronized CompletionStage<Void> receive(
+      BooleanSupplier current, long offset, byte[] piece) {
+    if (!current.getAsBoolean())
       return CompletableFuture.failedFuture(
           HistoryException.unavailable("the copy is no longer needed", null));
     former = FormerHistory.LIKELY;
@@ -311,7 +305,7 @@ final class ReplicaHistory {
   /// A broker may have come, or been upgraded, whose history has what this one has given up.
   private void compareLater() {
     if (feed.gaps(partitionId).isEmpty()) return;
-    later(COMPARE_MS, () -> then(peers.ask(), this::compare, this::fail));
+    steps.later(COMPARE_MS, () -> steps.then(peers.ask(), this::compare));
   }
 
   private void compare(List<Peer> answers) {
@@ -322,13 +316,12 @@ final class ReplicaHistory {
     }
     become(RECOVERING, "another replica lacks less");
     abandon();
-    then(
+    steps.then(
         feed.inspect(partitionId),
         found -> {
           stored = found;
           fetch(better, true);
-        },
-        this::fail);
+        });
   }
 
   // ---- what nobody has
@@ -341,16 +334,9 @@ final class ReplicaHistory {
       replay();
     } else {
       become(REBUILDING, lack());
-      long current = inspection;
+      Consumer<Start> rebuild = steps.callback(this::rebuild);
       // The engine's lock is never taken with this one held.
-      environment
-          .scheduler()
-          .schedule(
-              0,
-              () -> {
-                Start now = surveyNow();
-                ifCurrent(current, () -> rebuild(now));
-              });
+      environment.scheduler().schedule(0, () -> rebuild.accept(surveyNow()));
     }
   }
 
@@ -365,10 +351,9 @@ final class ReplicaHistory {
     // A survey is told once.
     start = new Start(-1, null);
     // The survey has left out what later turns end, so a copy is whole only behind those.
-    then(
+    steps.then(
         feed.whenSecured(partitionId, from.position),
-        _ -> then(feed.whenSecured(partitionId, from.survey.position()), _ -> ready(), this::fail),
-        this::fail);
+        _ -> steps.then(feed.whenSecured(partitionId, from.survey.position()), _ -> ready()));
   }
 
   // ---- what others ask
@@ -413,11 +398,9 @@ final class ReplicaHistory {
     abandon();
   }
 
-  // ---- steps
-
   /// Stops feeding the store, and voids the callbacks that are under way.
-  private synchronized void abandon() {
-    inspection++;
+  private void abandon() {
+    steps.abandon();
     isFeeding = false;
   }
 
@@ -425,36 +408,5 @@ final class ReplicaHistory {
     if (next.isUnavailable() != state.isUnavailable()) environment.scheduler().schedule(0, changed);
     state = next;
     problem = reason;
-  }
-
-  private <T> void then(CompletionStage<T> stage, Consumer<T> next, Consumer<Throwable> failed) {
-    long current = inspection;
-    var _ =
-        stage.whenComplete(
-            (value, failure) ->
-                ifCurrent(
-                    current,
-                    () -> {
-                      if (failure == null) next.accept(value);
-                      else failed.accept(failure);
-                    }));
-  }
-
-  private void later(long delayMs, Runnable step) {
-    long current = inspection;
-    environment.scheduler().schedule(delayMs, () -> ifCurrent(current, step));
-  }
-
-  private synchronized void ifCurrent(long current, Runnable step) {
-    if (inspection != current || isClosed) return;
-    try {
-      step.run();
-    } catch (RuntimeException e) {
-      fail(e);
-    }
-  }
-
-  private static Throwable unwrap(Throwable failure) {
-    return failure instanceof CompletionException ? failure.getCause() : failure;
   }
 }

@@ -182,11 +182,6 @@ final class HistoryStore implements HistoryFeed, io.skep.port.out.History {
   }
 
   @Override
-  public long indexedPosition(int partitionId) {
-    return writtenPosition(partitionId);
-  }
-
-  @Override
   public CompletionStage<Hits> search(
       int partitionId, long position, Search search, Cancellation cancellation) {
     HistoryWriter writer = writers.get(partitionId);

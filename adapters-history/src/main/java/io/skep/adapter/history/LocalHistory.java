@@ -210,11 +210,6 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   }
 
   @Override
-  public long indexedPosition(int partitionId) {
-    return writtenPosition(partitionId);
-  }
-
-  @Override
   public CompletionStage<Hits> search(
       int partitionId, long position, Search search, Cancellation cancellation) {
     return settings.enabled()

@@ -217,7 +217,7 @@ class LocalHistoryTest {
 
     // then
     assertEquals(0, waiting.join().total());
-    assertTrue(fixture.history().indexedPosition(1) >= next);
+    assertTrue(fixture.history().writtenPosition(1) >= next);
   }
 
   @Test

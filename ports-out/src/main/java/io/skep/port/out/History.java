@@ -9,9 +9,6 @@ import java.util.concurrent.CompletionStage;
 /// What happened on the partitions of this broker, to be searched. Each replica has its own.
 public interface History {
 
-  /// The position of the last record that searches see, 0 if there is none yet.
-  long indexedPosition(int partitionId);
-
   /// Looks for what is on one partition, once searches see the record at a position.
   ///
   /// Returns at once, and completes on a thread of the history, which may be used for a while. May

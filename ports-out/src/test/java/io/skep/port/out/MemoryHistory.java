@@ -81,11 +81,6 @@ public final class MemoryHistory implements History {
   }
 
   @Override
-  public long indexedPosition(int partitionId) {
-    return position;
-  }
-
-  @Override
   public CompletionStage<Hits> search(
       int partitionId, long position, Search search, Cancellation cancellation) {
     var result = new CompletableFuture<Hits>();

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /// Makes the tables, and adds the columns of fields that are new.
 public final class Schema {
-  /// Raised if what is there cannot be read any more. Then the index is built anew, and what has
+  /// Raised if what is there cannot be read any more. Then the history has a gap, and what has
   /// ended before is lost; so add columns rather than give one another meaning.
   public static final int VERSION = 2;
 
