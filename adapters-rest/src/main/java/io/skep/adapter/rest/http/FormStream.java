@@ -1,7 +1,6 @@
 package io.skep.adapter.rest.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -74,7 +73,7 @@ public final class FormStream {
     } catch (IOException e) {
       throw unreadable(e);
     }
-    input.setHeaderCharset(UTF_8);
+    input.setHeaderCharset(ISO_8859_1);
   }
 
   /// The next part, `null` behind the last one.
@@ -103,7 +102,7 @@ public final class FormStream {
       if (colon < 0) continue;
       headers.putIfAbsent(
           line.substring(0, colon).strip().toLowerCase(Locale.ROOT),
-          line.substring(colon + 1).strip());
+          Part.headerText(line.substring(colon + 1)).strip());
     }
     return headers;
   }

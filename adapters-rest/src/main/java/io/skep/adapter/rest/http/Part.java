@@ -1,5 +1,6 @@
 package io.skep.adapter.rest.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.Unpooled;
@@ -15,6 +16,8 @@ import io.netty.handler.codec.http.multipart.HttpPostRequestDecoder;
 import io.netty.handler.codec.http.multipart.InterfaceHttpData;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -56,7 +59,7 @@ public record Part(String name, String fileName, byte[] content) {
     HttpPostMultipartRequestDecoder decoder = null;
     try {
       // All in memory: the body is there already.
-      decoder = new HttpPostMultipartRequestDecoder(new DefaultHttpDataFactory(false), form, UTF_8);
+      decoder = new HttpPostMultipartRequestDecoder(new DefaultHttpDataFactory(false), form, ISO_8859_1);
       var parts = new ArrayList<Part>();
       for (InterfaceHttpData data : decoder.getBodyHttpDatas()) parts.add(part(data));
       return parts;
@@ -76,11 +79,24 @@ public record Part(String name, String fileName, byte[] content) {
     }
   }
 
+  /// Browsers write the headers of parts in UTF-8 and the Java client in ISO 8859-1, and neither
+  /// says so. Text in the latter is hardly ever valid UTF-8.
+  ///
+  /// @param read as ISO 8859-1; or decoded by a charset that the header names, and then it stays
+  static String headerText(String read) {
+    try {
+      return UTF_8.newDecoder().decode(ISO_8859_1.newEncoder().encode(CharBuffer.wrap(read))).toString();
+    } catch (CharacterCodingException _) {
+      return read;
+    }
+  }
+
   private static Part part(InterfaceHttpData data) throws IOException {
+    String name = headerText(data.getName());
     return switch (data) {
-      case FileUpload file -> new Part(file.getName(), file.getFilename(), bytes(file.get()));
-      case Attribute text -> new Part(text.getName(), null, bytes(text.get()));
-      default -> new Part(data.getName(), null, new byte[0]);
+      case FileUpload file -> new Part(name, headerText(file.getFilename()), bytes(file.get()));
+      case Attribute text -> new Part(name, null, bytes(text.get()));
+      default -> new Part(name, null, new byte[0]);
     };
   }
 

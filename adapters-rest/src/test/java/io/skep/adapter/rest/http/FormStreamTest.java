@@ -1,5 +1,6 @@
 package io.skep.adapter.rest.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -48,6 +49,52 @@ class FormStreamTest {
   void shouldGiveNamesHeadersAndContents() {
     assertEquals(
         List.of("a|null|Grüße|one", "b|c; d, ä.txt|null|", "e|ä.txt|null|--y"), read(TYPE, FORM));
+  }
+
+  /// The Java client writes the headers of parts in ISO 8859-1.
+  @Test
+  void shouldReadHeadersInEitherEncoding() {
+    String form =
+        """
+        --x
+        Content-Disposition: form-data; name=a; filename="Prüfung à Å.bpmn"
+        X-Note: Grüße
+
+        one
+        --x--
+        """
+            .replace("\n", "\r\n");
+    for (byte[] body : List.of(form.getBytes(ISO_8859_1), form.getBytes(UTF_8))) {
+      assertEquals(List.of("a|Prüfung à Å.bpmn|Grüße|one"), read(TYPE, body));
+      assertEquals("Prüfung à Å.bpmn", Part.read(TYPE, body).getFirst().fileName());
+    }
+  }
+
+  @Test
+  void shouldKeepOtherScriptsInAFormThatIsReadAtOnce() {
+    String form =
+        """
+        --x
+        Content-Disposition: form-data; name=a; filename="日本.bpmn"
+
+        1
+        --x
+        Content-Disposition: form-data; name=a; filename*=utf-8''%E6%97%A5%C3%A4
+
+        2
+        --x
+        Content-Disposition: form-data; name=b
+
+        日本
+        --x--
+        """
+            .replace("\n", "\r\n");
+
+    List<Part> parts = Part.read(TYPE, form.getBytes(UTF_8));
+
+    assertEquals("日本.bpmn", parts.get(0).fileName());
+    assertEquals("日ä", parts.get(1).fileName());
+    assertEquals("日本", parts.get(2).text());
   }
 
   @Test
