@@ -59,7 +59,8 @@ public record Part(String name, String fileName, byte[] content) {
     HttpPostMultipartRequestDecoder decoder = null;
     try {
       // All in memory: the body is there already.
-      decoder = new HttpPostMultipartRequestDecoder(new DefaultHttpDataFactory(false), form, ISO_8859_1);
+      decoder =
+          new HttpPostMultipartRequestDecoder(new DefaultHttpDataFactory(false), form, ISO_8859_1);
       var parts = new ArrayList<Part>();
       for (InterfaceHttpData data : decoder.getBodyHttpDatas()) parts.add(part(data));
       return parts;
@@ -85,7 +86,10 @@ public record Part(String name, String fileName, byte[] content) {
   /// @param read as ISO 8859-1; or decoded by a charset that the header names, and then it stays
   static String headerText(String read) {
     try {
-      return UTF_8.newDecoder().decode(ISO_8859_1.newEncoder().encode(CharBuffer.wrap(read))).toString();
+      return UTF_8
+          .newDecoder()
+          .decode(ISO_8859_1.newEncoder().encode(CharBuffer.wrap(read)))
+          .toString();
     } catch (CharacterCodingException _) {
       return read;
     }

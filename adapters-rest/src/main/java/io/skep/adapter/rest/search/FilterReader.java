@@ -27,9 +27,6 @@ final class FilterReader {
   /// Those whose values are JSON as text.
   private static final Set<Entity> VARIABLES = EnumSet.of(Entity.VARIABLE, Entity.CLUSTER_VARIABLE);
 
-  private static final Hit ABSENT_VARIABLE =
-      new Hit(0, Collections.nCopies(Entity.VARIABLE.fields().size(), null));
-
   private final Entity entity;
 
   /// Whether what the filter finds is going to be changed.
@@ -81,7 +78,9 @@ final class FilterReader {
       RelatedFilter other = RelatedFilter.find(entity, name);
       if (other != null) {
         Condition said = compare(other.theirs(), false, each.getValue(), here);
-        if (!said.equals(Condition.ALWAYS))
+        if (asksForAbsence(each.getValue()))
+          conditions.add(without(other.relation(), other.isPresent(), said));
+        else if (!said.equals(Condition.ALWAYS))
           related.computeIfAbsent(other.relation(), _ -> new ArrayList<>()).add(said);
       } else if (isOutermost && name.equals("$or") && entity == Entity.PROCESS_INSTANCE) {
         conditions.add(anyOf(each.getValue(), here));
@@ -91,19 +90,19 @@ final class FilterReader {
     }
     related.forEach((relation, said) -> conditions.add(relation.with(said)));
     conditions.removeIf(Condition.ALWAYS::equals);
-    if (isSelection) refuseLoneEmptyList(filter, at);
+    if (isSelection) refuseLoneEmptyValue(filter, at);
     return conditions.isEmpty() ? Condition.ALWAYS : new Condition.All(conditions);
   }
 
-  /// The Java client sends `tags`, `variables` and `$or` empty with every filter, so an empty list
-  /// beside other properties is no mistake. A filter that is nothing but one empty list is.
-  private static void refuseLoneEmptyList(JsonNode filter, String at) {
+  /// The Java client sends `tags`, `variables` and `$or` empty with every filter, and others send
+  /// `null` for what is not set: beside other properties that is no mistake. Alone it is one.
+  private static void refuseLoneEmptyValue(JsonNode filter, String at) {
     if (filter.size() != 1) return;
     Map.Entry<String, JsonNode> only = filter.properties().iterator().next();
-    if (!only.getValue().isArray() || !only.getValue().isEmpty()) return;
+    if (!ComparisonReader.isNothing(only.getValue())) return;
     throw Problem.invalid(
-        "Expected %s.%s to have at least one entry, but it is empty, which would select everything: give an entry, or leave the property out"
-            .formatted(at, only.getKey()));
+        "Expected %s.%s to name at least one value, but it is %s, which would select everything: give a value, or leave the property out"
+            .formatted(at, only.getKey(), only.getValue()));
   }
 
   private Condition compare(Field field, boolean isVariable, JsonNode said, String at) {
@@ -183,11 +182,23 @@ final class FilterReader {
     if (!said.has("value")) return relation.with(List.of(name));
     JsonNode value = said.get("value");
     Condition compared = compare(VariableFields.VALUE, true, value, at + ".value");
-    if (!value.path("$exists").equals(BooleanNode.FALSE))
-      return relation.with(List.of(name, compared));
-    // As with any field that has no value, negations hold beside it and other operators do not.
-    return new ConditionCheck(_ -> List.of()).holds(compared, ABSENT_VARIABLE)
-        ? new Condition.Unrelated(relation.with(List.of(name)))
+    return asksForAbsence(value)
+        ? without(relation, name, compared)
+        : relation.with(List.of(name, compared));
+  }
+
+  private static boolean asksForAbsence(JsonNode said) {
+    return said.path("$exists").equals(BooleanNode.FALSE);
+  }
+
+  /// There is no related item of which `which` holds.
+  ///
+  /// @param compared has `$exists: false`. As with any field that has no value, negations hold
+  ///   beside it and other operators do not.
+  private static Condition without(Relation relation, Condition which, Condition compared) {
+    var absent = new Hit(0, Collections.nCopies(relation.entity().fields().size(), null));
+    return new ConditionCheck(_ -> List.of()).holds(compared, absent)
+        ? new Condition.Unrelated(relation.with(List.of(which)))
         : new Condition.Any(List.of());
   }
 }

@@ -3,6 +3,7 @@ package io.skep.adapter.rest.search;
 import io.skep.domain.search.Condition;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.Field;
+import io.skep.domain.search.Operator;
 import io.skep.domain.view.BatchOperationItemFields;
 import io.skep.domain.view.ElementInstanceFields;
 import io.skep.domain.view.IncidentFields;
@@ -60,6 +61,11 @@ record RelatedFilter(String name, Relation relation, Field theirs) {
           // Its name until 8.8.
           new RelatedFilter(
               "batchOperationId", BATCH_ITEM, BatchOperationItemFields.BATCH_OPERATION_KEY));
+
+  /// Holds of another item that has a value in the compared field.
+  Condition isPresent() {
+    return Condition.compare(theirs, Operator.EXISTS, true);
+  }
 
   /// The property of this name, or `null` if there is none.
   static RelatedFilter find(Entity entity, String name) {

@@ -168,8 +168,8 @@ class BatchSelectionTest {
         default -> said.put("$or", "[%s,%s]".formatted(filter(false), filter(false)));
       }
     }
-    // As the Java client does.
-    if (random.nextBoolean()) {
+    // As the Java client does. A null that stands alone would be refused.
+    if (random.nextBoolean() || (said.size() == 1 && said.containsValue("null"))) {
       said.putIfAbsent("tags", "[]");
       said.putIfAbsent("variables", "[]");
       if (isOutermost) said.putIfAbsent("$or", "[]");
@@ -217,6 +217,8 @@ class BatchSelectionTest {
         "{'processInstanceKey':{'$in':null}}",
         "{'processInstanceKey':{'$eq':null}}",
         "{'processInstanceKey':{}}",
+        "{'processInstanceKey':null}",
+        "{'$or':[{'processDefinitionId':'order'},{'businessId':null}]}",
         "{'processInstanceKey':[],'processDefinitionId':'order'}",
         "{'state':{'$in':[]}}",
         "{'tenantId':{'$in':[]},'processDefinitionId':'order'}",
@@ -271,6 +273,37 @@ class BatchSelectionTest {
     assertEquals(without, found(filter.formatted(""), _ -> true));
     assertEquals(without, found(filter.formatted(",'$in':[],'$neq':'1'"), _ -> true));
     assertEquals(Set.of(), found(filter.formatted(",'$eq':'1'"), _ -> true));
+  }
+
+  @Test
+  void shouldFindThoseWithoutAnErrorOrABatch() {
+    // given
+    api.with(
+        Entity.INCIDENT,
+        key(0) + 7,
+        ofInstance(key(0), "red", "state", "ACTIVE", "errorMessage", "no"));
+    api.with(
+        Entity.INCIDENT,
+        key(1) + 7,
+        ofInstance(key(1), "red", "state", "RESOLVED", "errorMessage", "no"));
+    api.with(
+        Entity.BATCH_OPERATION_ITEM,
+        key(0) + 8,
+        "processInstanceKey",
+        key(0),
+        "batchOperationKey",
+        7L);
+    var others = new TreeSet<Long>();
+    for (int i = 1; i < INSTANCES; i++) others.add(key(i));
+
+    // when, then
+    for (String name : List.of("errorMessage", "batchOperationKey", "batchOperationId")) {
+      String filter = "{'" + name + "':{'$exists':%s}}";
+      assertEquals(Set.of(key(0)), found(filter.formatted("true"), _ -> true), name);
+      assertEquals(others, found(filter.formatted("false"), _ -> true), name);
+      assertEquals(others, found(filter.formatted("false,'$neq':'7'"), _ -> true), name);
+      assertEquals(Set.of(), found(filter.formatted("false,'$eq':'7'"), _ -> true), name);
+    }
   }
 
   @Test
