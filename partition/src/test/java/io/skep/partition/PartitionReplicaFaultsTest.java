@@ -12,7 +12,6 @@ import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.ModelBuilder;
-import io.skep.domain.engine.Rejection;
 import io.skep.domain.expression.FakeExpression;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.Reply.Reason;
@@ -77,10 +76,11 @@ class PartitionReplicaFaultsTest {
             .end("end"));
 
     // when
-    var rejection = assertInstanceOf(Rejection.class, partition.run(create("order")));
+    Answer answer = partition.run(create("order"));
 
-    // then
-    assertEquals(Rejection.Reason.PROCESSING_ERROR, rejection.reason());
+    // then: the instance is there, with an incident
+    assertInstanceOf(Answer.InstanceCreated.class, answer);
+    assertEquals(1, partition.replica(0).turns().engine().state().incidents().size());
     assertEquals(3, world.errors.size(), "on every replica");
     partition.assertReplicasAgree();
   }
