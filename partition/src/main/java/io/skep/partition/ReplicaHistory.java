@@ -405,8 +405,10 @@ final class ReplicaHistory {
   }
 
   private void become(HistoryState next, String reason) {
-    if (next.isUnavailable() != state.isUnavailable()) environment.scheduler().schedule(0, changed);
+    boolean isChange = next.isUnavailable() != state.isUnavailable();
     state = next;
     problem = reason;
+    // Last: the task reads the state on another thread, and what it publishes stays.
+    if (isChange) environment.scheduler().schedule(0, changed);
   }
 }

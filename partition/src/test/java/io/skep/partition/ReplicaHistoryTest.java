@@ -30,6 +30,7 @@ import io.skep.port.out.MemoryHistory;
 import io.skep.port.out.Reply.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -71,6 +72,38 @@ class ReplicaHistoryTest {
 
   private static List<Long> positions(long first, long last) {
     return LongStream.rangeClosed(first, last).boxed().toList();
+  }
+
+  /// What the listener sees is gossiped, and decides whether this replica is given the lead.
+  @Test
+  void shouldHaveItsNewStateWhenTheListenerRuns() {
+    // given: the scheduler's thread is quicker than the one that schedules
+    var histories = new ArrayList<ReplicaHistory>();
+    var seenUnavailable = new ArrayList<Boolean>();
+    Runnable listener =
+        () -> histories.forEach(each -> seenUnavailable.add(each.state().isUnavailable()));
+    PartitionEnvironment environment =
+        world.environment(
+            0,
+            (delayMs, task) -> {
+              if (!task.equals(listener)) return world.time.schedule(delayMs, task);
+              task.run();
+              return () -> {};
+            });
+    var turns = new EngineTurns(world.origin(1), environment);
+    var history = new ReplicaHistory(world.origin(1), environment, turns, listener, () -> {});
+    history.accept(new HistoryBacklog.Turn(1, 1, EVENTS, 10));
+    histories.add(history);
+
+    // when
+    feed.fill();
+    history.accept(new HistoryBacklog.Turn(2, 2, EVENTS, 10));
+    feed.isFull = false;
+    world.time.pass(60_000);
+
+    // then
+    assertEquals(READY, history.state());
+    assertEquals(List.of(true, false), seenUnavailable);
   }
 
   @Test
