@@ -1,11 +1,13 @@
 package io.skep.e2e;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.camunda.zeebe.client.ZeebeClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +34,20 @@ class UpgradeIT {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = "df6407c8")
+  void shouldKeepTheDocumentsAndTheHistoryOfAFormerVersion(String commit) throws IOException {
+    // given
+    Unpacked.resource("/data-of-" + commit + ".zip", directory.resolve("data"));
+
+    // then
+    try (var skep = SkepProcess.broker(directory).start();
+        ZeebeClient client = skep.client()) {
+      expectDocumentsAndHistory(skep);
+      new StoredWork(client).end();
+    }
+  }
+
   /// In a directory that is kept a snapshot holds the first part, and the log the rest.
   @Test
   void shouldGoOnWithWhatThisVersionHasStored() throws IOException {
@@ -49,8 +65,10 @@ class UpgradeIT {
         ZeebeClient client = skep.client()) {
       var work = new StoredWork(client);
       work.begin(records);
+      upload(skep, "early");
       if (kept != null) awaitSnapshot(home);
       work.goOn();
+      upload(skep, "late");
       assertEquals(0, skep.terminate());
     }
 
@@ -58,8 +76,24 @@ class UpgradeIT {
     if (kept != null) return;
     try (var skep = SkepProcess.broker(home).start();
         ZeebeClient client = skep.client()) {
+      expectDocumentsAndHistory(skep);
       new StoredWork(client).end();
     }
+  }
+
+  private static void upload(SkepProcess skep, String id) {
+    new RestApi(skep.ports.rest())
+        .upload("/v2/documents?documentId=" + id, "file", id + ".txt", id.getBytes(UTF_8));
+  }
+
+  private static void expectDocumentsAndHistory(SkepProcess skep) {
+    var rest = new RestApi(skep.ports.rest());
+    for (String id : List.of("early", "late")) {
+      assertEquals(id, RestApi.patiently(() -> rest.get("/v2/documents/" + id)).body());
+    }
+    String question = "{\"filter\":{\"processDefinitionId\":\"failed-job\"}}";
+    var found = RestApi.patiently(() -> rest.post("/v2/process-instances/search", question));
+    assertEquals(1, found.path("items").size());
   }
 
   private static void awaitSnapshot(Path home) throws IOException {
