@@ -177,6 +177,29 @@ class SingleReplicaLogTest {
   }
 
   @Test
+  void shouldCommitWhatTookLongBeforeItAppliesTheNext() throws Exception {
+    // given
+    broker.commit("before");
+    replica.applies = new Semaphore(0);
+    Outcome slow = broker.propose("slow");
+    RecordingReplica.await("it to be applied", replica.applies::hasQueuedThreads);
+    Outcome next = broker.propose("next");
+    Thread.sleep(10);
+
+    try {
+      // when
+      replica.applies.release();
+
+      // then
+      awaitEnd(slow);
+      assertEquals(1, slow.committed.get());
+      assertFalse(next.hasEnded());
+    } finally {
+      replica.applies.release(PLENTY);
+    }
+  }
+
+  @Test
   void shouldDoOnTheEventLoopWhatThatHasRead() throws Exception {
     // given
     awaitQuickTimes();
