@@ -64,7 +64,9 @@ class PlantedBugsTest {
 
     // then
     assertTrue(found.actions().size() > 30);
-    assertTrue(smallest.actions().size() <= 2, smallest.told()::toString);
+    // How many it needs depends on the seed: the odd broker may have to lead first.
+    assertTrue(smallest.actions().size() <= found.actions().size() / 4, smallest.told()::toString);
+    assertEquals(smallest.actions(), new Minimizer(seed, bugs).minimize(smallest).actions());
     Result repeated = Simulation.run(seed, smallest.actions(), bugs);
     assertInstanceOf(smallest.failure().getClass(), repeated.failure());
     assertEquals(smallest.failure().getMessage(), repeated.failure().getMessage());
