@@ -98,12 +98,13 @@ public final class BrokerInternalApi implements InternalApi {
           new GossipNode(
               settings.clusterName(), contactPoints(), settings.credentials(), membership);
       var inspections = new Inspections();
-      var doorkeeper =
-          new Doorkeeper(gossip.links(), new ReplicationGate(disk), promises, inspections);
+      var gate = new ReplicationGate(disk);
+      var doorkeeper = new Doorkeeper(gossip.links(), gate, promises, inspections);
       var partitions = BrokerMarker.partitionsIn(directory);
       var housekeeping = new Housekeeping();
       var lines = new DirectLines(followers, housekeeping, settings);
-      var server = new RatisServer(settings, partitions, doorkeeper, promises, inspections, lines);
+      var server =
+          new RatisServer(settings, partitions, doorkeeper, gate, promises, inspections, lines);
       running = new RunningApi(marker, admission, server, gossip, housekeeping, disk);
     } catch (IOException e) {
       throw new LogException(

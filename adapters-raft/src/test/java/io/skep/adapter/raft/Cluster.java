@@ -108,7 +108,7 @@ public final class Cluster implements AutoCloseable {
     return broker;
   }
 
-  Broker startListening(int nodeId) {
+  public Broker startListening(int nodeId) {
     return new Broker(nodeId);
   }
 

@@ -36,6 +36,7 @@ public final class RatisServer implements AutoCloseable {
   }
 
   private final RaftServer server;
+  private final ReplicationGate gate;
   private final Promises promises;
   private final Inspections inspections;
   private final DirectLines lines;
@@ -52,10 +53,12 @@ public final class RatisServer implements AutoCloseable {
       InternalApiSettings settings,
       Path partitions,
       GrpcServices.Customizer customizer,
+      ReplicationGate gate,
       Promises promises,
       Inspections inspections,
       DirectLines lines)
       throws IOException {
+    this.gate = gate;
     this.promises = promises;
     this.inspections = inspections;
     this.lines = lines;
@@ -152,6 +155,7 @@ public final class RatisServer implements AutoCloseable {
     machines.put(group.getGroupId(), machine);
     try {
       server.groupManagement(GroupManagementRequest.newAdd(client, self, 0, group, false));
+      gate.admit(group.getGroupId());
       return new RatisGroup(server, group.getGroupId());
     } finally {
       machines.remove(group.getGroupId());
@@ -160,6 +164,7 @@ public final class RatisServer implements AutoCloseable {
 
   /// Closes a group and keeps what is on disk. Groups can be closed at the same time.
   void leave(RaftGroupId group) throws IOException {
+    gate.bar(group);
     if (server.getLifeCycleState() != LifeCycle.State.RUNNING) return;
     server.groupManagement(GroupManagementRequest.newRemove(client, self, 0, group, false, false));
   }

@@ -2,9 +2,14 @@ package io.skep.adapter.raft.ratis;
 
 import io.skep.port.in.DiskRoom;
 import java.io.IOException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -12,16 +17,29 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
-/// Takes entries and snapshots from leaders only while the disk has room for them.
+/// Takes entries and snapshots from leaders only while the partition's log is open and the disk has
+/// room for them. Ratis would begin to install a snapshot while it still opens the log, and then
+/// fail to open it.
 ///
 /// To the leader this looks like a follower that fails now and then: it tries again, up to ten
-/// times a second, from where the follower is. Heartbeats and votes pass, so that the follower does
-/// not stand for election and the others' majority stays what it is.
+/// times a second, from where the follower is. On a full disk heartbeats and votes pass, so that
+/// the follower does not stand for election and the others' majority stays what it is.
 public final class ReplicationGate {
   private final DiskRoom room;
+  private final Set<ByteString> openGroups = ConcurrentHashMap.newKeySet();
 
   public ReplicationGate(DiskRoom room) {
     this.room = room;
+  }
+
+  /// To be called once Ratis has opened the group.
+  void admit(RaftGroupId id) {
+    openGroups.add(id.toByteString());
+  }
+
+  /// To be called before Ratis closes the group.
+  void bar(RaftGroupId id) {
+    openGroups.remove(id.toByteString());
   }
 
   public <Q, R> ServerCall.Listener<Q> open(
@@ -31,10 +49,22 @@ public final class ReplicationGate {
       @Override
       public void onMessage(Q message) {
         if (guarded.isRefused()) return;
-        if (!room.isEnoughToReplicate() && takesRoom(message)) guarded.refuse(callId(message));
-        else super.onMessage(message);
+        String problem = problemWith(message);
+        if (problem == null) super.onMessage(message);
+        else guarded.refuse(problem, ofLeader(message).getCallId(), !takesRoom(message));
       }
     };
+  }
+
+  /// `null` if the message may pass.
+  private String problemWith(Object message) {
+    RaftRpcRequestProto request = ofLeader(message);
+    if (request == null) return null;
+    if (!openGroups.contains(request.getRaftGroupId().getId()))
+      return "Expected the partition's log to be open on this broker, but it is not";
+    if (!room.isEnoughToReplicate() && takesRoom(message))
+      return "Expected room on this broker's disk, but there is too little";
+    return null;
   }
 
   private static boolean takesRoom(Object message) {
@@ -45,11 +75,12 @@ public final class ReplicationGate {
     };
   }
 
-  private static long callId(Object message) {
+  /// The head of a heartbeat, of entries or of a piece of a snapshot; `null` for the rest.
+  private static RaftRpcRequestProto ofLeader(Object message) {
     return switch (message) {
-      case AppendEntriesRequestProto append -> append.getServerRequest().getCallId();
-      case InstallSnapshotRequestProto install -> install.getServerRequest().getCallId();
-      default -> -1;
+      case AppendEntriesRequestProto append -> append.getServerRequest();
+      case InstallSnapshotRequestProto install -> install.getServerRequest();
+      default -> null;
     };
   }
 
@@ -67,12 +98,9 @@ public final class ReplicationGate {
     }
 
     /// @param callId tells the leader which of its requests it is, and so where to go on
-    synchronized void refuse(long callId) {
+    synchronized void refuse(String problem, long callId, boolean isHeartbeat) {
       refused = true;
-      var error =
-          GrpcUtil.wrapException(
-              new IOException("Expected room on this broker's disk, but there is too little"),
-              callId);
+      var error = GrpcUtil.wrapException(new IOException(problem), callId, isHeartbeat);
       Metadata trailers = error.getTrailers();
       super.close(error.getStatus(), trailers == null ? new Metadata() : trailers);
     }

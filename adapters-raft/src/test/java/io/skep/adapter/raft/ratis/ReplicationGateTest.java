@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.adapter.raft.Cluster;
 import io.skep.adapter.raft.Cluster.Broker;
 import io.skep.adapter.raft.RecordingReplica;
+import io.skep.domain.cluster.PartitionDistribution;
+import io.skep.port.out.StoredState;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -13,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A follower whose disk is full.
+/// A follower whose disk is full, or that is still opening its log.
 class ReplicationGateTest {
   @TempDir Path directory;
   private Cluster cluster;
@@ -90,5 +93,37 @@ class ReplicationGateTest {
     // then
     awaitSize(full, 161);
     assertEquals(List.copyOf(cluster.broker(0).replica().state), List.copyOf(full.replica().state));
+  }
+
+  @Test
+  void shouldTakeNoSnapshotWhileItOpensItsLog() {
+    // given: it has a snapshot of its own, and the leader's log has gone beyond it
+    start(40);
+    var filler = "x".repeat(20_000);
+    for (int i = 0; i < 60; i++) cluster.broker(0).commit(i + filler);
+    RecordingReplica.await(
+        "a snapshot", () -> cluster.broker(2).log().progress().snapshotIndex() > 0);
+    cluster.broker(2).stop();
+    for (int i = 60; i < 180; i++) cluster.broker(0).commit(i + filler);
+    RecordingReplica.await(
+        "a later snapshot", () -> cluster.broker(0).log().progress().snapshotIndex() > 120);
+    var slow =
+        new RecordingReplica() {
+          @Override
+          public void restore(StoredState stored) throws IOException {
+            // The leader tries many times meanwhile.
+            if (restores.get() == 0) pause(2_000);
+            super.restore(stored);
+          }
+        };
+
+    // when
+    Broker back = cluster.startListening(2);
+    back.replicas.put(1, slow);
+    back.logs.put(1, back.open(PartitionDistribution.roundRobin(3, 1, 3).of(2).getFirst(), slow));
+
+    // then: Ratis takes up to 48 s to notice that a snapshot of many pieces was refused
+    RecordingReplica.await("it to catch up", 90_000, () -> slow.state.size() >= 181);
+    assertEquals(List.copyOf(cluster.broker(0).replica().state), List.copyOf(slow.state));
   }
 }
