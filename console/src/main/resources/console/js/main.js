@@ -73,7 +73,7 @@ async function open() {
     if (!module) {
       // The server is away: the page that is shown says so, and goes on trying.
       now.place = '-';
-      setTimeout(open, 1000);
+      setTimeout(openAgain, 1000);
       return;
     }
     now.page = module.open(id);
@@ -82,6 +82,15 @@ async function open() {
   }
   app.redraw();
   await freshen();
+}
+
+/** Some browsers never repeat an import that has failed. There the console starts anew, once, when the server is back. */
+async function openAgain() {
+  const isBack = await fetch(location.pathname, { cache: 'no-store' }).then((answer) => answer.ok, () => false);
+  await open();
+  if (!isBack || now.place !== '-' || history.state?.isReloaded) return;
+  history.replaceState({ isReloaded: true }, '');
+  location.reload();
 }
 
 // A slash leads to the page's search, as in many tools.
