@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 /// Runs a cluster in one thread under whatever a seed has in store.
 ///
 /// `-Dseeds=` tries more of them; `-Dseed=` repeats one, and with `-Dactions=3,17` only those of
-/// its actions.
+/// its actions. Builds run the same seeds each time; `-Dfrom=` begins with another one.
+///
+/// Seed 10098051020413 fails: after all replicas have lost their history files, one has recorded a
+/// gap and another has the whole history.
 class SimulationTest {
   private static final Integer WANTED = Integer.getInteger("seeds");
   private static final int SEEDS = WANTED == null ? 200 : WANTED;
@@ -31,10 +34,11 @@ class SimulationTest {
       repeat(repeated);
       return;
     }
-    long first = System.nanoTime();
+    long startNanos = System.nanoTime();
+    long first = Long.getLong("from", 1);
     var tally = new Tally();
     int ran = 0;
-    for (; ran < SEEDS && !isOver(first); ran++) {
+    for (; ran < SEEDS && !isOver(startNanos); ran++) {
       Result result = Simulation.run(first + ran, Set.of());
       tally.add(result.tally());
       if (result.isFailure()) fail(first + ran, result);
