@@ -39,6 +39,9 @@ final class ReplicaHistory {
   private static final long LONGEST_RETRY_MS = 5_000;
   private static final long LONGEST_WAIT_MS = 1_000;
 
+  /// How often to look whether the state that is to be surveyed is committed.
+  private static final long COMMIT_LOOK_MS = 20;
+
   /// How often a replica with gaps looks for one with fewer.
   private static final long COMPARE_MS = 15_000;
 
@@ -341,6 +344,11 @@ final class ReplicaHistory {
   }
 
   private void rebuild(Start from) {
+    // A partition of one replica applies ahead of its disk, and a crash can take that back.
+    if (position < from.position) {
+      steps.later(COMMIT_LOOK_MS, () -> rebuild(from));
+      return;
+    }
     if (backlog.isCut() && position > from.position) {
       retry(LONGEST_WAIT_MS);
       return;

@@ -14,8 +14,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.HistoryRead;
 import io.skep.domain.engine.Answer.HistoryStatus;
+import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.element.ElementEvent;
+import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.search.Entity;
 import io.skep.domain.search.HistoryGap;
 import io.skep.domain.search.HistoryState;
@@ -179,6 +181,37 @@ class ReplicaHistoryTest {
     copy(last);
     assertEquals(READY, alone.history.state());
     assertEquals(List.of(), feed.gaps);
+  }
+
+  /// A partition of one replica applies entries before they are on its disk.
+  @Test
+  void shouldReadNothingFromTheStateThatACrashCanTakeBack() {
+    // given: the engine is ahead of what is committed
+    PartitionEnvironment environment = world.environment(0);
+    var turns = new EngineTurns(world.origin(1), environment);
+    var history = new ReplicaHistory(world.origin(1), environment, turns, () -> {}, null);
+    for (int i = 0; i < 5; i++)
+      turns.engine().process(new CancelProcessInstance(1), Engine.LOGIC_VERSION, 1, i, i);
+    long applied = turns.engine().position();
+    history.accept(new HistoryBacklog.Turn(1, 1, EVENTS, 10));
+
+    // when the file is lost
+    feed.position = 0;
+    feed.fill();
+    feed.isFull = false;
+    world.time.pass(60_000);
+
+    // then
+    assertEquals(HistoryState.REBUILDING, history.state());
+    assertEquals(0, feed.position);
+
+    // and when all is committed
+    history.accept(new HistoryBacklog.Turn(applied, 1, EVENTS, 10));
+    world.time.pass(1_000);
+
+    // then
+    assertEquals(READY, history.state());
+    assertEquals(List.of(applied), feed.gaps.stream().map(HistoryGap::upTo).toList());
   }
 
   private static HistoryStatus status(HistoryState state, long position) {

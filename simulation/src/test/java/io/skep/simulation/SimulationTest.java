@@ -13,11 +13,7 @@ import org.junit.jupiter.api.Test;
 /// Runs a cluster in one thread under whatever a seed has in store.
 ///
 /// `-Dseeds=` tries more of them; `-Dseed=` repeats one, and with `-Dactions=3,17` only those of
-/// its actions. Builds run the same seeds each time; `-Dfrom=` begins with another one.
-///
-/// Two seeds are known to fail, and builds leave them out. With 10098051020413 all replicas lose
-/// their history files; then one has recorded a gap and another has the whole history. With 756 a
-/// replica whose history was damaged and whose disk was full answers with rows of no record.
+/// its actions.
 class SimulationTest {
   private static final Integer WANTED = Integer.getInteger("seeds");
   private static final int SEEDS = WANTED == null ? 200 : WANTED;
@@ -35,11 +31,10 @@ class SimulationTest {
       repeat(repeated);
       return;
     }
-    long startNanos = System.nanoTime();
-    long first = Long.getLong("from", 757);
+    long first = System.nanoTime();
     var tally = new Tally();
     int ran = 0;
-    for (; ran < SEEDS && !isOver(startNanos); ran++) {
+    for (; ran < SEEDS && !isOver(first); ran++) {
       Result result = Simulation.run(first + ran, Set.of());
       tally.add(result.tally());
       if (result.isFailure()) fail(first + ran, result);
