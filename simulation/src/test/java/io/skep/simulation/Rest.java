@@ -106,6 +106,11 @@ final class Rest {
     for (BrokerProcess broker : cluster.brokers())
       if (!broker.hasHistoryAtRest(partitionId))
         return "broker %d lacks the history of partition %d".formatted(broker.nodeId, partitionId);
+    // A replica with gaps compares now and then, and takes a history that lacks less.
+    var gaps = cluster.historyFile(leader.nodeId, partitionId).content().gaps();
+    for (BrokerProcess broker : cluster.brokers())
+      if (!cluster.historyFile(broker.nodeId, partitionId).content().gaps().equals(gaps))
+        return "broker %d has other gaps in partition %d".formatted(broker.nodeId, partitionId);
     State state = cluster.history().state(partitionId, leader.log(partitionId).state());
     int messages = state.messages().size();
     return messages == 0 ? "" : "partition %d keeps %d messages".formatted(partitionId, messages);
