@@ -163,8 +163,10 @@ final class ReplicaDocuments implements DocumentKeeper.Partition {
         });
   }
 
+  /// Waits for a quorum: a leader that is cut off lacks what another has acknowledged since.
   private Reply ofLeader(Function<DocumentTable, Answer> look) {
-    return sequencer.isLeading() ? new Reply.Answered(read(look)) : sequencer.notLeader();
+    boolean isLeading = sequencer.confirmLead().toCompletableFuture().join();
+    return isLeading ? new Reply.Answered(read(look)) : sequencer.notLeader();
   }
 
   Reply count(CountMissingContents wanted) {
