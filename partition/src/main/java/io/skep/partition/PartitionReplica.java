@@ -1,10 +1,7 @@
 package io.skep.partition;
 
-import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.PartitionRole;
-import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.layout.ClusterLayout;
-import io.skep.domain.engine.Answer.HistoryStatus;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Outcome;
@@ -27,9 +24,6 @@ import java.util.function.Consumer;
 /// This broker's replica of one partition: runs what the log holds, and if it leads, answers and
 /// does what the turns ask of the outside.
 final class PartitionReplica implements Replica {
-  /// The logic version of the first brokers that heed [#isFitToLead].
-  private static final int FIRST_WITH_FITNESS = 4;
-
   private final int partitionId;
   private final long restoredId;
   private final PartitionEnvironment environment;
@@ -49,6 +43,7 @@ final class PartitionReplica implements Replica {
   private final HistoryLine history;
   private final ReplicaHistory replicaHistory;
   private final HistoryOffers offers;
+  private final ReplicaStanding standing;
   private final ChangeNews changes;
   private final ScaleNews scale;
 
@@ -63,10 +58,7 @@ final class PartitionReplica implements Replica {
   private final Answers answers;
   private long termBeforeOpen;
   private volatile PartitionLog log;
-  private volatile PartitionRole role = PartitionRole.INACTIVE;
-  private volatile boolean broken;
   private volatile long position;
-  private volatile long term;
 
   /// For a log that cannot be run again.
   PartitionReplica(PartitionOrigin origin, PartitionEnvironment environment) {
@@ -115,6 +107,7 @@ final class PartitionReplica implements Replica {
             turns,
             this::publishAgain,
             reopen == null ? null : () -> reopen.accept(this));
+    this.standing = new ReplicaStanding(partitionId, environment, replicaHistory::state);
     this.history = new HistoryLine(partitionId, environment, turns, withheld, replicaHistory);
     this.expiries =
         new HistoryExpiries(
@@ -158,7 +151,7 @@ final class PartitionReplica implements Replica {
     sequencer.use(log);
     replicaHistory.open();
     if (termBeforeOpen > 0) lead(termBeforeOpen);
-    else become(PartitionRole.FOLLOWER, log.progress().term());
+    else standing.become(PartitionRole.FOLLOWER, log.progress().term());
   }
 
   /// To be called before this broker reports that it has a layout.
@@ -356,7 +349,7 @@ final class PartitionReplica implements Replica {
     sequencer.lead(
         term, turns.engine().nowMs(), ownCommands.first(turns.engine().state(), restoredId));
     jobStreams.lead();
-    become(PartitionRole.LEADER, term);
+    standing.become(PartitionRole.LEADER, term);
     dueTrigger.reset();
     dueTrigger.arm(turns.engine().nextDueAtMs());
     scale.reset();
@@ -400,15 +393,15 @@ final class PartitionReplica implements Replica {
     jobWaiters.reset();
     intake.refuseStreams();
     changes.stop(sequencer.notLeader());
-    if (wasLeading) become(PartitionRole.FOLLOWER, term);
+    if (wasLeading) standing.become(PartitionRole.FOLLOWER);
   }
 
   @Override
   public void failed(Throwable cause) {
-    broken = true;
+    standing.breakDown();
     notLeading();
     withheld.withdraw();
-    become(PartitionRole.INACTIVE, term);
+    standing.become(PartitionRole.INACTIVE);
     environment
         .log()
         .error("Partition %d has stopped: its log cannot go on".formatted(partitionId), cause);
@@ -420,38 +413,13 @@ final class PartitionReplica implements Replica {
     sequencer.roomChanged();
   }
 
-  private synchronized void publishAgain() {
-    if (role != PartitionRole.INACTIVE) become(role, term);
+  private void publishAgain() {
+    standing.publishAgain();
   }
 
   @Override
   public boolean isFitToLead(int nodeId) {
-    // Brokers of former versions would hand the lead back again and again.
-    if (nodeId == environment.settings().nodeId())
-      return !replicaHistory.state().isUnavailable()
-          || environment.membership().commonLogicVersion(1) < FIRST_WITH_FITNESS;
-    Broker broker = environment.membership().topology().broker(nodeId);
-    return broker == null
-        || broker.partitions().stream()
-            .noneMatch(each -> each.partitionId() == partitionId && !each.healthy());
-  }
-
-  private boolean isWell() {
-    return !broken && environment.disk().isEnoughToProcess();
-  }
-
-  private synchronized void become(PartitionRole role, long term) {
-    this.role = role;
-    this.term = term;
-    // A leader without its history still runs commands, which is what clients look for.
-    boolean isFit = role == PartitionRole.LEADER || !replicaHistory.state().isUnavailable();
-    environment
-        .membership()
-        .publish(new PartitionState(partitionId, role, term, isWell() && isFit));
-    environment
-        .metrics()
-        .role(
-            partitionId, role == PartitionRole.LEADER ? 3 : role == PartitionRole.FOLLOWER ? 1 : 0);
+    return standing.isFitToLead(nodeId);
   }
 
   @Override
@@ -504,7 +472,7 @@ final class PartitionReplica implements Replica {
   void close() {
     if (documents != null) documents.close();
     notLeading();
-    become(PartitionRole.INACTIVE, term);
+    standing.become(PartitionRole.INACTIVE);
     PartitionLog open = log;
     if (open != null) open.close();
     replicaHistory.close();
@@ -517,29 +485,6 @@ final class PartitionReplica implements Replica {
   }
 
   PartitionReport report() {
-    PartitionLog open = log;
-    if (open == null)
-      return new PartitionReport(partitionId, role.name(), 0, position, -1, -1, -1, false);
-    PartitionLog.Progress progress = open.progress();
-    HistoryStatus status = offers.report();
-    return new PartitionReport(
-        partitionId,
-        role.name(),
-        progress.term(),
-        position,
-        progress.committedIndex(),
-        progress.appliedIndex(),
-        progress.snapshotIndex(),
-        progress.healthy() && isWell() && !status.state().isUnavailable(),
-        isWell() && isLed(open),
-        status);
-  }
-
-  /// Whether there is a leader that takes commands. This member is elected before it has run its
-  /// log, which may take long.
-  private boolean isLed(PartitionLog open) {
-    int leader = open.leader();
-    return leader >= 0
-        && (role == PartitionRole.LEADER || leader != environment.settings().nodeId());
+    return standing.report(log, position, offers.report());
   }
 }
