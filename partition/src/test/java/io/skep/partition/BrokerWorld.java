@@ -52,6 +52,7 @@ final class BrokerWorld {
 
   /// What brokers keep of what happened, to be set before they start.
   Optional<History> history = Optional.empty();
+
   Optional<DocumentCopies> documents = Optional.empty();
 
   /// What each broker is configured with, by node id; to be set before they start.
