@@ -83,9 +83,9 @@ final class RecordStream {
     if (!isLeading()) exported = -1;
     else if (exported < 0 && kept.missing.isEmpty()) exported = distributed;
     if (exported < 0 || cluster.target().isAway()) return;
-    for (int i = 0, next;
-        i < RECORDS_AT_ONCE && (next = kept.held.nextSetBit(exported + 1)) > 0;
-        i++) {
+    // A drawn process that never waits leaves hundreds of thousands of records.
+    int most = Math.max(RECORDS_AT_ONCE, (kept.last - exported) / 20);
+    for (int i = 0, next; i < most && (next = kept.held.nextSetBit(exported + 1)) > 0; i++) {
       cluster.target().take(partitionId, next);
       exported = next;
     }
