@@ -36,6 +36,7 @@
     <module>adapters-export</module>
     <module>adapters-access</module>
     <module>adapters-rest</module>
+    <module>adapters-connectors</module>
     <module>adapters-history</module>
     <module>cli</module>
     <module>console</module>
@@ -75,6 +76,7 @@
     <fileupload.version>2.0.0-M5</fileupload.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikari.version>7.1.0</hikari.version>
+    <httpclient.version>5.6.5</httpclient.version>
     <immutables.version>2.10.1</immutables.version>
     <jackson.version>2.23.1</jackson.version>
     <!-- Has no third number. -->
@@ -313,6 +315,16 @@
         <groupId>io.skep</groupId>
         <artifactId>adapters-rest</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>adapters-connectors</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.client5</groupId>
+        <artifactId>httpclient5</artifactId>
+        <version>${httpclient.version}</version>
       </dependency>
       <dependency>
         <groupId>io.skep</groupId>

@@ -71,6 +71,10 @@
     </dependency>
     <dependency>
       <groupId>io.skep</groupId>
+      <artifactId>adapters-connectors</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
       <artifactId>adapters-history</artifactId>
     </dependency>
     <dependency>
