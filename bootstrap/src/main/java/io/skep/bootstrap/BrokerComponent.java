@@ -26,6 +26,7 @@ import io.skep.adapter.sbe.SbeModule;
 import io.skep.bootstrap.config.BrokerConfig;
 import io.skep.bootstrap.embedded.InstanceWatch;
 import io.skep.bootstrap.embedded.RecordsModule;
+import io.skep.bootstrap.secret.SecretsModule;
 import io.skep.bootstrap.system.SystemModule;
 import io.skep.bootstrap.system.ThreadScheduler;
 import io.skep.domain.expression.ProcessReader;
@@ -54,6 +55,7 @@ import jakarta.inject.Singleton;
     modules = {
       BrokerSettingsModule.class,
       SystemModule.class,
+      SecretsModule.class,
       BrokerUseCasesModule.class,
       GatewayUseCasesModule.class,
       BackupsModule.class,

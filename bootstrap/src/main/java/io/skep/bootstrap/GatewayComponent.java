@@ -16,6 +16,7 @@ import io.skep.adapter.sbe.CommandApiClient;
 import io.skep.adapter.sbe.EventLoops;
 import io.skep.adapter.sbe.SbeModule;
 import io.skep.bootstrap.config.GatewayConfig;
+import io.skep.bootstrap.secret.SecretsModule;
 import io.skep.bootstrap.system.SystemModule;
 import io.skep.bootstrap.system.ThreadScheduler;
 import io.skep.gateway.GatewayStatusModule;
@@ -37,6 +38,7 @@ import jakarta.inject.Singleton;
     modules = {
       GatewaySettingsModule.class,
       SystemModule.class,
+      SecretsModule.class,
       GatewayUseCasesModule.class,
       GatewayStatusModule.class,
       ForwardedBackupsModule.class,

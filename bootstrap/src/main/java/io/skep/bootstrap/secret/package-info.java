@@ -1,0 +1,5 @@
+/// The store of the secrets that models name: a directory, the environment, or both.
+@NullMarked
+package io.skep.bootstrap.secret;
+
+import org.jspecify.annotations.NullMarked;
