@@ -212,7 +212,18 @@ public enum Feature {
 
   /// Commands say what the audit log keeps of them, and gateways note refused attempts.
   AUDIT_LOG(6),
-  ;
+
+  // Logic version 7: jobs.
+
+  /// Jobs may be leased, and their priorities may be changed, also by a batch.
+  JOB_LEASES(7),
+
+// Logic version 7: business ids.
+
+// Logic version 7: secrets and cluster variables.
+
+// Logic version 7: others.
+;
 
   private final int sinceLogic;
 

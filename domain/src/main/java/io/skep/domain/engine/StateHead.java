@@ -24,8 +24,8 @@ import java.util.List;
 /// were left, of which there may be many, never change and are written later, perhaps by another
 /// thread.
 final class StateHead {
-  /// Grows with each change of the format of heads and aggregates. The next is 18, and has all that
-  /// 9 to 17 have.
+  /// Grows with each change of the format of heads and aggregates. The next is 19, and has all that
+  /// 9 to 18 have.
   private static final int FORMAT = 8;
 
   /// With the setting of a clock that was moved. Others are written in the format before, which
@@ -55,6 +55,9 @@ final class StateHead {
 
   /// With a directory that was ever changed. Others are written in the format before.
   private static final int WITH_DIRECTORY = 17;
+
+  /// Of every state in which logic version 7 has had a part. It says whether a directory follows.
+  private static final int WITH_LOGIC_7 = 18;
 
   /// The oldest format that is still read.
   private static final int OLDEST_FORMAT = 5;
@@ -113,6 +116,7 @@ final class StateHead {
 
   /// The oldest one that has all there is.
   private int format(int logicVersion) {
+    if (logicVersion >= 7) return WITH_LOGIC_7;
     if (directory != null) return WITH_DIRECTORY;
     if (logicVersion >= 4 || restoredId != 0) return WITH_LOGIC_4;
     if (signalStarts != 0) return WITH_SIGNAL_STARTS;
@@ -142,7 +146,8 @@ final class StateHead {
     if (format >= WITH_SIGNAL_STARTS) out.writeLong(signalStarts);
     if (format >= WITH_LOGIC_4) out.writeLong(restoredId);
     if (format >= WITH_LOGIC_4) documents.write(out);
-    if (format >= WITH_DIRECTORY) directory.write(out);
+    if (format >= WITH_LOGIC_7) out.writeBoolean(directory != null);
+    if (directory != null) directory.write(out);
     return out.toBytes();
   }
 
@@ -151,7 +156,7 @@ final class StateHead {
     State state = engine.state();
     var in = new StateReader(bytes);
     int format = in.readInt();
-    check("state format", format, OLDEST_FORMAT, WITH_DIRECTORY);
+    check("state format", format, OLDEST_FORMAT, WITH_LOGIC_7);
     int logicVersion = in.readInt();
     check("logic version", logicVersion, OLDEST_LOGIC, Engine.LOGIC_VERSION);
     state.acted(logicVersion);
@@ -180,7 +185,8 @@ final class StateHead {
     if (format >= WITH_SIGNAL_STARTS) state.backlog().restoreSignalStarts(in.readLong());
     if (format >= WITH_LOGIC_4) state.backupMark().restoreRestoredId(in.readLong());
     if (format >= WITH_LOGIC_4) state.documents().read(in);
-    if (format >= WITH_DIRECTORY) state.directory().read(in);
+    boolean hasDirectory = format >= WITH_LOGIC_7 ? in.readBoolean() : format == WITH_DIRECTORY;
+    if (hasDirectory) state.directory().read(in);
     if (!in.atEnd())
       throw new CorruptStateException("Expected the end of a state's head, but there is more");
   }
