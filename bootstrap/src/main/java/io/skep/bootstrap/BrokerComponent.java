@@ -29,7 +29,6 @@ import io.skep.bootstrap.embedded.RecordsModule;
 import io.skep.bootstrap.secret.SecretsModule;
 import io.skep.bootstrap.system.SystemModule;
 import io.skep.bootstrap.system.ThreadScheduler;
-import io.skep.domain.expression.ProcessReader;
 import io.skep.gateway.GatewayUseCasesModule;
 import io.skep.gateway.access.DirectoryCopyModule;
 import io.skep.gateway.admin.BackupsModule;
@@ -37,8 +36,6 @@ import io.skep.gateway.directory.DirectoryUseCasesModule;
 import io.skep.gateway.document.DocumentUseCasesModule;
 import io.skep.partition.BrokerUseCasesModule;
 import io.skep.partition.document.BrokerDocumentsModule;
-import io.skep.port.in.CommandGateway;
-import io.skep.port.in.JobActivation;
 import io.skep.port.in.Node;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.StartProgress;
@@ -76,7 +73,7 @@ import jakarta.inject.Singleton;
       HistoryModule.class,
       RecordsModule.class
     })
-interface BrokerComponent {
+interface BrokerComponent extends ConnectorPorts {
   MonitoringServer monitoring();
 
   InternalApi internalApi();
@@ -99,8 +96,6 @@ interface BrokerComponent {
   /// Likewise.
   Lazy<RestServer> rest();
 
-  CommandGateway gateway();
-
   DocumentImport documentImport();
 
   ThreadScheduler scheduler();
@@ -110,10 +105,6 @@ interface BrokerComponent {
   StartProgress progress();
 
   NodeStatus status();
-
-  ProcessReader reader();
-
-  JobActivation jobs();
 
   ClusterClock clock();
 

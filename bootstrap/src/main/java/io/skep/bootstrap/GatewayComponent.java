@@ -3,6 +3,7 @@ package io.skep.bootstrap;
 import dagger.BindsInstance;
 import dagger.Component;
 import io.skep.adapter.access.AccessModule;
+import io.skep.adapter.bpmn.BpmnModule;
 import io.skep.adapter.document.DocumentFilesModule;
 import io.skep.adapter.grpc.GatewayApiServer;
 import io.skep.adapter.grpc.GrpcModule;
@@ -25,7 +26,6 @@ import io.skep.gateway.access.DirectoryCopyModule;
 import io.skep.gateway.admin.ForwardedBackupsModule;
 import io.skep.gateway.directory.DirectoryUseCasesModule;
 import io.skep.gateway.document.DocumentUseCasesModule;
-import io.skep.port.in.CommandGateway;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.StartProgress;
 import io.skep.port.in.directory.DirectoryCopy;
@@ -51,9 +51,10 @@ import jakarta.inject.Singleton;
       RestModule.class,
       SbeModule.class,
       GatewayMemberModule.class,
+      BpmnModule.class,
       HttpModule.class
     })
-interface GatewayComponent {
+interface GatewayComponent extends ConnectorPorts {
   MonitoringServer monitoring();
 
   InternalApi internalApi();
@@ -65,8 +66,6 @@ interface GatewayComponent {
   GatewayApiServer gatewayApi();
 
   RestServer rest();
-
-  CommandGateway gateway();
 
   DocumentImport documentImport();
 

@@ -58,6 +58,7 @@ record Process(Steps steps, NodeStatus status, Supplier<Banner> banner, Runnable
           "gatewayApi",
           () -> broker.gatewayApi().get().start(),
           () -> broker.gatewayApi().get().stop());
+      if (config.connectors() != null) ConnectorSteps.add(steps, config, broker);
     }
     return new Process(
         steps,
@@ -91,6 +92,7 @@ record Process(Steps steps, NodeStatus status, Supplier<Banner> banner, Runnable
             .then("documentImport", gateway.documentImport()::start, gateway.documentImport()::stop)
             .then("restApi", gateway.rest()::start, gateway.rest()::stop)
             .then("gatewayApi", gatewayApi::start, gatewayApi::stop);
+    if (config.connectors() != null) ConnectorSteps.add(steps, config, gateway);
     return new Process(
         steps, gateway.status(), () -> Banner.of(config, gateway.rest().isRunning()), () -> {});
   }

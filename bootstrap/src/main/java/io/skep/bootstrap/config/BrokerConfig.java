@@ -3,6 +3,7 @@ package io.skep.bootstrap.config;
 import io.skep.adapter.access.AccessSettings;
 import io.skep.adapter.access.SignInSettings;
 import io.skep.adapter.backup.BackupSettings;
+import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.export.ExportSettings;
 import io.skep.adapter.grpc.GatewayApiSettings;
 import io.skep.adapter.history.HistorySettings;
@@ -14,6 +15,7 @@ import io.skep.adapter.sbe.CommandApiSettings;
 import io.skep.bootstrap.config.keys.AccessKeys;
 import io.skep.bootstrap.config.keys.BackupKeys;
 import io.skep.bootstrap.config.keys.BrokerKeys;
+import io.skep.bootstrap.config.keys.ConnectorKeys;
 import io.skep.bootstrap.config.keys.DocumentKeys;
 import io.skep.bootstrap.config.keys.GatewayKeys;
 import io.skep.bootstrap.config.keys.HistoryKeys;
@@ -45,12 +47,14 @@ import java.util.function.IntSupplier;
 ///
 /// @param gatewayEnabled whether the broker serves clients itself; if not, `gateway`, `gatewayApi`
 ///   and `rest` are there and not used
+/// @param connectors `null` if they are off
 public record BrokerConfig(
     boolean gatewayEnabled,
     GatewaySettings gateway,
     GatewayApiSettings gatewayApi,
     RestSettings rest,
     DocumentSettings documents,
+    ConnectorSettings connectors,
     AccessSettings access,
     SignInSettings signIn,
     CommandApiSettings commandApi,
@@ -112,6 +116,7 @@ public record BrokerConfig(
               configuration,
               configuration.of(BrokerKeys.IN_MEMORY) ? null : configuration.dataDirectory(),
               configuration.of(NetworkKeys.MAX_MESSAGE_SIZE)),
+          ConnectorKeys.settings(configuration, gatewayApi.maxMessageBytes()),
           access,
           SignInKeys.settings(configuration),
           commandApi,

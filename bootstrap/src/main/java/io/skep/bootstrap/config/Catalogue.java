@@ -5,6 +5,7 @@ import io.skep.bootstrap.config.keys.AuditKeys;
 import io.skep.bootstrap.config.keys.AuthenticationKeys;
 import io.skep.bootstrap.config.keys.BackupKeys;
 import io.skep.bootstrap.config.keys.BrokerKeys;
+import io.skep.bootstrap.config.keys.ConnectorKeys;
 import io.skep.bootstrap.config.keys.DocumentKeys;
 import io.skep.bootstrap.config.keys.ExposureKeys;
 import io.skep.bootstrap.config.keys.GatewayKeys;
@@ -55,6 +56,7 @@ public final class Catalogue {
                   GatewayKeys.EMBEDDED.common(),
                   RestKeys.ALL,
                   DocumentKeys.ALL,
+                  ConnectorKeys.ALL,
                   AuditKeys.ALL,
                   ProcessTestKeys.ALL,
                   AccessKeys.ALL,
@@ -74,6 +76,7 @@ public final class Catalogue {
                   GatewayKeys.standaloneOnly(),
                   RestKeys.ALL,
                   DocumentKeys.ALL,
+                  ConnectorKeys.ALL,
                   AuditKeys.ALL,
                   ProcessTestKeys.ALL,
                   AccessKeys.ALL,

@@ -2,6 +2,7 @@ package io.skep.bootstrap.config;
 
 import io.skep.adapter.access.AccessSettings;
 import io.skep.adapter.access.SignInSettings;
+import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.grpc.CallLimits;
 import io.skep.adapter.grpc.GatewayApiSettings;
 import io.skep.adapter.http.MonitoringSettings;
@@ -11,6 +12,7 @@ import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.sbe.CommandApiSettings;
 import io.skep.bootstrap.config.keys.AccessKeys;
 import io.skep.bootstrap.config.keys.AuditKeys;
+import io.skep.bootstrap.config.keys.ConnectorKeys;
 import io.skep.bootstrap.config.keys.DocumentKeys;
 import io.skep.bootstrap.config.keys.ExposureKeys;
 import io.skep.bootstrap.config.keys.GatewayKeys;
@@ -31,11 +33,14 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 
 /// The settings of every part of a gateway without a broker.
+///
+/// @param connectors `null` if they are off
 public record GatewayConfig(
     GatewaySettings gateway,
     GatewayApiSettings gatewayApi,
     RestSettings rest,
     DocumentSettings documents,
+    ConnectorSettings connectors,
     AccessSettings access,
     SignInSettings signIn,
     CommandApiSettings commandApi,
@@ -63,6 +68,7 @@ public record GatewayConfig(
         gatewayApi,
         rest,
         DocumentKeys.settings(configuration, null, configuration.of(keys.maxMessageSize)),
+        ConnectorKeys.settings(configuration, gatewayApi.maxMessageBytes()),
         access,
         SignInKeys.settings(configuration),
         // It only calls: where it would listen does not matter.

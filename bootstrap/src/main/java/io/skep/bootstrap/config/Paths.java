@@ -37,6 +37,7 @@ public final class Paths {
   public static boolean isSkeps(String path) {
     return path.startsWith("skep.broker.")
         || path.startsWith("skep.access.")
+        || path.startsWith("skep.connectors.")
         || path.startsWith("skep.documents.")
         || path.startsWith("skep.gateway.")
         || isSkepsOrScripts(path);

@@ -5,6 +5,7 @@ import io.skep.bootstrap.config.keys.AuditKeys;
 import io.skep.bootstrap.config.keys.AuthenticationKeys;
 import io.skep.bootstrap.config.keys.BackupKeys;
 import io.skep.bootstrap.config.keys.BrokerKeys;
+import io.skep.bootstrap.config.keys.ConnectorKeys;
 import io.skep.bootstrap.config.keys.DocumentKeys;
 import io.skep.bootstrap.config.keys.ExposureKeys;
 import io.skep.bootstrap.config.keys.GatewayKeys;
@@ -146,6 +147,10 @@ final class Reference {
             "Documents",
             "Of brokers and gateways: see [Documents](rest.md#documents).\n",
             DocumentKeys.ALL),
+        keys(
+            "Connectors",
+            "Of a gateway, and of a broker with one: see [Connectors](connectors.md).\n",
+            ConnectorKeys.ALL),
         keys(
             "Access",
             "Who may do what, with a gateway and with a broker that has one: see [Security](security.md).\n",

@@ -55,7 +55,8 @@ record Rules(String root) {
     LIBRARIES.put("org.sqlite..", new String[] {"adapter.history.."});
     LIBRARIES.put("org.postgresql..", new String[] {"adapter.history.."});
     LIBRARIES.put("software.amazon..", new String[] {"adapter.backup.."});
-    LIBRARIES.put("com.nimbusds..", new String[] {"adapter.access.."});
+    LIBRARIES.put("com.nimbusds..", new String[] {"adapter.access..", "adapter.connector.."});
+    LIBRARIES.put("org.apache.hc..", new String[] {"adapter.connector.."});
     LIBRARIES.put("org.snakeyaml..", new String[] {"bootstrap.."});
   }
 

@@ -1,0 +1,58 @@
+package io.skep.adapter.connector.core;
+
+import io.skep.domain.access.Grants;
+import io.skep.domain.engine.Command;
+import io.skep.port.in.Access;
+import io.skep.port.in.Caller;
+import io.skep.port.in.CommandGateway;
+import io.skep.port.in.Role;
+import io.skep.port.in.TenantScope;
+import io.skep.port.out.Reply;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/// The cluster as connectors use it: as a client that may do everything, in one tenant at a time.
+public final class Cluster {
+  /// Under this name records, the audit log and the list of workers show what connectors do.
+  public static final String NAME = "skep-connectors";
+
+  private static final Caller CALLER =
+      new Caller(NAME, Set.of(Role.ADMINISTER), List.of(), true, Grants.NONE);
+
+  private final CommandGateway commands;
+  private final Access access;
+
+  public Cluster(CommandGateway commands, Access access) {
+    this.commands = commands;
+    this.access = access;
+  }
+
+  /// For searches in all tenants.
+  public TenantScope everything() {
+    return access.tenants(CALLER);
+  }
+
+  /// What belongs to one tenant.
+  public TenantScope scopeOf(String tenantId) {
+    return everything().isMultiTenant()
+        ? new TenantScope(true, List.of(tenantId))
+        : TenantScope.OFF;
+  }
+
+  /// Sends a command that may touch one tenant only, in the connectors' name.
+  ///
+  /// @param timeoutMs 0 for the configured one
+  /// @return completes on any thread, and never exceptionally
+  public CompletableFuture<Reply> send(Command command, String tenantId, long timeoutMs) {
+    Command restricted = scopeOf(tenantId).restrict(command);
+    return sendUnnamed(access.isOpen() ? restricted : CALLER.attribute(restricted), timeoutMs);
+  }
+
+  /// The same for a worker's routine, which is nothing for the audit log.
+  public CompletableFuture<Reply> sendUnnamed(Command command, long timeoutMs) {
+    var reply = new CompletableFuture<Reply>();
+    commands.send(command, timeoutMs, reply::complete);
+    return reply;
+  }
+}

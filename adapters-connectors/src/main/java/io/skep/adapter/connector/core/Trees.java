@@ -1,0 +1,68 @@
+package io.skep.adapter.connector.core;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.json.JsonSyntaxException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
+
+/// JSON as Jackson's trees, with numbers as exact as they were written.
+public final class Trees {
+  public static final ObjectMapper MAPPER =
+      JsonMapper.builder()
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+          .build();
+
+  private Trees() {}
+
+  public static ObjectNode object() {
+    return MAPPER.createObjectNode();
+  }
+
+  public static ObjectNode of(JsonObject object) {
+    if (parse(object.text()) instanceof ObjectNode tree) return tree;
+    throw new InputException(
+        "Expected variables that can be read, but they are nested too deeply or have too long a"
+            + " name or number");
+  }
+
+  /// `null` if the bytes are not one JSON value.
+  public static @Nullable JsonNode parse(byte[] text) {
+    try {
+      JsonNode tree = MAPPER.readTree(text);
+      return tree.isMissingNode() ? null : tree;
+    } catch (IOException | NumberFormatException _) {
+      return null;
+    }
+  }
+
+  /// Compact JSON in UTF-8.
+  public static byte[] bytes(JsonNode tree) {
+    try {
+      return MAPPER.writeValueAsBytes(tree);
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /// As the engine takes them.
+  ///
+  /// @throws ConnectorException if it does not, such as for an integer beyond 64 bits
+  public static JsonObject variables(ObjectNode tree) {
+    try {
+      return JsonObject.parse(bytes(tree));
+    } catch (JsonSyntaxException | UncheckedIOException e) {
+      throw new ConnectorException(
+          "Expected a result that variables can hold, but: " + e.getMessage());
+    }
+  }
+}

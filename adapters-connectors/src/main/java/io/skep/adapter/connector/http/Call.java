@@ -1,0 +1,33 @@
+package io.skep.adapter.connector.http;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpEntity;
+import org.jspecify.annotations.Nullable;
+
+/// A request to another host.
+///
+/// @param method in upper case
+/// @param body repeatable; `null` for none
+/// @param connectTimeout zero for as long as the whole call may take
+/// @param readTimeout the longest silence; zero likewise
+/// @param tls `null` for the JVM's authorities, without a certificate of the client
+public record Call(
+    String method,
+    URI uri,
+    List<Header> headers,
+    @Nullable HttpEntity body,
+    Duration connectTimeout,
+    Duration readTimeout,
+    boolean followsRedirects,
+    @Nullable SSLContext tls) {
+
+  /// Without the address and the headers, which may have secrets.
+  @Override
+  public String toString() {
+    return method + " " + uri.getHost();
+  }
+}

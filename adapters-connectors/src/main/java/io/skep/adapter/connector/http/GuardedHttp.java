@@ -1,0 +1,283 @@
+package io.skep.adapter.connector.http;
+
+import io.skep.adapter.connector.core.ConnectorException;
+import io.skep.adapter.connector.core.InputException;
+import io.skep.adapter.connector.http.HttpSettings.Proxy;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import org.apache.hc.client5.http.HttpRoute;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
+import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.protocol.HttpClientContext;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.net.URIAuthority;
+import org.apache.hc.core5.util.TimeValue;
+import org.apache.hc.core5.util.Timeout;
+import org.jspecify.annotations.Nullable;
+
+/// The one way by which connectors reach other hosts. It connects only to addresses that the
+/// [HostGuard] gave for this very connection, and keeps no cookies. Thread-safe; calls wait.
+public final class GuardedHttp implements AutoCloseable {
+  /// The code of the error for a host that was too slow.
+  public static final String TIMEOUT = "TIMEOUT";
+
+  /// The code of the error for a host that is unknown, refuses the connection or breaks it.
+  public static final String UNREACHABLE = "CONNECTION_FAILED";
+
+  /// The code of the error for a body over the limit.
+  public static final String TOO_LARGE = "BODY_TOO_LARGE";
+
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final int MOST_CONNECTIONS = 1_024;
+  private static final int MOST_HEADERS = 200;
+  private static final int LONGEST_HEADER_BYTES = 32 << 10;
+
+  private final HttpSettings settings;
+  private final HostGuard guard;
+  private final Proxies proxies;
+  private final CloseableHttpClient shared;
+  private final ScheduledThreadPoolExecutor deadlines =
+      new ScheduledThreadPoolExecutor(1, Thread.ofVirtual().name("connector-deadlines").factory());
+
+  /// Makes something of a response, whose body can be read until it returns.
+  @FunctionalInterface
+  public interface Reader<T> {
+    T read(ClassicHttpResponse response) throws IOException;
+  }
+
+  public GuardedHttp(HttpSettings settings, MemberPorts members, Resolver resolver) {
+    this.settings = settings;
+    guard = new HostGuard(settings.allowedHosts(), members, resolver);
+    proxies = new Proxies(settings);
+    shared = client(null);
+    deadlines.setRemoveOnCancelPolicy(true);
+  }
+
+  public HttpSettings settings() {
+    return settings;
+  }
+
+  /// The body at an address, such as a set of keys. Follows redirects.
+  ///
+  /// @throws ConnectorException as [#send] does, and unless the status is 200
+  public byte[] get(URI uri, int maxBytes) {
+    return send(
+        new Call("GET", uri, List.of(), null, PATIENCE, PATIENCE, true, null),
+        response -> {
+          if (response.getCode() == 200) return body(response, maxBytes);
+          throw new ConnectorException(
+              String.valueOf(response.getCode()),
+              "Expected status 200 from '%s', but got %d"
+                  .formatted(uri.getHost(), response.getCode()));
+        });
+  }
+
+  /// All of a body; empty if there is none.
+  ///
+  /// @throws ConnectorException with [#TOO_LARGE] if it has more bytes, once it is unpacked
+  public static byte[] body(ClassicHttpResponse response, int maxBytes) throws IOException {
+    byte[] body = content(response).readNBytes(maxBytes + 1);
+    if (body.length <= maxBytes) return body;
+    throw new ConnectorException(
+        TOO_LARGE, "Expected a response of at most %d bytes, but it has more".formatted(maxBytes));
+  }
+
+  /// The body as a stream, which the reader leaves open: closing it would read all the rest.
+  public static InputStream content(ClassicHttpResponse response) throws IOException {
+    HttpEntity entity = response.getEntity();
+    return entity == null ? InputStream.nullInputStream() : entity.getContent();
+  }
+
+  /// Makes a call, and sends nothing a second time by itself.
+  ///
+  /// @throws ConnectorException with [HostGuard#REFUSED], [#TIMEOUT] or [#UNREACHABLE], or from the
+  ///   reader; its message has the host, and no other part of the address
+  public <T> T send(Call first, Reader<T> reader) {
+    long endNanos = System.nanoTime() + settings.maxDuration().toNanos();
+    Call call = first;
+    for (int redirects = 0; redirects <= Redirects.MOST; redirects++) {
+      HttpHost target = hostOf(call.uri());
+      var request = request(call);
+      CloseableHttpClient own = call.tls() == null ? null : client(call.tls());
+      ScheduledFuture<?> deadline =
+          deadlines.schedule(request::cancel, endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      try {
+        var response = (own == null ? shared : own).executeOpen(target, request, context(target));
+        Call next = call.followsRedirects() ? Redirects.next(call, response) : null;
+        if (next == null) return reader.read(response);
+        call = next;
+      } catch (IOException e) {
+        throw failure(target, e, endNanos);
+      } catch (UncheckedIOException e) {
+        throw failure(target, e.getCause(), endNanos);
+      } catch (IllegalStateException e) {
+        // How the library tells of some calls that were cancelled.
+        if (!request.isCancelled()) throw e;
+        throw failure(target, e, endNanos);
+      } finally {
+        deadline.cancel(false);
+        // A connection whose response was read to its end is back in the pool by now.
+        request.cancel();
+        if (own != null) own.close(CloseMode.IMMEDIATE);
+      }
+    }
+    throw new ConnectorException(
+        Redirects.FAILED, "Expected at most %d redirects, but got more".formatted(Redirects.MOST));
+  }
+
+  /// The scheme, host and port of an address, the last also if it is the default.
+  static HttpHost hostOf(URI uri) {
+    String scheme = String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT);
+    if (!scheme.equals("http") && !scheme.equals("https"))
+      throw new InputException("Expected an address that begins with http:// or https://");
+    try {
+      // Unlike the JDK it takes names with an underscore, as those of containers are.
+      var authority = URIAuthority.create(uri.getRawAuthority());
+      if (authority != null && !authority.getHostName().isEmpty()) {
+        int port = authority.getPort() > 0 ? authority.getPort() : scheme.equals("http") ? 80 : 443;
+        return new HttpHost(scheme, authority.getHostName(), port);
+      }
+    } catch (URISyntaxException | IllegalArgumentException _) {
+      // Told below, without the text: it may have a password.
+    }
+    throw new InputException("Expected an address with a host, and a port of at most 65535");
+  }
+
+  @SuppressWarnings("deprecation") // Its successor has one time-out for all calls to a host.
+  private static HttpUriRequestBase request(Call call) {
+    var request = new HttpUriRequestBase(call.method(), call.uri());
+    call.headers().forEach(request::addHeader);
+    request.setEntity(call.body());
+    request.setConfig(
+        RequestConfig.custom()
+            .setConnectTimeout(Timeout.of(call.connectTimeout()))
+            .setResponseTimeout(Timeout.of(call.readTimeout()))
+            .setProtocolUpgradeEnabled(false)
+            .setHardCancellationEnabled(true)
+            .build());
+    return request;
+  }
+
+  private HttpClientContext context(HttpHost target) throws UnknownHostException {
+    var context = HttpClientContext.create();
+    Proxy proxy = proxies.of(target);
+    try {
+      // Also for a connection that is open already, and for a host that only the proxy connects to.
+      guard.addresses(target.getHostName(), target.getPort());
+    } catch (UnknownHostException e) {
+      // Behind a proxy, names outside often have no address.
+      if (proxy == null) throw e;
+    }
+    if (proxy != null) context.setCredentialsProvider(Proxies.credentials(proxy));
+    return context;
+  }
+
+  private ConnectorException failure(HttpHost target, @Nullable Exception e, long endNanos) {
+    String host = target.toHostString();
+    if (System.nanoTime() - endNanos >= 0) {
+      return new ConnectorException(
+          TIMEOUT,
+          "Expected the call to '%s' to end within %d ms (%s), but it did not"
+              .formatted(host, settings.maxDuration().toMillis(), HttpSettings.MAX_DURATION_KEY));
+    }
+    String reason =
+        e instanceof UnknownHostException
+            ? "its name has no address"
+            : e == null || e.getMessage() == null ? "the connection broke" : e.getMessage();
+    return new ConnectorException(
+        e instanceof InterruptedIOException ? TIMEOUT : UNREACHABLE,
+        "Expected an answer from '%s', but: %s".formatted(host, reason));
+  }
+
+  private CloseableHttpClient client(@Nullable SSLContext tls) {
+    var limits =
+        Http1Config.custom()
+            .setMaxHeaderCount(MOST_HEADERS)
+            .setMaxLineLength(LONGEST_HEADER_BYTES)
+            .build();
+    var connections =
+        PoolingHttpClientConnectionManagerBuilder.create()
+            .setDnsResolver(new CheckedAddresses())
+            .setConnectionFactory(
+                ManagedHttpClientConnectionFactory.builder().http1Config(limits).build())
+            .setTlsSocketStrategy(
+                tls == null
+                    ? DefaultClientTlsStrategy.createSystemDefault()
+                    : new DefaultClientTlsStrategy(tls))
+            .setDefaultConnectionConfig(
+                ConnectionConfig.custom()
+                    .setValidateAfterInactivity(TimeValue.ZERO_MILLISECONDS)
+                    .setTimeToLive(TimeValue.ofMinutes(1))
+                    .build())
+            .setMaxConnTotal(MOST_CONNECTIONS)
+            .setMaxConnPerRoute(MOST_CONNECTIONS)
+            .build();
+    var client =
+        HttpClients.custom()
+            .setConnectionManager(connections)
+            .setRoutePlanner((target, _) -> route(target))
+            .setUserAgent("Skep")
+            .disableRedirectHandling()
+            .disableAutomaticRetries()
+            .disableCookieManagement()
+            .disableAuthCaching();
+    if (tls == null) client.evictIdleConnections(TimeValue.ofSeconds(30));
+    return client.build();
+  }
+
+  private HttpRoute route(HttpHost target) {
+    Proxy proxy = proxies.of(target);
+    boolean isSecure = target.getSchemeName().equals("https");
+    return proxy == null
+        ? new HttpRoute(target, null, isSecure)
+        : new HttpRoute(target, null, Proxies.hostOf(proxy), isSecure);
+  }
+
+  private final class CheckedAddresses extends SystemDefaultDnsResolver {
+    @Override
+    public List<InetSocketAddress> resolve(String host, int port) throws UnknownHostException {
+      List<InetAddress> addresses =
+          proxies.isProxy(host, port)
+              ? guard.resolver().resolve(host)
+              : guard.addresses(host, port);
+      return addresses.stream().map(address -> new InetSocketAddress(address, port)).toList();
+    }
+
+    @Override
+    public InetAddress[] resolve(String host) {
+      throw new IllegalStateException("Expected to be asked for a host with its port");
+    }
+  }
+
+  /// Breaks the connections of the calls that are under way.
+  @Override
+  public void close() {
+    shared.close(CloseMode.IMMEDIATE);
+    deadlines.shutdownNow();
+  }
+}

@@ -1,0 +1,94 @@
+package io.skep.adapter.connector.http;
+
+import io.skep.adapter.connector.core.ConnectorException;
+import io.skep.adapter.connector.http.MemberPorts.Finding;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// Decides to which addresses of a host a connector may connect.
+///
+/// Whoever deploys a model, and often whoever starts an instance, chooses the host, and whoever
+/// owns a name chooses its addresses. So the wider an entry is, the fewer kinds of address it
+/// opens.
+public record HostGuard(List<AllowedHost> allowed, MemberPorts members, Resolver resolver) {
+  /// The code of the error for a host that may not be called.
+  public static final String REFUSED = "HOST_NOT_ALLOWED";
+
+  /// The addresses to connect to, one or more.
+  ///
+  /// @param host a name or a literal address
+  /// @throws ConnectorException with [#REFUSED] if there are none
+  /// @throws UnknownHostException if the list has the name, and it has no address
+  public List<InetAddress> addresses(String host, int port) throws UnknownHostException {
+    String name = host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+    List<AllowedHost> entries =
+        allowed.stream()
+            .filter(
+                entry -> entry.hasPort(port) && (entry.network() != null || entry.hasName(name)))
+            .toList();
+    // A lookup tells the owner of the name something, so there is none without a need.
+    if (entries.isEmpty()) throw unlisted(host, port);
+    List<InetAddress> resolved;
+    try {
+      resolved = resolver.resolve(host);
+    } catch (UnknownHostException e) {
+      if (entries.stream().anyMatch(entry -> entry.hasName(name))) throw e;
+      throw unlisted(host, port);
+    }
+    var open = new ArrayList<InetAddress>();
+    ConnectorException refusal = unlisted(host, port);
+    for (InetAddress address : resolved) {
+      List<AllowedHost> opening =
+          entries.stream().filter(entry -> opens(entry, name, address)).toList();
+      Finding finding = members.find(address, port, resolver);
+      if (finding == Finding.OF_A_MEMBER) {
+        refusal =
+            refused(host, port, "that is a port of this cluster, which connectors never call");
+      } else if (opening.isEmpty()) {
+        if (entries.stream().anyMatch(entry -> entry.hasName(name)))
+          refusal = refused(host, port, "its address is not public: add the address to the list");
+      } else if (finding == Finding.BESIDE_A_BROKER
+          && opening.stream().allMatch(entry -> entry.port() == 0)) {
+        refusal = refused(host, port, "a broker runs on that machine: list the host with its port");
+      } else {
+        open.add(address);
+      }
+    }
+    if (open.isEmpty()) throw refusal;
+    return open;
+  }
+
+  private boolean opens(AllowedHost entry, String name, InetAddress address) {
+    Reach reach = Reach.of(address);
+    if (entry.network() != null) {
+      // 0.0.0.0/0 is written without a thought of the machine itself.
+      return entry.contains(address)
+          && switch (reach) {
+            case PUBLIC, PRIVATE -> true;
+            case LOOPBACK -> entry.prefixBits() >= 8 && Reach.of(entry.network()) == reach;
+            case LINK -> entry.prefixBits() >= 16 && Reach.of(entry.network()) == reach;
+            case NONE -> false;
+          };
+    }
+    return switch (reach) {
+      case PUBLIC -> true;
+      case PRIVATE -> !entry.isWildcard();
+      case LOOPBACK -> !entry.isWildcard() && name.equals("localhost");
+      case LINK, NONE -> false;
+    };
+  }
+
+  private static ConnectorException unlisted(String host, int port) {
+    return refused(host, port, "the list does not have it");
+  }
+
+  private static ConnectorException refused(String host, int port, String reason) {
+    return new ConnectorException(
+        REFUSED,
+        "Expected to call a host that %s allows, but got '%s:%d': %s"
+            .formatted(HttpSettings.ALLOWED_HOSTS_KEY, host, port, reason));
+  }
+}

@@ -1,0 +1,74 @@
+package io.skep.adapter.connector.http;
+
+import io.skep.adapter.connector.core.ConnectorException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.apache.hc.client5.http.utils.URIUtils;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpResponse;
+import org.jspecify.annotations.Nullable;
+
+/// Makes the call that a redirect asks for.
+final class Redirects {
+  static final int MOST = 10;
+  static final String FAILED = "REDIRECT_FAILED";
+
+  private static final Set<Integer> STATUSES = Set.of(301, 302, 303, 307, 308);
+
+  /// Any other header may be a credential.
+  private static final Set<String> HARMLESS =
+      Set.of("accept", "accept-language", "accept-encoding", "user-agent", "range");
+
+  private Redirects() {}
+
+  /// `null` if the response is no redirect, or one that would take the body to another origin:
+  /// bodies have credentials too.
+  static @Nullable Call next(Call call, HttpResponse response) {
+    Header location = response.getFirstHeader("Location");
+    int status = response.getCode();
+    if (!STATUSES.contains(status) || location == null) return null;
+    URI target = target(call.uri(), location.getValue());
+    boolean isSameOrigin = origin(target).equals(origin(call.uri()));
+    boolean becomesGet =
+        status == 303
+            ? !call.method().equals("HEAD")
+            : status < 303 && call.method().equals("POST");
+    if (!isSameOrigin && !becomesGet && call.body() != null) return null;
+    List<Header> headers =
+        call.headers().stream()
+            .filter(
+                header -> {
+                  String name = header.getName().toLowerCase(Locale.ROOT);
+                  return isSameOrigin
+                      ? !(becomesGet && name.startsWith("content-"))
+                      : HARMLESS.contains(name);
+                })
+            .toList();
+    return new Call(
+        becomesGet ? "GET" : call.method(),
+        target,
+        headers,
+        becomesGet ? null : call.body(),
+        call.connectTimeout(),
+        call.readTimeout(),
+        true,
+        isSameOrigin ? call.tls() : null);
+  }
+
+  private static URI target(URI from, String location) {
+    try {
+      return URIUtils.resolve(from, new URI(location.replace(" ", "%20")));
+    } catch (URISyntaxException | IllegalArgumentException _) {
+      throw new ConnectorException(
+          FAILED, "Expected a redirect to an address, but its Location is none");
+    }
+  }
+
+  private static String origin(URI uri) {
+    var host = GuardedHttp.hostOf(uri);
+    return host.toURI().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,30 @@
+package io.skep.bootstrap;
+
+import io.skep.domain.expression.ProcessReader;
+import io.skep.port.in.Access;
+import io.skep.port.in.CommandGateway;
+import io.skep.port.in.JobActivation;
+import io.skep.port.in.TopologyQuery;
+import io.skep.port.in.document.DocumentStore;
+import io.skep.port.in.query.Queries;
+import io.skep.port.out.secret.SecretStore;
+
+/// What connectors need of a broker or a gateway. They are no part of the components, whose
+/// factories are all loaded at each start.
+interface ConnectorPorts {
+  CommandGateway gateway();
+
+  JobActivation jobs();
+
+  Queries queries();
+
+  DocumentStore documents();
+
+  TopologyQuery topology();
+
+  Access access();
+
+  SecretStore secretStore();
+
+  ProcessReader reader();
+}

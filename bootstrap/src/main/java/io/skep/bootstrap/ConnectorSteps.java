@@ -1,0 +1,63 @@
+package io.skep.bootstrap;
+
+import io.skep.adapter.connector.ConnectorCore;
+import io.skep.adapter.connector.ConnectorSettings;
+import io.skep.adapter.connector.core.Cluster;
+import io.skep.adapter.connector.core.Documents;
+import io.skep.adapter.connector.core.JsonFeel;
+import io.skep.adapter.connector.http.GuardedHttp;
+import io.skep.adapter.connector.http.MemberPorts;
+import io.skep.adapter.connector.http.Resolver;
+import io.skep.bootstrap.config.BrokerConfig;
+import io.skep.bootstrap.config.GatewayConfig;
+import io.skep.domain.cluster.Address;
+import io.skep.domain.cluster.Broker;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+
+/// Puts the connectors together, and among the steps of a start. Loaded only if they are on.
+final class ConnectorSteps {
+  private ConnectorSteps() {}
+
+  static void add(Steps steps, BrokerConfig config, ConnectorPorts ports) {
+    int commandPort = config.commandApi().port();
+    var own =
+        List.of(
+            config.gatewayApi().port(),
+            config.rest().port(),
+            config.monitoring().port(),
+            config.internalApi().port(),
+            commandPort);
+    int nodeId = config.commandApi().localNodeId();
+    var members = new MemberPorts(Set.copyOf(own), commandPort, () -> brokersBut(nodeId, ports));
+    add(steps, config.connectors(), members, ports);
+  }
+
+  static void add(Steps steps, GatewayConfig config, ConnectorPorts ports) {
+    var own = List.of(config.gatewayApi().port(), config.rest().port(), config.monitoring().port());
+    var members = new MemberPorts(Set.copyOf(own), 0, () -> brokersBut(-1, ports));
+    add(steps, config.connectors(), members, ports);
+  }
+
+  private static List<Address> brokersBut(int nodeId, ConnectorPorts ports) {
+    return ports.topology().topology().brokers().stream()
+        .filter(broker -> broker.nodeId() != nodeId)
+        .map(Broker::commandApi)
+        .toList();
+  }
+
+  private static void add(
+      Steps steps, ConnectorSettings settings, MemberPorts members, ConnectorPorts ports) {
+    var cluster = new Cluster(ports.gateway(), ports.access());
+    var core =
+        new ConnectorCore(
+            settings,
+            cluster,
+            new JsonFeel(ports.reader(), InstantSource.system()),
+            new GuardedHttp(settings.http(), members, Resolver.SYSTEM),
+            new Documents(ports.documents(), cluster),
+            ports.secretStore());
+    steps.then("connectorCalls", () -> {}, core.http()::close);
+  }
+}
