@@ -65,7 +65,7 @@ final class Hands {
       if (reply instanceof Reply.Answered(Rejection(Rejection.Reason reason, String message))
           && reason == Rejection.Reason.FORBIDDEN)
         throw new AssertionError("a permitted worker was refused: " + message);
-      if (end instanceof CompleteJob(long key, _, _)
+      if (end instanceof CompleteJob(long key, _, _, _, _)
           && reply instanceof Reply.Answered(Answer.Done _))
         cluster.history().completionAcknowledged(key);
     };

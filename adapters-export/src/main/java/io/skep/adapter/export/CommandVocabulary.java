@@ -12,6 +12,7 @@ import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
 import io.skep.domain.engine.permission.OnlyProcesses;
 import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
@@ -77,8 +78,8 @@ final class CommandVocabulary {
       }
       case DirectoryCommand change -> DirectoryRecordMapper.value(change, to);
       case UpdateUserTask update -> UserTaskRecordMapper.update(update, to);
-      case CompleteJob complete when complete.result() != null ->
-          JobRecordMapper.completion(complete, to);
+      case CompleteJob complete -> JobRecordMapper.completion(complete, to);
+      case ChangeJob change -> JobRecordMapper.change(change, to);
       case SetVariables set ->
           EventVocabulary.document(set, to.number("scopeKey", set.elementInstanceKey()));
       case DeployResources(var files, String tenantId) ->
@@ -104,6 +105,8 @@ final class CommandVocabulary {
       switch (component.valueIn(record)) {
         case Long number -> to.number(name, number);
         case Integer number -> to.number(name, number);
+        case String token when name.equals("leaseToken") -> JobRecordMapper.lease(token, to);
+        case Boolean flag when !flag && name.equals("withLease") -> {}
         case Boolean flag -> to.flag(name, flag);
         case String text -> to.text(name, text);
         case JsonObject object -> to.json(name, object);

@@ -3,9 +3,11 @@ package io.skep.adapter.export;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.Place;
+import io.skep.domain.engine.job.JobChanges;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.job.JobCommand.FailJob;
 import io.skep.domain.engine.job.JobCommand.ThrowError;
+import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
 import io.skep.domain.engine.job.JobEvent;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.job.JobOrigin;
@@ -15,6 +17,7 @@ import io.skep.domain.engine.record.RecordContext.Activation;
 import io.skep.domain.view.value.ApiJobKind;
 import io.skep.domain.view.value.BpmnElementType;
 import io.skep.domain.view.value.JobListenerEventType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -70,6 +73,13 @@ final class JobRecordMapper {
               "TIMEOUT_UPDATED",
               new Activation(before.retries(), before.worker(), deadlineMs),
               _ -> {});
+      case JobEvent.JobPriorityUpdated _ ->
+          job(
+              "PRIORITY_UPDATED",
+              before,
+              to -> {
+                if (origin.priority() == 0) to.number("priority", 0);
+              });
       case JobEvent.JobBlocked _ -> null;
     };
   }
@@ -100,6 +110,7 @@ final class JobRecordMapper {
           to.text("type", origin.type())
               .text("worker", event.worker())
               .number("deadline", event.deadlineMs());
+          if (origin.isLeased()) to.flag("withLease", true);
           to.beginArray("jobKeys").item(origin.key()).endArray();
           write(activation, to.beginArray("jobs").beginItem()).endItem().endArray();
         });
@@ -123,6 +134,9 @@ final class JobRecordMapper {
         .json("customHeaders", origin.headers())
         .text("jobKind", ApiJobKind.of(origin.kind()).name())
         .text("jobListenerEventType", JobListenerEventType.of(origin.kind()).name());
+    // Left out for nearly all jobs: exporters read what is missing as 0 and empty.
+    if (origin.priority() != 0) to.number("priority", origin.priority());
+    lease(origin.leaseToken(), to);
     InstanceRecordMapper.root(context, to);
     InstanceRecordMapper.details(context, to);
     return to;
@@ -138,7 +152,33 @@ final class JobRecordMapper {
   static void completion(CompleteJob command, JsonLine to) {
     JobResult result = command.result();
     to.number("jobKey", command.jobKey()).json("variables", command.variables());
+    lease(command.leaseToken(), to);
+    if (!command.businessId().isEmpty()) to.text("businessId", command.businessId());
+    if (result == null) return;
     result(result, !result.activities().isEmpty() || result.done() || result.endsRest(), to);
+  }
+
+  static void change(ChangeJob command, JsonLine to) {
+    JobChanges changes = command.changes() == null ? JobChanges.NONE : command.changes();
+    to.number("jobKey", command.jobKey());
+    if (changes.hasRetries()) to.number("retries", changes.retries());
+    if (changes.hasTimeout()) to.number("timeout", changes.timeoutMs());
+    if (changes.hasPriority()) to.number("priority", changes.priority());
+    to.texts("changedAttributes", changed(changes));
+    lease(command.leaseToken(), to);
+  }
+
+  private static List<String> changed(JobChanges changes) {
+    var names = new ArrayList<String>();
+    if (changes.hasRetries()) names.add("retries");
+    if (changes.hasTimeout()) names.add("timeout");
+    if (changes.hasPriority()) names.add("priority");
+    return names;
+  }
+
+  /// @param token empty for none, which is left out
+  static void lease(String token, JsonLine to) {
+    if (!token.isEmpty()) to.text("jobLeaseToken", token);
   }
 
   private static void result(JobResult result, boolean isAdHoc, JsonLine to) {

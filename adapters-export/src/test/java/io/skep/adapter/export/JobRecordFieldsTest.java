@@ -30,7 +30,9 @@ class JobRecordFieldsTest {
           "jobKind",
           "kind",
           "jobListenerEventType",
-          "listenerEventType");
+          "listenerEventType",
+          "jobLeaseToken",
+          "isLeased");
 
   /// A record has these in its key, intent and timestamp, or only for some events and contexts.
   private static final Set<String> NOT_IN_EVERY_RECORD =
@@ -96,7 +98,7 @@ class JobRecordFieldsTest {
                     null,
                     List.of(),
                     List.of())));
-    var details = new JobOrigin.Details(JobKind.BPMN_ELEMENT, JsonObject.empty());
+    var details = new JobOrigin.Details(JobKind.BPMN_ELEMENT, JsonObject.empty(), 5, 6);
     var created = new JobEvent.JobCreated(new JobOrigin(4, "work", place, details), 3);
     JsonLine line = new JsonLine().begin();
     JobRecordMapper.of(created, null, null).value().accept(line);

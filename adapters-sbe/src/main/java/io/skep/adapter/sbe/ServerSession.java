@@ -29,6 +29,10 @@ final class ServerSession implements FrameChannel.End, JobsAvailable {
   private FrameChannel channel;
   private ProofExchange proof;
   private Handshake handshake;
+
+  /// The peer's schema version; 0 before its first request.
+  private int version;
+
   private int inFlight;
   private boolean draining;
   private volatile boolean closed;
@@ -105,6 +109,7 @@ final class ServerSession implements FrameChannel.End, JobsAvailable {
       reply.refuse(Reason.MALFORMED, e.getMessage());
       return;
     }
+    if (version == 0) version = FormerAnswers.versionOf(request.command());
     try {
       PartitionRequest fits = fit(command);
       byte[] encoded = fits == command ? request.command() : CommandCodec.encode(fits);
@@ -189,7 +194,7 @@ final class ServerSession implements FrameChannel.End, JobsAvailable {
     public void writeTo(FrameWriter writer) {
       inFlight--;
       try {
-        writer.reply(requestId, reply);
+        writer.reply(requestId, FormerAnswers.readableBy(version, reply));
       } catch (RuntimeException e) {
         LOG.error("Could not encode {}", reply, e);
         writer.reply(

@@ -5,6 +5,9 @@ public final class Tenants {
   /// Whose everything is where there are no tenants.
   public static final String DEFAULT = "<default>";
 
+  /// The id of the one physical tenant: all partitions of a cluster belong together.
+  public static final String PHYSICAL = "default";
+
   /// No tenant's id has it.
   private static final char MARK = '\0';
 

@@ -60,6 +60,12 @@ public final class JobFields {
   /// When a worker has last failed it.
   public static final TypedField<Long> FAILURE_TIME = FIELDS.date("failureTime");
 
+  /// Jobs with a higher one are handed out before; 0 by default.
+  public static final TypedField<Long> PRIORITY = FIELDS.integer("priority", FILTER, SORT, SHOW);
+
+  /// It was activated with a lease once, so only workers with leases get it.
+  public static final TypedField<Boolean> IS_LEASED = FIELDS.flag("isLeased", FILTER, SHOW);
+
   private JobFields() {}
 
   /// In the order of their declaration, which is that of a hit's values.

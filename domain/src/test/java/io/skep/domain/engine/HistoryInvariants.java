@@ -114,6 +114,7 @@ public final class HistoryInvariants {
           JobEvent.JobBlocked _,
           JobEvent.JobSuspended _,
           JobEvent.JobResumed _,
+          JobEvent.JobPriorityUpdated _,
           JobEvent.JobRetriesUpdated _ -> {}
     }
   }

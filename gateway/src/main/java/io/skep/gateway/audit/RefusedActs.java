@@ -86,6 +86,7 @@ final class RefusedActs {
           BATCH_MIGRATE_INSTANCES,
           BATCH_MODIFY_INSTANCES,
           BATCH_SUSPEND_INSTANCES,
+          BATCH_UPDATE_JOBS,
           BATCH_DELETE_INSTANCES,
           BATCH_DELETE_DECISION_INSTANCES ->
           Verb.CREATE;

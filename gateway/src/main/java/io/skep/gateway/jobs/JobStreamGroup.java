@@ -83,7 +83,8 @@ final class JobStreamGroup {
             terms.tenantIds(),
             terms.maxBytes(),
             List.of(),
-            terms.processes());
+            terms.processes(),
+            terms.withLease());
   }
 
   /// Takes a worker in.

@@ -21,6 +21,7 @@ import io.skep.domain.search.ConditionCheck;
 import io.skep.domain.view.DecisionInstanceFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.IncidentFields;
+import io.skep.domain.view.JobFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.IncidentState;
@@ -72,6 +73,8 @@ final class BatchSelectionUseCase implements BatchSelection {
         case RESOLVE_INCIDENT ->
             incidents(
                 scope, Instances.having(IncidentFields.PROCESS_INSTANCE_KEY, running(filter)));
+        case UPDATE_JOB ->
+            items(scope, Entity.JOB, Condition.all(JobFields.END_TIME.exists(false), filter));
         case DELETE_DECISION_INSTANCE -> items(scope, Entity.DECISION_INSTANCE, filter);
       };
     } catch (QueryRejectedException rejected) {
@@ -79,13 +82,15 @@ final class BatchSelectionUseCase implements BatchSelection {
     }
   }
 
-  /// The instances, or the decision instances, that the caller may do an operation to.
+  /// The instances, jobs or decision instances that the caller may do an operation to.
   static Condition permitted(TenantScope scope, BatchType type) {
     return ReadRule.within(
         scope.grants().reach(CommandPermits.ofItems(type)),
-        type == BatchType.DELETE_DECISION_INSTANCE
-            ? DECISION_DEFINITION_ID
-            : PROCESS_DEFINITION_ID);
+        switch (type) {
+          case DELETE_DECISION_INSTANCE -> DECISION_DEFINITION_ID;
+          case UPDATE_JOB -> JobFields.PROCESS_DEFINITION_ID;
+          default -> PROCESS_DEFINITION_ID;
+        });
   }
 
   private static Condition running(Condition filter) {

@@ -5,6 +5,7 @@ import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Outcome;
 import io.skep.domain.engine.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.job.JobTable;
+import io.skep.domain.engine.job.Leases;
 import io.skep.partition.jobs.JobStreams.Offers;
 import io.skep.partition.state.EngineObserver;
 import io.skep.partition.state.EngineTurns;
@@ -41,6 +42,7 @@ public final class JobNews {
   public void turned(Outcome outcome, List<Runnable> later) {
     Offers offers = streams.open() == 0 ? Offers.NONE : streams.offer(outcome, jobs());
     for (String queue : outcome.availableJobTypes()) {
+      if (Leases.isLeased(queue) && jobs().hasActivatable(queue)) waiters.noteJobs(queue);
       boolean isOffered = offers.taken().contains(queue);
       if (isOffered) later.add(() -> streams.dispatch(queue));
       if (!isOffered || offers.left().contains(queue)) later.add(() -> tell(queue));

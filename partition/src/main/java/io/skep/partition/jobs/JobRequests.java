@@ -3,6 +3,7 @@ package io.skep.partition.jobs;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.job.JobCommand.EndJobStream;
 import io.skep.partition.leader.LeaderDuty;
 import io.skep.partition.log.Pending;
@@ -15,6 +16,9 @@ import java.util.List;
 
 /// Requests for jobs that wait at a partition's leader: long polls and streams.
 public final class JobRequests implements LeaderDuty {
+  /// The action of the metric of jobs when a worker without leases passes over leased jobs.
+  public static final String SKIPPED = "skipped";
+
   private final int partitionId;
   private final Clock clock;
   private final PartitionMetrics metrics;
@@ -41,7 +45,10 @@ public final class JobRequests implements LeaderDuty {
   public void prepare(Engine engine) {
     jobWaiters.reset();
     jobStreams.refuseAll(sequencer::refuseNotLeader);
-    engine.state().jobs().activatableQueues().forEach(jobWaiters::jobsAvailable);
+    for (String queue : engine.state().jobs().activatableQueues()) {
+      jobWaiters.noteJobs(queue);
+      jobWaiters.jobsAvailable(queue);
+    }
   }
 
   @Override
@@ -55,8 +62,11 @@ public final class JobRequests implements LeaderDuty {
     refuseStreams();
   }
 
-  /// Whether one of the queues has jobs; if not, the gateway is notified once one has.
-  public boolean hasJobsOrWait(List<String> queues, JobsAvailable session) {
+  /// Whether there are jobs for a request; if not, the gateway is notified once one has.
+  public boolean hasJobsOrWait(ActivateJobs request, JobsAvailable session) {
+    List<String> queues = request.queues();
+    if (!request.withLease() && jobWaiters.hasLeased(queues))
+      metrics.job(partitionId, SKIPPED, request.type());
     return jobWaiters.hasJobsOrWait(queues, session);
   }
 

@@ -9,26 +9,23 @@ import io.skep.domain.engine.job.JobCommand.StreamJobs;
 import io.skep.domain.engine.job.JobEvent;
 import io.skep.domain.engine.job.JobOrigin;
 import io.skep.domain.engine.job.JobTable;
+import io.skep.domain.engine.job.Leases;
 import io.skep.domain.engine.permission.OnlyProcesses;
+import io.skep.partition.jobs.StreamLane.Stream;
+import io.skep.partition.jobs.StreamLane.StreamKey;
 import io.skep.partition.log.Pending;
-import io.skep.port.in.PartitionCommands;
 import io.skep.port.out.BrokerClient.JobsAvailable;
 import io.skep.port.out.Clock;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Answered;
 import io.skep.port.out.Scheduler;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -39,17 +36,14 @@ import java.util.function.Consumer;
 /// job. While all requests of a type are on their way, jobs that turn up are kept on offer for the
 /// next. If none comes soon, those who asked for jobs without a stream are told of them.
 ///
-/// Streams that may take the jobs of the same processes form a lane. A job is offered to one lane
-/// that may take it, in turn; if there is none, it is left to those who ask.
+/// Streams that may take the same jobs form a [StreamLane]. A job is offered to one lane that may
+/// take it, in turn; if there is none, it is left to those who ask.
 ///
 /// Types of tenants are told apart by [JobOrigin#queue]. Requests arrive on any thread, jobs on the
 /// log's.
 public final class JobStreams {
   /// How many jobs go with one request.
   private static final int MOST_AT_ONCE = 64;
-
-  /// Beyond that jobs are left to those that ask for them.
-  private static final int MOST_ON_OFFER = 100_000;
 
   /// How long a stream without a request that waits is still taken for open: its gateway may have
   /// an answer in hand and be about to ask again.
@@ -63,19 +57,10 @@ public final class JobStreams {
   private final Scheduler scheduler;
   private final Consumer<Pending> submit;
   private final Consumer<String> leftOver;
-  private final Map<String, List<Lane>> types = new HashMap<>();
+  private final Consumer<String> skipped;
+  private final Map<String, List<StreamLane>> types = new HashMap<>();
   private boolean leading;
   private volatile int open;
-
-  /// @param session as [PartitionCommands#submit] has it
-  private record StreamKey(JobsAvailable session, long streamId) {}
-
-  private static final class Stream {
-    private final Deque<Pending> waiting = new ArrayDeque<>();
-    private int onTheirWay;
-    private long lastNanos;
-    private boolean ended;
-  }
 
   /// The types of which jobs became available in a turn.
   ///
@@ -85,56 +70,23 @@ public final class JobStreams {
     static final Offers NONE = new Offers(Set.of(), Set.of());
   }
 
-  private static final class Lane {
-    private final String type;
-
-    /// `null` for all.
-    private final OnlyProcesses processes;
-
-    /// Those of them of which jobs were offered: the log needs no others.
-    private final Set<String> seenProcesses = new HashSet<>();
-
-    /// The one whose turn it is comes first.
-    private final Map<StreamKey, Stream> streams = new LinkedHashMap<>();
-
-    private final Set<Long> onOffer = new LinkedHashSet<>();
-
-    /// Counts the requests that were sent out.
-    private long filled;
-
-    /// Somebody will look whether it goes on.
-    private boolean watched;
-
-    Lane(String type, OnlyProcesses processes) {
-      this.type = type;
-      this.processes = processes;
-    }
-
-    boolean mayTake(Job job) {
-      return !streams.isEmpty()
-          && onOffer.size() < MOST_ON_OFFER
-          && (processes == null || processes.has(job.origin().processId()));
-    }
-
-    boolean isWaiting() {
-      for (Stream stream : streams.values()) if (!stream.waiting.isEmpty()) return true;
-      return false;
-    }
-  }
-
   /// @param submit takes requests that got jobs
   /// @param leftOver told of types of which there are jobs that no stream can take now
+  /// @param skipped told of the type of each leased job that only streams without leases are there
+  ///   for
   public JobStreams(
       LogCodec codec,
       Clock clock,
       Scheduler scheduler,
       Consumer<Pending> submit,
-      Consumer<String> leftOver) {
+      Consumer<String> leftOver,
+      Consumer<String> skipped) {
     this.codec = codec;
     this.clock = clock;
     this.scheduler = scheduler;
     this.submit = submit;
     this.leftOver = leftOver;
+    this.skipped = skipped;
   }
 
   /// How many streams are open.
@@ -151,9 +103,9 @@ public final class JobStreams {
     var key = new StreamKey(request.session(), stream.streamId());
     synchronized (this) {
       if (!leading) return false;
-      Lane lane = find(type, stream.processes());
+      StreamLane lane = find(type, stream);
       if (lane == null) {
-        lane = new Lane(type, stream.processes());
+        lane = new StreamLane(type, stream);
         types.computeIfAbsent(type, _ -> new ArrayList<>(1)).add(lane);
       }
       Stream known = lane.streams.get(key);
@@ -169,17 +121,17 @@ public final class JobStreams {
     return true;
   }
 
-  private List<Lane> lanes(String type) {
+  private List<StreamLane> lanes(String type) {
     return types.getOrDefault(type, List.of());
   }
 
-  private Lane find(String type, OnlyProcesses processes) {
-    for (Lane lane : lanes(type)) if (Objects.equals(lane.processes, processes)) return lane;
+  private StreamLane find(String type, StreamJobs request) {
+    for (StreamLane lane : lanes(type)) if (lane.isFor(request)) return lane;
     return null;
   }
 
-  private void remove(Lane lane) {
-    List<Lane> lanes = types.get(lane.type);
+  private void remove(StreamLane lane) {
+    List<StreamLane> lanes = types.get(lane.type);
     lanes.remove(lane);
     if (lanes.isEmpty()) types.remove(lane.type);
   }
@@ -189,6 +141,7 @@ public final class JobStreams {
     Set<String> taken = Set.of();
     Set<String> left = Set.of();
     for (Event event : outcome.events()) {
+      if (event instanceof JobEvent.JobPriorityUpdated(JobOrigin changed)) reorder(changed);
       long key = madeAvailable(event);
       Job job = key == 0 ? null : jobs.get(key);
       if (job == null || !jobs.isActivatable(job)) continue;
@@ -196,6 +149,10 @@ public final class JobStreams {
       else left = with(left, job.queue());
     }
     return taken.isEmpty() ? Offers.NONE : new Offers(taken, left);
+  }
+
+  private synchronized void reorder(JobOrigin job) {
+    for (StreamLane lane : lanes(job.plainQueue())) lane.onOffer.reorder(job.key(), job.priority());
   }
 
   private static Set<String> with(Set<String> types, String type) {
@@ -218,25 +175,29 @@ public final class JobStreams {
   }
 
   private synchronized boolean offer(Job job) {
-    List<Lane> lanes = lanes(job.queue());
+    List<StreamLane> lanes = lanes(job.origin().plainQueue());
     for (int i = lanes.size() - 1; i >= 0; i--) dropForgotten(lanes.get(i));
-    Lane lane = choose(lanes, job);
-    if (lane == null) return false;
+    StreamLane lane = choose(lanes, job);
+    if (lane == null) {
+      if (job.origin().isLeased() && lanes.stream().anyMatch(each -> !each.withLease))
+        skipped.accept(job.type());
+      return false;
+    }
     if (lanes.size() > 1) {
       // To the back of the line.
       lanes.remove(lane);
       lanes.add(lane);
     }
-    lane.onOffer.add(job.key());
+    lane.onOffer.add(job.key(), job.priority());
     if (lane.processes != null) lane.seenProcesses.add(job.origin().processId());
     return true;
   }
 
   /// The first that may take a job and has a request waiting, else the first that may take it.
-  private static Lane choose(List<Lane> lanes, Job job) {
-    Lane busy = null;
+  private static StreamLane choose(List<StreamLane> lanes, Job job) {
+    StreamLane busy = null;
     for (int i = 0; i < lanes.size(); i++) {
-      Lane lane = lanes.get(i);
+      StreamLane lane = lanes.get(i);
       if (!lane.mayTake(job)) continue;
       if (lanes.size() == 1 || lane.isWaiting()) return lane;
       if (busy == null) busy = lane;
@@ -244,7 +205,7 @@ public final class JobStreams {
     return busy;
   }
 
-  private void dropForgotten(Lane lane) {
+  private void dropForgotten(StreamLane lane) {
     long now = clock.nanoTime();
     Iterator<Stream> streams = lane.streams.values().iterator();
     while (streams.hasNext()) {
@@ -259,11 +220,12 @@ public final class JobStreams {
   }
 
   /// Sends out what is on offer with the requests that wait, as far as there are any.
-  void dispatch(String type) {
+  void dispatch(String queue) {
+    String type = Leases.plainQueueOf(queue);
     List<Pending> ready = new ArrayList<>();
     List<Runnable> watches = new ArrayList<>(0);
     synchronized (this) {
-      for (Lane lane : lanes(type)) {
+      for (StreamLane lane : lanes(type)) {
         for (Pending next; (next = fill(lane)) != null; ) ready.add(next);
         if (lane.onOffer.isEmpty() || lane.watched) continue;
         lane.watched = true;
@@ -275,11 +237,11 @@ public final class JobStreams {
     watches.forEach(Runnable::run);
   }
 
-  private void watch(Lane lane, long filled) {
+  private void watch(StreamLane lane, long filled) {
     scheduler.schedule(PATIENCE_MS, () -> look(lane, filled));
   }
 
-  private void look(Lane lane, long filledBefore) {
+  private void look(StreamLane lane, long filledBefore) {
     long filled;
     synchronized (this) {
       if (!leading) return;
@@ -287,11 +249,17 @@ public final class JobStreams {
       lane.watched = !lane.onOffer.isEmpty() && filled != filledBefore;
       if (lane.onOffer.isEmpty()) return;
     }
-    if (filled == filledBefore) leftOver.accept(lane.type);
+    if (filled == filledBefore) leave(lane);
     else watch(lane, filled);
   }
 
-  private Pending fill(Lane lane) {
+  /// Leaves the jobs that a lane was offered to those who ask.
+  private void leave(StreamLane lane) {
+    leftOver.accept(lane.type);
+    if (lane.withLease) leftOver.accept(Leases.queueOf(lane.type));
+  }
+
+  private Pending fill(StreamLane lane) {
     if (lane.onOffer.isEmpty()) return null;
     int waiting = 0;
     StreamKey first = null;
@@ -305,43 +273,38 @@ public final class JobStreams {
     Stream stream = lane.streams.remove(first);
     lane.streams.put(first, stream);
     int share = Math.clamp((lane.onOffer.size() + waiting - 1) / waiting, 1, MOST_AT_ONCE);
-    var keys = new ArrayList<Long>(share);
-    Iterator<Long> onOffer = lane.onOffer.iterator();
-    while (keys.size() < share && onOffer.hasNext()) {
-      keys.add(onOffer.next());
-      onOffer.remove();
-    }
     stream.onTheirWay++;
     lane.filled++;
-    return withJobs(lane, stream, stream.waiting.poll(), keys);
+    return withJobs(lane, stream, stream.waiting.poll(), lane.onOffer.take(share));
   }
 
-  private Pending withJobs(Lane lane, Stream stream, Pending request, List<Long> keys) {
-    StreamJobs command = ((StreamJobs) request.command()).withJobs(keys);
+  private Pending withJobs(
+      StreamLane lane, Stream stream, Pending request, OfferedJobs.Taken taken) {
+    StreamJobs command = ((StreamJobs) request.command()).withJobs(taken.keys());
     if (lane.processes != null && lane.processes.areMany())
       command = command.limitedTo(OnlyProcesses.of(lane.seenProcesses));
     return new Pending(
         command,
         codec.encode(command),
         request.session(),
-        reply -> replied(lane.type, stream, request, keys, reply),
+        reply -> replied(lane, stream, request, taken, reply),
         false,
         clock.nanoTime());
   }
 
-  private void replied(String type, Stream stream, Pending request, List<Long> keys, Reply reply) {
+  private void replied(
+      StreamLane from, Stream stream, Pending request, OfferedJobs.Taken taken, Reply reply) {
+    String type = from.type;
     boolean toBeSent = true;
     synchronized (this) {
       stream.onTheirWay--;
       stream.lastNanos = clock.nanoTime();
-      Lane lane = find(type, ((StreamJobs) request.command()).processes());
+      StreamLane lane = find(type, (StreamJobs) request.command());
       if (lane != null && reply instanceof Answered(JobsActivated(var jobs, boolean truncated))) {
         if (truncated) {
-          var left = new LinkedHashSet<>(keys);
-          jobs.forEach(job -> left.remove(job.key()));
-          left.addAll(lane.onOffer);
-          lane.onOffer.clear();
-          lane.onOffer.addAll(left);
+          var handedOut = new HashSet<Long>();
+          jobs.forEach(job -> handedOut.add(job.key()));
+          lane.onOffer.putBack(taken, handedOut);
         }
         // Somebody else was quicker. That is no news for the worker.
         if (jobs.isEmpty() && !stream.ended && leading) {
@@ -353,20 +316,20 @@ public final class JobStreams {
     if (toBeSent) request.listener().onReply(reply);
     else dispatch(type);
     // The jobs are there still, and who has asked for them was told of none.
-    if (!(reply instanceof Answered(JobsActivated _))) leftOver.accept(type);
+    if (!(reply instanceof Answered(JobsActivated _))) leave(from);
   }
 
   /// A gateway closed a stream. Its requests end without jobs.
   public void end(String type, JobsAvailable session, long streamId) {
     List<Pending> ended = new ArrayList<>();
     synchronized (this) {
-      for (Lane lane : lanes(type)) ended.addAll(end(lane, new StreamKey(session, streamId)));
+      for (StreamLane lane : lanes(type)) ended.addAll(end(lane, new StreamKey(session, streamId)));
     }
     ended.forEach(request -> request.answer(new JobsActivated(List.of(), false)));
     closeIfUnused(type);
   }
 
-  private List<Pending> end(Lane lane, StreamKey key) {
+  private List<Pending> end(StreamLane lane, StreamKey key) {
     Stream stream = lane.streams.remove(key);
     if (stream == null) return List.of();
     open--;
@@ -377,23 +340,23 @@ public final class JobStreams {
   }
 
   private void closeIfUnused(String type) {
-    boolean isLeftOver = false;
+    var withJobs = new ArrayList<StreamLane>(0);
     synchronized (this) {
-      for (Lane lane : List.copyOf(lanes(type))) {
+      for (StreamLane lane : List.copyOf(lanes(type))) {
         if (!lane.streams.isEmpty()) continue;
         remove(lane);
-        isLeftOver |= !lane.onOffer.isEmpty();
+        if (!lane.onOffer.isEmpty()) withJobs.add(lane);
         lane.onOffer.clear();
       }
     }
-    if (isLeftOver) leftOver.accept(type);
+    withJobs.forEach(this::leave);
   }
 
   /// A gateway has gone, and all its streams with it.
   public void forget(JobsAvailable session) {
     List<String> affected = new ArrayList<>();
     synchronized (this) {
-      for (Lane lane : allLanes()) {
+      for (StreamLane lane : allLanes()) {
         var gone = lane.streams.keySet().stream().filter(key -> key.session() == session).toList();
         gone.forEach(key -> end(lane, key));
         if (!gone.isEmpty()) affected.add(lane.type);
@@ -402,7 +365,7 @@ public final class JobStreams {
     affected.forEach(this::closeIfUnused);
   }
 
-  private List<Lane> allLanes() {
+  private List<StreamLane> allLanes() {
     return types.values().stream().flatMap(List::stream).toList();
   }
 
@@ -417,7 +380,7 @@ public final class JobStreams {
     List<Pending> refused = new ArrayList<>();
     synchronized (this) {
       leading = false;
-      for (Lane lane : allLanes()) {
+      for (StreamLane lane : allLanes()) {
         for (Stream stream : lane.streams.values()) {
           stream.ended = true;
           refused.addAll(stream.waiting);

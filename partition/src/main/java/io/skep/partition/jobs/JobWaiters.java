@@ -1,6 +1,7 @@
 package io.skep.partition.jobs;
 
 import io.skep.domain.engine.job.JobOrigin;
+import io.skep.domain.engine.job.Leases;
 import io.skep.port.out.BrokerClient.JobsAvailable;
 import io.skep.port.out.OperatorLog;
 import java.util.Iterator;
@@ -29,6 +30,10 @@ public final class JobWaiters {
   private final OperatorLog log;
   private final Set<String> available = ConcurrentHashMap.newKeySet();
   private final Map<String, Set<JobsAvailable>> waiting = new ConcurrentHashMap<>();
+
+  /// The plain queues beside which leased jobs wait.
+  private final Set<String> withLeased = ConcurrentHashMap.newKeySet();
+
   private final AtomicLong bytes = new AtomicLong();
 
   public JobWaiters(int partitionId, OperatorLog log) {
@@ -110,6 +115,17 @@ public final class JobWaiters {
   /// There are no more jobs of this type.
   void exhausted(String type) {
     available.remove(type);
+    if (Leases.isLeased(type)) withLeased.remove(Leases.plainQueueOf(type));
+  }
+
+  /// There are jobs in this queue, whether or not gateways are told.
+  void noteJobs(String queue) {
+    if (Leases.isLeased(queue)) withLeased.add(Leases.plainQueueOf(queue));
+  }
+
+  /// Whether leased jobs wait beside one of these plain queues.
+  boolean hasLeased(List<String> queues) {
+    return !withLeased.isEmpty() && queues.stream().anyMatch(withLeased::contains);
   }
 
   public void forget(JobsAvailable session) {
@@ -128,6 +144,7 @@ public final class JobWaiters {
   /// Begins anew with another leader.
   public void reset() {
     available.clear();
+    withLeased.clear();
     for (String type : waiting.keySet()) {
       if (waiting.remove(type) != null) bytes.addAndGet(-cost(type));
     }

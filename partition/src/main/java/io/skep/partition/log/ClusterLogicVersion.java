@@ -59,7 +59,8 @@ public final class ClusterLogicVersion {
   private int logicNeeded(Command command, byte[] encoded) {
     // Each version takes files that those before refuse.
     if (command.itself() instanceof DeployResources) return Engine.LOGIC_VERSION;
-    if (PermittedCommand.in(command) != null) return Feature.PERMISSIONS.sinceLogic();
+    if (PermittedCommand.in(command) != null)
+      return Math.max(Feature.PERMISSIONS.sinceLogic(), command.kind().sinceLogic());
     if (command instanceof AttributedCommand attributed && attributed.needsAuditLog())
       return Math.max(Feature.AUDIT_LOG.sinceLogic(), command.kind().sinceLogic());
     int since = command.itself().kind().sinceLogic();

@@ -135,7 +135,7 @@ final class Intake {
         && command instanceof ActivateJobs activate
         && isPlausible(activate)
         && sequencer.isLeading()
-        && !jobs.hasJobsOrWait(activate.queues(), session)) {
+        && !jobs.hasJobsOrWait(activate, session)) {
       listener.onReply(new Reply.Answered(new Answer.JobsActivated(List.of(), false)));
       return;
     }

@@ -146,7 +146,8 @@ public final class PartitionReplica implements Replica {
             environment.clock(),
             environment.scheduler(),
             sequencer::submit,
-            jobWaiters::jobsAvailable);
+            jobWaiters::jobsAvailable,
+            type -> environment.metrics().job(partitionId, JobRequests.SKIPPED, type));
     this.dueTrigger = new DueTrigger(partitionClock, environment.scheduler(), ownCommands::propose);
     this.mailSender =
         new MailSender(

@@ -72,13 +72,20 @@ public final class EngineObserver {
           case JobEvent.JobErrorThrown _ -> "error_thrown";
           case JobEvent.JobRetriesUpdated _ -> "retries_updated";
           case JobEvent.JobTimeoutUpdated _ -> "timeout_updated";
+          case JobEvent.JobPriorityUpdated _ -> "priority_updated";
           case JobEvent.JobBlocked _ -> "blocked";
           case JobEvent.JobSuspended _ -> "suspended";
           case JobEvent.JobResumed _ -> "resumed";
         };
     metrics.job(partitionId, action, event.origin().type());
     if (event instanceof JobEvent.JobCreated) return;
-    String queue = event.origin().queue();
+    handedOut(event.origin().queue());
+    // Its first lease has taken it from there.
+    if (event instanceof JobEvent.JobActivated && event.origin().isLeased())
+      handedOut(event.origin().plainQueue());
+  }
+
+  private void handedOut(String queue) {
     if (!handedOutQueues.contains(queue)) handedOutQueues.add(queue);
   }
 }

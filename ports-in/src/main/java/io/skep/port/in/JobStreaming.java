@@ -19,6 +19,7 @@ public interface JobStreaming {
   /// @param fetchVariables names of the variables to hand out; empty for all visible ones
   /// @param maxBytes how large the jobs that come together may get, by [ActivatedJob#answerBytes]
   /// @param processes whose jobs the worker may take, `null` for all
+  /// @param withLease whether each job gets a new lease; else jobs that have had one are left out
   record Terms(
       String type,
       String worker,
@@ -26,7 +27,20 @@ public interface JobStreaming {
       List<String> fetchVariables,
       List<String> tenantIds,
       int maxBytes,
-      OnlyProcesses processes) {
+      OnlyProcesses processes,
+      boolean withLease) {
+
+    /// Without leases.
+    public Terms(
+        String type,
+        String worker,
+        long timeoutMs,
+        List<String> fetchVariables,
+        List<String> tenantIds,
+        int maxBytes,
+        OnlyProcesses processes) {
+      this(type, worker, timeoutMs, fetchVariables, tenantIds, maxBytes, processes, false);
+    }
 
     /// For the jobs of all processes.
     public Terms(
@@ -42,7 +56,14 @@ public interface JobStreaming {
     /// The same for the jobs of one tenant.
     public Terms ofTenant(String tenantId) {
       return new Terms(
-          type, worker, timeoutMs, fetchVariables, List.of(tenantId), maxBytes, processes);
+          type,
+          worker,
+          timeoutMs,
+          fetchVariables,
+          List.of(tenantId),
+          maxBytes,
+          processes,
+          withLease);
     }
 
     /// Why nobody can be given jobs on these terms, `null` if somebody can.

@@ -39,10 +39,12 @@ final class JobItems {
       case JobEvent.JobCreated(JobOrigin origin, int retries) -> begin(origin, retries, timeMs);
       // A worker has it, which is no state of its own outside.
       case JobEvent.JobActivated(JobOrigin origin, String worker, long deadlineMs) ->
-          changed(origin, timeMs)
+          withLease(origin, changed(origin, timeMs))
               .set(JobFields.WORKER, worker)
               .set(JobFields.DEADLINE, deadlineMs)
               .clear(JobFields.IS_RELEASED);
+      case JobEvent.JobPriorityUpdated(JobOrigin origin) ->
+          changed(origin, timeMs).set(JobFields.PRIORITY, origin.priority());
       case JobEvent.JobCompleted(JobOrigin origin, _) -> complete(origin, timeMs);
       case JobEvent.JobCanceled(JobOrigin origin) -> cancel(origin, timeMs);
       case JobEvent.JobFailed(JobOrigin origin, int retries, _, String message) ->
@@ -120,8 +122,14 @@ final class JobItems {
         .set(JobFields.HAS_FAILED_WITH_RETRIES_LEFT, false)
         .set(JobFields.ELEMENT_INSTANCE_KEY, origin.elementInstanceKey())
         .set(JobFields.PROCESS_INSTANCE_KEY, origin.place().processInstanceKey());
+    if (origin.priority() != 0) row.set(JobFields.PRIORITY, origin.priority());
+    withLease(origin, row);
     JsonObject headers = origin.headers();
     if (!headers.isEmpty()) row.set(JobFields.CUSTOM_HEADERS, headers.toString());
+  }
+
+  private static Row withLease(JobOrigin origin, Row row) {
+    return origin.isLeased() ? row.set(JobFields.IS_LEASED, true) : row;
   }
 
   private Row changed(JobOrigin origin, long timeMs) {

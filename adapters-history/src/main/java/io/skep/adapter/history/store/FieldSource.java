@@ -139,6 +139,8 @@ public final class FieldSource {
         "coalesce(@.isOpen, @.messageSubscriptionState = %d)"
             .formatted(MessageSubscriptionState.CREATED.number()));
     all.put(JobFields.WORKER, "coalesce(@.worker, '')");
+    all.put(JobFields.PRIORITY, "coalesce(@.priority, 0)");
+    all.put(JobFields.IS_LEASED, "coalesce(@.isLeased, false)");
     all.put(JobFields.CUSTOM_HEADERS, "coalesce(@.customHeaders, '{}')");
     all.put(UserTaskFields.CUSTOM_HEADERS, "coalesce(@.customHeaders, '{}')");
     String isActive = "state = " + ProcessDefinitionState.ACTIVE.number();

@@ -1,5 +1,6 @@
 package io.skep.adapter.rest.command;
 
+import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.job.ActivatedJob;
 import io.skep.domain.engine.usertask.TaskListenerHeaders;
 import io.skep.domain.view.value.ApiJobKind;
@@ -31,7 +32,13 @@ final class JobJson {
             .text("kind", ApiJobKind.of(job.kind()).name())
             .text("listenerEventType", JobListenerEventType.of(job.kind()).name())
             .texts("tags", job.tags())
-            .nothing("rootProcessInstanceKey");
+            .nothing("rootProcessInstanceKey")
+            .number("priority", job.priority())
+            .textOrNull("businessId", job.businessId())
+            .text("physicalTenantId", Tenants.PHYSICAL)
+            .textOrNull("jobLeaseToken", job.leaseToken())
+            // For clients from before the release of 8.10.
+            .textOrNull("leaseToken", job.leaseToken());
     if (job.kind().isTaskListener()) write(TaskListenerHeaders.of(job.customHeaders()), body);
     else body.nothing("userTask");
     return body.close().bytes();

@@ -5,13 +5,11 @@ import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.job.JobChanges;
 import io.skep.domain.engine.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.job.JobCommand.FailJob;
 import io.skep.domain.engine.job.JobCommand.ThrowError;
-import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
-import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
-import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.job.JobResult;
 import io.skep.domain.engine.permission.OnlyProcesses;
 import io.skep.domain.json.JsonObject;
@@ -75,7 +73,8 @@ public final class JobRoutes implements RouteTable.Source {
             body.texts("fetchVariable"),
             Tenants.ofMany(request),
             settings.maxJobBytes(),
-            OnlyProcesses.updatedBy(request.tenants().grants()));
+            OnlyProcesses.updatedBy(request.tenants().grants()),
+            body.bool("withLease", false));
     long requestTimeoutMs = body.number("requestTimeout", 0);
     body.refuseRest();
     new JobsCall(command, commands, client, settings.maxBodyBytes())
@@ -85,8 +84,19 @@ public final class JobRoutes implements RouteTable.Source {
   private static Command complete(Request request) {
     JsonBody body = request.body();
     JsonObject variables = body.object("variables");
-    if (!body.has("result")) return new CompleteJob(key(request), variables);
-    return new CompleteJob(key(request), variables, result(body.child("result")));
+    JobResult result = body.has("result") ? result(body.child("result")) : null;
+    return new CompleteJob(
+        key(request), variables, result, leaseToken(body), body.text("businessId", ""));
+  }
+
+  /// Clients from before the release of 8.10 call it `leaseToken`.
+  private static String leaseToken(JsonBody body) {
+    String former = body.text("leaseToken", "");
+    String token = body.text("jobLeaseToken", "");
+    if (!token.isEmpty() && !former.isEmpty() && !token.equals(former))
+      throw Problem.invalid(
+          "Expected jobLeaseToken and leaseToken to be the same, but they differ: send one of them");
+    return token.isEmpty() ? former : token;
   }
 
   private static JobResult result(JsonBody result) {
@@ -119,7 +129,8 @@ public final class JobRoutes implements RouteTable.Source {
         body.smallNumber("retries", 0),
         Math.max(0, body.number("retryBackOff", 0)),
         body.text("errorMessage", ""),
-        body.object("variables"));
+        body.object("variables"),
+        leaseToken(body));
   }
 
   private static Command throwError(Request request) {
@@ -128,23 +139,27 @@ public final class JobRoutes implements RouteTable.Source {
         key(request),
         body.neededText("errorCode"),
         body.text("errorMessage", ""),
-        body.object("variables"));
+        body.object("variables"),
+        leaseToken(body));
   }
 
   private static Command update(Request request) {
     JsonBody body = request.body();
-    JsonBody changes = body.child("changeset");
-    boolean retries = changes.has("retries");
-    boolean timeout = changes.has("timeout");
-    if (!retries && !timeout)
-      throw Problem.invalid(
-          "Expected new retries or a new timeout in the changeset, but got neither");
-    int newRetries = changes.smallNumber("retries", 0);
-    long newTimeoutMs = changes.number("timeout", 0);
-    Command update;
-    if (!timeout) update = new UpdateJobRetries(key(request), newRetries);
-    else if (!retries) update = new UpdateJobTimeout(key(request), newTimeoutMs);
-    else update = new UpdateJob(key(request), newRetries, newTimeoutMs);
-    return OperationReferences.of(body, update);
+    JobChanges changes = changes(body);
+    return OperationReferences.of(body, changes.of(key(request), leaseToken(body)));
+  }
+
+  /// Reads the `changeset` of an update.
+  ///
+  /// @throws Problem if it changes nothing
+  public static JobChanges changes(JsonBody body) {
+    JsonBody given = body.child("changeset");
+    JobChanges changes = JobChanges.NONE;
+    if (given.has("retries")) changes = changes.withRetries(given.smallNumber("retries", 0));
+    if (given.has("timeout")) changes = changes.withTimeout(given.number("timeout", 0));
+    if (given.has("priority")) changes = changes.withPriority(given.smallNumber("priority", 0));
+    if (!changes.isEmpty()) return changes;
+    throw Problem.invalid(
+        "Expected new retries, a new timeout or a new priority in the changeset, but got none of them");
   }
 }

@@ -3,6 +3,7 @@ package io.skep.adapter.rest.search;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.rest.command.JobRoutes;
 import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
@@ -12,6 +13,7 @@ import io.skep.domain.engine.batch.BatchWork;
 import io.skep.domain.engine.instance.Ancestry;
 import io.skep.domain.engine.instance.ModificationCommand.Mapping;
 import io.skep.domain.engine.instance.ModificationCommand.Move;
+import io.skep.domain.engine.job.JobChanges;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.http.Problem;
@@ -22,11 +24,12 @@ import io.skep.port.in.query.BatchSelection;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Routes for batch operations, which act in the background on all process instances that a filter
-/// finds.
+/// Routes for batch operations, which act in the background on all process instances or jobs that a
+/// filter finds.
 final class BatchRoutes implements RouteTable.Source {
   private final BatchSelection selection;
   private final Batches batches;
@@ -63,6 +66,8 @@ final class BatchRoutes implements RouteTable.Source {
         .post(many + "resumption", many(BatchType.RESUME_PROCESS_INSTANCE))
         .requiring(Operation.BATCH_DELETE_INSTANCES)
         .post(many + "deletion", many(BatchType.DELETE_PROCESS_INSTANCE))
+        .requiring(Operation.BATCH_UPDATE_JOBS)
+        .post("/v2/jobs/batch-update", ReadCall.of(this::updateJobs))
         .requiring(Operation.UPDATE_BATCH)
         .post(one + "cancellation", ReadCall.of(request -> change(request, BatchStatus.CANCELED)))
         .post(one + "suspension", ReadCall.of(request -> change(request, BatchStatus.SUSPENDED)))
@@ -117,6 +122,20 @@ final class BatchRoutes implements RouteTable.Source {
     }
     return run.of(
         request, new BatchWork(BatchType.MODIFY_PROCESS_INSTANCE, 0, List.of(), moves), filter);
+  }
+
+  private CompletionStage<Response> updateJobs(Request request) {
+    Condition filter = FilterReader.selection(Entity.JOB, ReadCall.body(request), "changeset");
+    SearchReader.checkNames(
+        needed(ReadCall.body(request), "changeset"),
+        Set.of("retries", "timeout", "priority"),
+        "changeset.");
+    JobChanges changes = JobRoutes.changes(request.body());
+    if (changes.hasRetries() && changes.retries() < 1) {
+      throw Problem.invalid(
+          "Expected changeset.retries to be 1 or more, but it is %d".formatted(changes.retries()));
+    }
+    return start.run(request, BatchWork.updating(changes), filter);
   }
 
   private CompletionStage<Response> resolveOfOne(Request request) {

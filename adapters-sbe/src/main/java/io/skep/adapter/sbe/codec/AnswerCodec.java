@@ -61,7 +61,7 @@ public final class AnswerCodec {
               .tenantId(instance.tenantId())
               .putVariables(variables.text(), 0, variables.text().length)
               .limit();
-      case JobsActivated activated when !JobsActivatedCodec.hasTags(activated) ->
+      case JobsActivated activated when !JobsActivatedCodec.hasMore(activated) ->
           JobsActivatedCodec.encode(activated, to, at);
       case MessagesReceived(long upToNumber) ->
           new MessagesReceivedEncoder()

@@ -45,8 +45,10 @@ final class JobCodec {
   static int encode(JobCommand command, MutableDirectBuffer to, int at) {
     var header = new MessageHeaderEncoder();
     return switch (command) {
-      case HandOutJobs limited when limited.processes() != null ->
+      case HandOutJobs limited when limited.processes() != null || limited.withLease() ->
           NamedCodec.encode(limited, to, at);
+      case FailJob fail when !fail.leaseToken().isEmpty() -> NamedCodec.encode(fail, to, at);
+      case ThrowError error when !error.leaseToken().isEmpty() -> NamedCodec.encode(error, to, at);
       case ActivateJobs activate -> encode(activate, to, at);
       case StreamJobs stream -> encode(stream, to, at);
       case EndJobStream(long streamId, String type) ->
@@ -55,11 +57,11 @@ final class JobCodec {
               .streamId(streamId)
               .jobType(type)
               .limit();
-      case CompleteJob complete when complete.result() != null ->
+      case CompleteJob complete when complete.result() != null || complete.needsLogic7() ->
           NamedCodec.encode(complete, to, at);
-      case CompleteJob(long jobKey, JsonObject variables, _) when variables.isEmpty() ->
+      case CompleteJob(long jobKey, JsonObject variables, _, _, _) when variables.isEmpty() ->
           new CompleteJobOnlyEncoder().wrapAndApplyHeader(to, at, header).jobKey(jobKey).limit();
-      case CompleteJob(long jobKey, JsonObject variables, _) ->
+      case CompleteJob(long jobKey, JsonObject variables, _, _, _) ->
           new CompleteJobEncoder()
               .wrapAndApplyHeader(to, at, header)
               .jobKey(jobKey)
@@ -70,7 +72,8 @@ final class JobCodec {
               int retries,
               long backoffMs,
               String errorMessage,
-              JsonObject variables) ->
+              JsonObject variables,
+              _) ->
           new FailJobEncoder()
               .wrapAndApplyHeader(to, at, header)
               .jobKey(jobKey)
@@ -79,7 +82,12 @@ final class JobCodec {
               .errorMessage(errorMessage)
               .putVariables(variables.text(), 0, variables.text().length)
               .limit();
-      case ThrowError(long jobKey, String errorCode, String errorMessage, JsonObject variables) ->
+      case ThrowError(
+              long jobKey,
+              String errorCode,
+              String errorMessage,
+              JsonObject variables,
+              _) ->
           new ThrowErrorEncoder()
               .wrapAndApplyHeader(to, at, header)
               .jobKey(jobKey)

@@ -20,8 +20,9 @@ final class JobsActivatedCodec {
   private JobsActivatedCodec() {}
 
   /// Whether there is something that the message has no room for.
-  static boolean hasTags(JobsActivated activated) {
-    for (ActivatedJob job : activated.jobs()) if (!job.tags().isEmpty()) return true;
+  static boolean hasMore(JobsActivated activated) {
+    for (ActivatedJob job : activated.jobs())
+      if (!job.tags().isEmpty() || job.extras() != null) return true;
     return false;
   }
 

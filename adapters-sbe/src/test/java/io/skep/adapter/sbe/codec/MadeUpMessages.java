@@ -2,10 +2,15 @@ package io.skep.adapter.sbe.codec;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.batch.BatchWork;
 import io.skep.domain.engine.directory.DirectoryCommand;
 import io.skep.domain.engine.envelope.ReferencedCommand;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.engine.job.ActivatedJob;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.job.JobCommand.FailJob;
+import io.skep.domain.engine.job.JobCommand.HandOutJobs;
+import io.skep.domain.engine.job.JobCommand.ThrowError;
 import io.skep.domain.engine.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.permission.OnlyProcesses;
 import io.skep.domain.json.JsonObject;
@@ -126,6 +131,13 @@ public final class MadeUpMessages {
     // With the rest they have other shapes, which PinnedMessagesTest reads from its file.
     if (kind == CreateProcessInstance.class) components = Arrays.copyOf(components, 6);
     if (kind == CompleteJob.class) components = Arrays.copyOf(components, 2);
+    // With a lease they go by name: LeasedMessagesTest has them.
+    if (kind == FailJob.class) components = Arrays.copyOf(components, 5);
+    if (kind == ThrowError.class) components = Arrays.copyOf(components, 4);
+    if (kind == BatchWork.class) components = Arrays.copyOf(components, 5);
+    if (kind == ActivatedJob.class) components = Arrays.copyOf(components, 16);
+    if (HandOutJobs.class.isAssignableFrom(kind))
+      components = Arrays.copyOf(components, components.length - 1);
     // Limited ones go by name: NamedCodecTest has them.
     if (components.length > 0 && components[components.length - 1].getType() == OnlyProcesses.class)
       components = Arrays.copyOf(components, components.length - 1);

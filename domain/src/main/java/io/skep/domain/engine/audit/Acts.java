@@ -46,6 +46,7 @@ import io.skep.domain.engine.job.JobCommand.FailJob;
 import io.skep.domain.engine.job.JobCommand.ThrowError;
 import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
+import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
 import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
@@ -77,6 +78,7 @@ public final class Acts {
       case ResolveIncident c -> Act.on(INCIDENT, RESOLVE, c.incidentKey());
       case UpdateJobRetries c -> Act.on(JOB, UPDATE, c.jobKey());
       case UpdateJobTimeout c -> Act.on(JOB, UPDATE, c.jobKey());
+      case ChangeJob c -> Act.on(JOB, UPDATE, c.jobKey());
       case UpdateJob c -> Act.on(JOB, UPDATE, c.jobKey());
       case AssignUserTask c when c.assignee().isEmpty() ->
           Act.on(USER_TASK, UNASSIGN, c.userTaskKey());

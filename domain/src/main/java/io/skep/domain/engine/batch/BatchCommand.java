@@ -3,6 +3,7 @@ package io.skep.domain.engine.batch;
 import io.skep.domain.cluster.Destination;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
 import java.util.List;
 
 /// Commands of batch operations, which process many instances a few at a time, between other
@@ -20,10 +21,11 @@ public sealed interface BatchCommand extends Command {
                 null, null, command -> new Destination.Fixed(command.partitionId()))
             .byKey()
             .byPeople();
+    private static final CommandKind OF_JOBS = KIND.needing(Feature.JOB_LEASES);
 
     @Override
     public CommandKind kind() {
-      return KIND;
+      return work != null && work.type() == BatchType.UPDATE_JOB ? OF_JOBS : KIND;
     }
   }
 

@@ -13,7 +13,8 @@ public enum BatchType implements Numbered {
   /// Has the history forget a decision that was evaluated.
   DELETE_DECISION_INSTANCE(6),
   SUSPEND_PROCESS_INSTANCE(7),
-  RESUME_PROCESS_INSTANCE(8);
+  RESUME_PROCESS_INSTANCE(8),
+  UPDATE_JOB(9);
 
   private final int number;
 

@@ -5,7 +5,9 @@ import io.skep.domain.engine.instance.ModificationCommand.Mapping;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.Move;
+import io.skep.domain.engine.job.JobChanges;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The operation that a batch applies to all its items, with its parameters. Changes by the rule of
 /// [io.skep.domain.encoding.RecordForm].
@@ -14,12 +16,29 @@ import java.util.List;
 /// @param mappings for migrations
 /// @param moves for modifications
 /// @param operationReference goes into the records of all items; 0 if the client gave none
+/// @param jobChanges for updates of jobs, else `null`
 public record BatchWork(
     BatchType type,
     long targetDefinitionKey,
     List<Mapping> mappings,
     List<Move> moves,
-    long operationReference) {
+    long operationReference,
+    @Nullable JobChanges jobChanges) {
+
+  /// Work that is not about jobs.
+  public BatchWork(
+      BatchType type,
+      long targetDefinitionKey,
+      List<Mapping> mappings,
+      List<Move> moves,
+      long operationReference) {
+    this(type, targetDefinitionKey, mappings, moves, operationReference, null);
+  }
+
+  /// An update of jobs.
+  public static BatchWork updating(JobChanges changes) {
+    return new BatchWork(BatchType.UPDATE_JOB, 0, List.of(), List.of(), 0, changes);
+  }
 
   /// Work without a reference.
   public BatchWork(
@@ -34,7 +53,7 @@ public record BatchWork(
 
   /// The same work under another reference, 0 for none.
   public BatchWork referenced(long reference) {
-    return new BatchWork(type, targetDefinitionKey, mappings, moves, reference);
+    return new BatchWork(type, targetDefinitionKey, mappings, moves, reference, jobChanges);
   }
 
   /// What a migration or a modification asks of one instance.

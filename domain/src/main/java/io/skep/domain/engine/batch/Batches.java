@@ -1,6 +1,7 @@
 package io.skep.domain.engine.batch;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
@@ -21,7 +22,9 @@ import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.instance.SuspensionCommand.ResumeProcessInstance;
 import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
 import io.skep.domain.engine.job.Job;
+import io.skep.domain.engine.job.JobChanges;
 import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
+import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
 import java.util.List;
 
 /// Handles the commands of batch operations. The engine runs what their items ask for, see
@@ -100,6 +103,10 @@ public final class Batches {
       case MIGRATE_PROCESS_INSTANCE, MODIFY_PROCESS_INSTANCE -> List.of(work.changeOf(instance));
       case SUSPEND_PROCESS_INSTANCE -> List.of(new SuspendProcessInstance(instance));
       case RESUME_PROCESS_INSTANCE -> List.of(new ResumeProcessInstance(instance));
+      case UPDATE_JOB ->
+          List.of(
+              new ChangeJob(
+                  item.key(), requireNonNullElse(work.jobChanges(), JobChanges.NONE), ""));
       case DELETE_PROCESS_INSTANCE, DELETE_DECISION_INSTANCE -> List.of();
     };
   }

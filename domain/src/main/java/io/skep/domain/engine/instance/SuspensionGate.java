@@ -20,6 +20,7 @@ import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.job.JobCommand.*;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
 import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.usertask.UserTaskCommand;
@@ -45,12 +46,13 @@ public final class SuspensionGate {
       }
       case ElementCommand _, CheckCondition _, ContinueTask _, ContinueAdHoc _ ->
           holds(command, StepOwners.elementOf(command, turn), turn);
-      case CompleteJob(long key, _, _) -> refusesJob(key, turn);
+      case CompleteJob complete -> refusesJob(complete.jobKey(), turn);
 
       case FailJob fail -> refusesJob(fail.jobKey(), turn);
       case ThrowError thrown -> refusesJob(thrown.jobKey(), turn);
       case UpdateJobRetries(long key, _) -> refusesJob(key, turn);
       case UpdateJobTimeout(long key, _) -> refusesJob(key, turn);
+      case ChangeJob change -> refusesJob(change.jobKey(), turn);
       case UpdateJob both -> refusesJob(both.jobKey(), turn);
       case UserTaskCommand asked ->
           refuses(holderOf(PartKind.USER_TASK, asked.userTaskKey(), turn), turn);

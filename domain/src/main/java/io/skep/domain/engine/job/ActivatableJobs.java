@@ -32,7 +32,7 @@ final class ActivatableJobs {
   /// Keys that wait for [#indexed].
   private final Map<Alike, LongStream.Builder> loaded = new LinkedHashMap<>();
 
-  private record Alike(long definitionKey, String type, int priority) {}
+  private record Alike(long definitionKey, String type, int priority, boolean isLeased) {}
 
   ActivatableJobs(Journal journal) {
     this.journal = journal;
@@ -50,7 +50,8 @@ final class ActivatableJobs {
 
   /// Adds one that was there before this process began, in no order. To be followed by [#indexed].
   void index(JobOrigin job) {
-    var alike = new Alike(job.place().definition().key(), job.type(), job.priority());
+    var alike =
+        new Alike(job.place().definition().key(), job.type(), job.priority(), job.isLeased());
     loaded.computeIfAbsent(alike, _ -> LongStream.builder()).add(job.key());
   }
 
@@ -62,7 +63,8 @@ final class ActivatableJobs {
         (alike, keys) -> {
           ProcessDefinition definition = definitions.apply(alike.definitionKey());
           String processId = definition.bpmnProcessId();
-          Shared shared = shared(Tenants.qualify(alike.type(), definition.tenantId()), processId);
+          String queue = Tenants.qualify(alike.type(), definition.tenantId());
+          Shared shared = shared(alike.isLeased() ? Leases.queueOf(queue) : queue, processId);
           keys.build().forEach(key -> shared.add(processId, alike.priority(), key, true));
         });
     loaded.clear();

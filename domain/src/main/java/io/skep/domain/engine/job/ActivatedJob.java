@@ -7,6 +7,7 @@ import java.util.List;
 ///
 /// @param deadlineMs until when the worker has it, epoch milliseconds
 /// @param tags of its process instance
+/// @param extras `null` for nearly all
 public record ActivatedJob(
     long key,
     String type,
@@ -23,10 +24,100 @@ public record ActivatedJob(
     JsonObject variables,
     String tenantId,
     JobKind kind,
-    List<String> tags) {
+    List<String> tags,
+    Extras extras) {
+
+  /// What few jobs have. Gateways before schema version 7 cannot read it.
+  ///
+  /// @param leaseToken empty without a lease
+  /// @param businessId empty if there is none
+  public record Extras(int priority, String leaseToken, String businessId) {
+    /// The extras of a job, `null` if it has none.
+    public static Extras of(int priority, String leaseToken, String businessId) {
+      if (priority == 0 && leaseToken.isEmpty() && businessId.isEmpty()) return null;
+      return new Extras(priority, leaseToken, businessId);
+    }
+  }
+
+  /// Without extras.
+  public ActivatedJob(
+      long key,
+      String type,
+      long processInstanceKey,
+      String bpmnProcessId,
+      int processDefinitionVersion,
+      long processDefinitionKey,
+      String elementId,
+      long elementInstanceKey,
+      JsonObject customHeaders,
+      String worker,
+      int retries,
+      long deadlineMs,
+      JsonObject variables,
+      String tenantId,
+      JobKind kind,
+      List<String> tags) {
+    this(
+        key,
+        type,
+        processInstanceKey,
+        bpmnProcessId,
+        processDefinitionVersion,
+        processDefinitionKey,
+        elementId,
+        elementInstanceKey,
+        customHeaders,
+        worker,
+        retries,
+        deadlineMs,
+        variables,
+        tenantId,
+        kind,
+        tags,
+        null);
+  }
+
+  /// The same job with other variables and extras.
+  ///
+  /// @param extras `null` for none
+  public ActivatedJob with(JsonObject variables, Extras extras) {
+    return new ActivatedJob(
+        key,
+        type,
+        processInstanceKey,
+        bpmnProcessId,
+        processDefinitionVersion,
+        processDefinitionKey,
+        elementId,
+        elementInstanceKey,
+        customHeaders,
+        worker,
+        retries,
+        deadlineMs,
+        variables,
+        tenantId,
+        kind,
+        tags,
+        extras);
+  }
+
+  /// Jobs with a higher one are handed out before; 0 by default.
+  public int priority() {
+    return extras == null ? 0 : extras.priority();
+  }
+
+  /// What its worker has to send when it ends the job; empty without a lease.
+  public String leaseToken() {
+    return extras == null ? "" : extras.leaseToken();
+  }
+
+  /// That of its process instance when the job was made; empty if there was none.
+  public String businessId() {
+    return extras == null ? "" : extras.businessId();
+  }
 
   /// What a job takes beside its texts, variables and headers, in any encoding of ours: 76 bytes on
-  /// the way between brokers and gateways, up to 154 on the way to clients.
+  /// the way between brokers and gateways, up to 200 on the way to clients, with a lease token.
   private static final int FIXED_BYTES = 256;
 
   /// How many bytes it takes in an answer at most. Every replica must come to the same number, so
@@ -40,7 +131,8 @@ public record ActivatedJob(
             + utf8Bytes(worker)
             + utf8Bytes(elementId)
             + utf8Bytes(bpmnProcessId)
-            + utf8Bytes(tenantId);
+            + utf8Bytes(tenantId)
+            + utf8Bytes(businessId());
     for (String tag : tags) bytes += 2 + utf8Bytes(tag);
     return (int) Math.min(bytes, Integer.MAX_VALUE);
   }

@@ -43,6 +43,11 @@ public final class Job extends Part {
     origin = new JobOrigin(key(), type(), place, origin.details());
   }
 
+  /// Takes another priority or lease.
+  void follow(JobOrigin changed) {
+    origin = changed;
+  }
+
   @Override
   public Place place() {
     return origin.place();

@@ -110,7 +110,9 @@ final class JobActivations {
         block(job, least, command.maxBytes(), turn);
         return !truncated;
       }
-      ActivatedJob handedOut = describe(job);
+      JobOrigin origin = job.origin();
+      if (command.withLease()) origin = origin.withLease(Leases.next(origin, turn.nowMs()));
+      ActivatedJob handedOut = describe(job, origin);
       int bytes = handedOut.answerBytes();
       if (bytes > command.maxBytes()) {
         block(job, bytes, command.maxBytes(), turn);
@@ -118,7 +120,7 @@ final class JobActivations {
         truncated = true;
       } else {
         room -= bytes;
-        turn.append(new JobActivated(job.origin(), command.worker(), handedOut.deadlineMs()));
+        turn.append(new JobActivated(origin, command.worker(), handedOut.deadlineMs()));
         jobs.add(handedOut);
       }
       return !truncated;
@@ -138,8 +140,7 @@ final class JobActivations {
       return Variables.visibleBytes(scopeKey, command.fetchVariables(), turn);
     }
 
-    private ActivatedJob describe(Job job) {
-      JobOrigin origin = job.origin();
+    private ActivatedJob describe(Job job, JobOrigin origin) {
       ProcessDefinition definition = origin.place().definition();
       JsonObject variables =
           turn.has(Feature.TASK_LISTENER_VARIABLES) && origin.kind().isTaskListener()
@@ -161,7 +162,8 @@ final class JobActivations {
           variables,
           definition.tenantId(),
           origin.kind(),
-          turn.state().elements().detailed().of(origin.place().processInstanceKey()).tags());
+          turn.state().elements().detailed().of(origin.place().processInstanceKey()).tags(),
+          ActivatedJob.Extras.of(origin.priority(), origin.leaseToken(), ""));
     }
   }
 

@@ -8,6 +8,7 @@ import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.permission.OnlyProcesses;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// What workers ask of jobs.
 public sealed interface JobCommand extends Command {
@@ -33,8 +34,17 @@ public sealed interface JobCommand extends Command {
     /// Of which processes; `null` for all.
     OnlyProcesses processes();
 
-    /// Where these jobs are, see [JobOrigin#queue].
+    /// Whether each job gets a new lease. Else jobs that have ever had one are left out.
+    boolean withLease();
+
+    /// Where these jobs are, see [JobOrigin#queue]. The first is a [JobOrigin#plainQueue].
     default List<String> queues() {
+      List<String> plain = plainQueues();
+      if (!withLease()) return plain;
+      return Stream.concat(plain.stream(), plain.stream().map(Leases::queueOf)).toList();
+    }
+
+    private List<String> plainQueues() {
       List<String> tenants = tenantIds();
       if (tenants.isEmpty()) return List.of(type());
       if (tenants.size() == 1) return List.of(Tenants.qualify(type(), tenants.getFirst()));
@@ -45,7 +55,7 @@ public sealed interface JobCommand extends Command {
     HandOutJobs withMaxBytes(int maxBytes);
   }
 
-  /// Hands out jobs in the order of their keys.
+  /// Hands out jobs by their priorities, then in the order of their keys.
   ///
   /// @param maxJobs 1 or more
   record ActivateJobs(
@@ -56,11 +66,13 @@ public sealed interface JobCommand extends Command {
       List<String> fetchVariables,
       List<String> tenantIds,
       int maxBytes,
-      OnlyProcesses processes)
+      OnlyProcesses processes,
+      boolean withLease)
       implements HandOutJobs {
     private static final CommandKind KIND =
         CommandKind.ofMembers("JOB_BATCH", "ACTIVATE").naming("maxJobs", "maxJobsToActivate");
     private static final CommandKind LIMITED = KIND.needing(Feature.PERMISSIONS);
+    private static final CommandKind LEASING = KIND.needing(Feature.JOB_LEASES);
 
     /// For the jobs of all processes.
     public ActivateJobs(
@@ -71,30 +83,66 @@ public sealed interface JobCommand extends Command {
         List<String> fetchVariables,
         List<String> tenantIds,
         int maxBytes) {
-      this(type, worker, timeoutMs, maxJobs, fetchVariables, tenantIds, maxBytes, null);
+      this(type, worker, timeoutMs, maxJobs, fetchVariables, tenantIds, maxBytes, null, false);
+    }
+
+    /// Without leases.
+    public ActivateJobs(
+        String type,
+        String worker,
+        long timeoutMs,
+        int maxJobs,
+        List<String> fetchVariables,
+        List<String> tenantIds,
+        int maxBytes,
+        OnlyProcesses processes) {
+      this(type, worker, timeoutMs, maxJobs, fetchVariables, tenantIds, maxBytes, processes, false);
+    }
+
+    /// The same request with leases.
+    public ActivateJobs leasing() {
+      return new ActivateJobs(
+          type, worker, timeoutMs, maxJobs, fetchVariables, tenantIds, maxBytes, processes, true);
     }
 
     @Override
     public CommandKind kind() {
+      if (withLease) return LEASING;
       return processes == null ? KIND : LIMITED;
     }
 
     /// The same request for the jobs of other processes, `null` for all.
     public ActivateJobs limitedTo(OnlyProcesses others) {
       return new ActivateJobs(
-          type, worker, timeoutMs, maxJobs, fetchVariables, tenantIds, maxBytes, others);
+          type, worker, timeoutMs, maxJobs, fetchVariables, tenantIds, maxBytes, others, withLease);
     }
 
     /// The same request for fewer jobs.
     public ActivateJobs withMaxJobs(int maxJobs) {
       return new ActivateJobs(
-          type, worker, timeoutMs, maxJobs, fetchVariables, tenantIds, maxBytes, processes);
+          type,
+          worker,
+          timeoutMs,
+          maxJobs,
+          fetchVariables,
+          tenantIds,
+          maxBytes,
+          processes,
+          withLease);
     }
 
     @Override
     public ActivateJobs withMaxBytes(int maxBytes) {
       return new ActivateJobs(
-          type, worker, timeoutMs, maxJobs, fetchVariables, tenantIds, maxBytes, processes);
+          type,
+          worker,
+          timeoutMs,
+          maxJobs,
+          fetchVariables,
+          tenantIds,
+          maxBytes,
+          processes,
+          withLease);
     }
   }
 
@@ -113,10 +161,12 @@ public sealed interface JobCommand extends Command {
       List<String> tenantIds,
       int maxBytes,
       List<Long> jobKeys,
-      OnlyProcesses processes)
+      OnlyProcesses processes,
+      boolean withLease)
       implements HandOutJobs {
     private static final CommandKind KIND = CommandKind.ofMembers("JOB_BATCH", "ACTIVATE");
     private static final CommandKind LIMITED = KIND.needing(Feature.PERMISSIONS);
+    private static final CommandKind LEASING = KIND.needing(Feature.JOB_LEASES);
 
     /// For the jobs of all processes.
     public StreamJobs(
@@ -128,18 +178,62 @@ public sealed interface JobCommand extends Command {
         List<String> tenantIds,
         int maxBytes,
         List<Long> jobKeys) {
-      this(streamId, type, worker, timeoutMs, fetchVariables, tenantIds, maxBytes, jobKeys, null);
+      this(
+          streamId,
+          type,
+          worker,
+          timeoutMs,
+          fetchVariables,
+          tenantIds,
+          maxBytes,
+          jobKeys,
+          null,
+          false);
+    }
+
+    /// Without leases.
+    public StreamJobs(
+        long streamId,
+        String type,
+        String worker,
+        long timeoutMs,
+        List<String> fetchVariables,
+        List<String> tenantIds,
+        int maxBytes,
+        List<Long> jobKeys,
+        OnlyProcesses processes) {
+      this(
+          streamId,
+          type,
+          worker,
+          timeoutMs,
+          fetchVariables,
+          tenantIds,
+          maxBytes,
+          jobKeys,
+          processes,
+          false);
     }
 
     @Override
     public CommandKind kind() {
+      if (withLease) return LEASING;
       return processes == null ? KIND : LIMITED;
     }
 
     /// The same request for the jobs of other processes, `null` for all.
     public StreamJobs limitedTo(OnlyProcesses others) {
       return new StreamJobs(
-          streamId, type, worker, timeoutMs, fetchVariables, tenantIds, maxBytes, jobKeys, others);
+          streamId,
+          type,
+          worker,
+          timeoutMs,
+          fetchVariables,
+          tenantIds,
+          maxBytes,
+          jobKeys,
+          others,
+          withLease);
     }
 
     @Override
@@ -153,13 +247,23 @@ public sealed interface JobCommand extends Command {
           tenantIds,
           maxBytes,
           jobKeys,
-          processes);
+          processes,
+          withLease);
     }
 
     /// The same request with jobs to hand out.
     public StreamJobs withJobs(List<Long> keys) {
       return new StreamJobs(
-          streamId, type, worker, timeoutMs, fetchVariables, tenantIds, maxBytes, keys, processes);
+          streamId,
+          type,
+          worker,
+          timeoutMs,
+          fetchVariables,
+          tenantIds,
+          maxBytes,
+          keys,
+          processes,
+          withLease);
     }
   }
 
@@ -176,19 +280,35 @@ public sealed interface JobCommand extends Command {
   }
 
   /// @param result what the worker has decided beside its variables, `null` if nothing
-  record CompleteJob(long jobKey, JsonObject variables, JobResult result)
+  /// @param leaseToken of the worker's activation, or [Leases#ANY]; empty for none
+  /// @param businessId to be given to the process instance; empty for none
+  record CompleteJob(
+      long jobKey, JsonObject variables, JobResult result, String leaseToken, String businessId)
       implements JobCommand, Reshaped {
     private static final CommandKind KIND =
         CommandKind.toKey("JOB", "COMPLETE", CompleteJob::jobKey).endingWork();
+    private static final CommandKind LATER = KIND.needing(Feature.JOB_LEASES);
+
+    /// Without a lease token and a business id.
+    public CompleteJob(long jobKey, JsonObject variables, JobResult result) {
+      this(jobKey, variables, result, "", "");
+    }
 
     /// Without a result.
     public CompleteJob(long jobKey, JsonObject variables) {
       this(jobKey, variables, null);
     }
 
+    /// Whether it has something that came with logic version 7.
+    public boolean needsLogic7() {
+      return !leaseToken.isEmpty() || !businessId.isEmpty();
+    }
+
     @Override
     public Object storedShape() {
-      return result == null ? this : new CompleteJobWithResult(jobKey, variables, result);
+      return result == null || needsLogic7()
+          ? this
+          : new CompleteJobWithResult(jobKey, variables, result);
     }
 
     /// The stored shape with a result.
@@ -202,33 +322,55 @@ public sealed interface JobCommand extends Command {
 
     @Override
     public CommandKind kind() {
-      return KIND;
+      return needsLogic7() ? LATER : KIND;
     }
   }
 
   /// @param retries attempts left after this failure; 0 and less raises an incident
   /// @param backoffMs milliseconds until the job may be activated again, 0 or more
+  /// @param leaseToken as in [CompleteJob]
   record FailJob(
-      long jobKey, int retries, long backoffMs, String errorMessage, JsonObject variables)
+      long jobKey,
+      int retries,
+      long backoffMs,
+      String errorMessage,
+      JsonObject variables,
+      String leaseToken)
       implements JobCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("JOB", "FAIL", FailJob::jobKey).endingWork();
+    private static final CommandKind LEASED = KIND.needing(Feature.JOB_LEASES);
+
+    /// Without a lease token.
+    public FailJob(
+        long jobKey, int retries, long backoffMs, String errorMessage, JsonObject variables) {
+      this(jobKey, retries, backoffMs, errorMessage, variables, "");
+    }
 
     @Override
     public CommandKind kind() {
-      return KIND;
+      return leaseToken.isEmpty() ? KIND : LEASED;
     }
   }
 
   /// A worker met an error that the process should handle.
-  record ThrowError(long jobKey, String errorCode, String errorMessage, JsonObject variables)
+  ///
+  /// @param leaseToken as in [CompleteJob]
+  record ThrowError(
+      long jobKey, String errorCode, String errorMessage, JsonObject variables, String leaseToken)
       implements JobCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("JOB", "THROW_ERROR", ThrowError::jobKey);
+    private static final CommandKind LEASED = KIND.needing(Feature.JOB_LEASES);
+
+    /// Without a lease token.
+    public ThrowError(long jobKey, String errorCode, String errorMessage, JsonObject variables) {
+      this(jobKey, errorCode, errorMessage, variables, "");
+    }
 
     @Override
     public CommandKind kind() {
-      return KIND;
+      return leaseToken.isEmpty() ? KIND : LEASED;
     }
   }
 

@@ -2,6 +2,7 @@ package io.skep.domain.engine.job;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
 
 /// Further commands of workers: completing a job with a [JobResult], and updating a job. Apart from
 /// [JobCommand], whose wire format is fixed.
@@ -14,6 +15,22 @@ public sealed interface JobDecisionCommand extends Command {
   record UpdateJob(long jobKey, int retries, long timeoutMs) implements JobDecisionCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("JOB", "UPDATE", UpdateJob::jobKey).byPeople();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Makes all of the changes, or none. See [JobChanges#of].
+  ///
+  /// @param leaseToken has to be that of the job's lease; empty for no such check
+  record ChangeJob(long jobKey, JobChanges changes, String leaseToken)
+      implements JobDecisionCommand {
+    private static final CommandKind KIND =
+        CommandKind.toKey("JOB", "UPDATE", ChangeJob::jobKey)
+            .byPeople()
+            .needing(Feature.JOB_LEASES);
 
     @Override
     public CommandKind kind() {

@@ -15,6 +15,7 @@ public sealed interface JobEvent extends Event {
 
   record JobCreated(JobOrigin origin, int retries) implements JobEvent {}
 
+  /// @param origin with the lease of this activation, if it has one
   /// @param deadlineMs until when the worker has it, epoch milliseconds
   record JobActivated(JobOrigin origin, String worker, long deadlineMs) implements JobEvent {}
 
@@ -44,6 +45,9 @@ public sealed interface JobEvent extends Event {
   record JobRetriesUpdated(JobOrigin origin, int retries) implements JobEvent {}
 
   record JobTimeoutUpdated(JobOrigin origin, long deadlineMs) implements JobEvent {}
+
+  /// @param origin with the new priority
+  record JobPriorityUpdated(JobOrigin origin) implements JobEvent {}
 
   /// Its process instance is suspended, so it is not handed out.
   record JobSuspended(JobOrigin origin) implements JobEvent {}

@@ -6,24 +6,71 @@ import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.element.task.JobTask;
 import io.skep.domain.json.JsonObject;
 
-/// What never changes of a job.
+/// What a job is, apart from its state. An event has it as of that event.
 ///
 /// @param key of the job
 /// @param place of the element instance that waits for it
 /// @param details what does not follow from the element; `null` for nearly all
 public record JobOrigin(long key, String type, Place place, Details details) {
 
-  /// @param headers what the worker is told, by name
+  /// @param headers what the worker is told, by name; `null` for those of its task
   /// @param priority those with a higher one are handed out before
-  public record Details(JobKind kind, JsonObject headers, int priority) {
+  /// @param lease of its latest activation, see [Leases]; 0 if it was never leased
+  public record Details(JobKind kind, JsonObject headers, int priority, long lease) {
+    /// What no details stand for.
+    static final Details NONE = new Details(JobKind.BPMN_ELEMENT, null);
+
+    /// Without a lease.
+    public Details(JobKind kind, JsonObject headers, int priority) {
+      this(kind, headers, priority, 0);
+    }
+
+    Details withPriority(int priority) {
+      return new Details(kind, headers, priority, lease);
+    }
+
+    Details withLease(long lease) {
+      return new Details(kind, headers, priority, lease);
+    }
+
     public Details(JobKind kind, JsonObject headers) {
       this(kind, headers, 0);
     }
   }
 
-  /// By which it is found when somebody asks for jobs: its type, with its tenant if that is not the
-  /// default one.
+  JobOrigin withPriority(int priority) {
+    return new JobOrigin(key, type, place, detailsOrNone().withPriority(priority));
+  }
+
+  JobOrigin withLease(long lease) {
+    return new JobOrigin(key, type, place, detailsOrNone().withLease(lease));
+  }
+
+  private Details detailsOrNone() {
+    return details == null ? Details.NONE : details;
+  }
+
+  long lease() {
+    return details == null ? 0 : details.lease();
+  }
+
+  /// Whether only workers with leases get it.
+  public boolean isLeased() {
+    return lease() != 0;
+  }
+
+  /// The token of its latest activation, empty if it was never leased.
+  public String leaseToken() {
+    return Leases.tokenOf(lease());
+  }
+
+  /// By which it is found when somebody asks for jobs: [#plainQueue], or [Leases#queueOf] that.
   public String queue() {
+    return isLeased() ? Leases.queueOf(plainQueue()) : plainQueue();
+  }
+
+  /// Its type, with its tenant if that is not the default one.
+  public String plainQueue() {
     return Tenants.qualify(type, place.definition().tenantId());
   }
 
@@ -47,7 +94,8 @@ public record JobOrigin(long key, String type, Place place, Details details) {
 
   /// What its worker is told, by name.
   public JsonObject headers() {
-    return details == null ? ((JobTask) place.element()).headers() : details.headers();
+    JsonObject own = detailsOrNone().headers();
+    return own == null ? ((JobTask) place.element()).headers() : own;
   }
 
   /// Writes or reads the details as fields of the [Job], whose own numbers end at 6.
@@ -58,8 +106,11 @@ public record JobOrigin(long key, String type, Place place, Details details) {
     JsonObject headers = fields.object(7, details == null ? null : details.headers());
     JobKind kind = fields.choice(8, kind(), JobKind.ALL);
     int priority = fields.laterInteger(9, priority());
-    if (storedType.equals(type) && (details == null) == (headers == null)) return this;
-    return new JobOrigin(
-        key, storedType, place, headers == null ? null : new Details(kind, headers, priority));
+    long lease = fields.laterNumber(10, lease());
+    // One that is to be read has no details.
+    if (details != null) return this;
+    if (headers == null && priority == 0 && lease == 0)
+      return storedType.equals(type) ? this : new JobOrigin(key, storedType, place, null);
+    return new JobOrigin(key, storedType, place, new Details(kind, headers, priority, lease));
   }
 }

@@ -91,6 +91,7 @@ public final class JobTable {
       case JobActivated(JobOrigin origin, String worker, long deadlineMs) -> {
         Job job = become(origin.key(), JobState.ACTIVATED, deadlineMs);
         job.worker = worker;
+        if (origin.isLeased()) job.follow(origin);
       }
       case JobCompleted(JobOrigin origin, _) -> remove(origin.key());
       case JobCanceled(JobOrigin origin) -> remove(origin.key());
@@ -114,7 +115,17 @@ public final class JobTable {
           rows.edit(origin.key()).retries = retries;
       case JobTimeoutUpdated(JobOrigin origin, long deadlineMs) ->
           become(origin.key(), JobState.ACTIVATED, deadlineMs);
+      case JobPriorityUpdated(JobOrigin origin) -> reorder(origin);
     }
+  }
+
+  private void reorder(JobOrigin changed) {
+    Job job = rows.edit(changed.key());
+    if (isActivatable(job)) {
+      activatable.remove(job.origin());
+      activatable.add(changed);
+    }
+    job.follow(changed);
   }
 
   /// Jobs that wait for a worker are found by their process, which may be another one now.

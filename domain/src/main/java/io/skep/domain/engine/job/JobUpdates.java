@@ -5,11 +5,13 @@ import static io.skep.domain.engine.Rejection.Reason.INVALID_STATE;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
 import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
+import io.skep.domain.engine.job.JobEvent.JobPriorityUpdated;
 import io.skep.domain.engine.job.JobEvent.JobRetriesUpdated;
 import io.skep.domain.engine.job.JobEvent.JobTimeoutUpdated;
 
-/// Updates the retries and the timeout of a job.
+/// Updates the retries, the timeout and the priority of a job.
 final class JobUpdates {
   private JobUpdates() {}
 
@@ -34,6 +36,31 @@ final class JobUpdates {
       return;
     turn.append(new JobRetriesUpdated(job.origin(), command.retries()));
     turn.append(new JobTimeoutUpdated(job.origin(), turn.after(command.timeoutMs())));
+    turn.answer(new Answer.Done(command.jobKey()));
+  }
+
+  static void change(ChangeJob command, Turn turn) {
+    JobChanges changes = command.changes();
+    if (changes == null || changes.isEmpty()) {
+      turn.reject(
+          INVALID_ARGUMENT,
+          "Expected to update job with key '%d' with retries, a timeout or a priority, but there is none of them"
+              .formatted(command.jobKey()));
+      return;
+    }
+    Job job = find(command.jobKey(), turn);
+    if (job == null) return;
+    String token = command.leaseToken();
+    if (!token.isEmpty() && !Leases.admits(job, token, "update", turn)) return;
+    if (changes.hasRetries() && !mayHaveRetries(job, changes.retries(), turn)) return;
+    if (changes.hasTimeout() && !mayHaveTimeout(job, turn)) return;
+
+    JobOrigin origin = job.origin();
+    if (changes.hasRetries()) turn.append(new JobRetriesUpdated(origin, changes.retries()));
+    if (changes.hasTimeout())
+      turn.append(new JobTimeoutUpdated(origin, turn.after(changes.timeoutMs())));
+    if (changes.hasPriority())
+      turn.append(new JobPriorityUpdated(origin.withPriority(changes.priority())));
     turn.answer(new Answer.Done(command.jobKey()));
   }
 

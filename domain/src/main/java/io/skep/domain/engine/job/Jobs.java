@@ -23,6 +23,7 @@ import io.skep.domain.engine.incident.IncidentType;
 import io.skep.domain.engine.incident.Incidents;
 import io.skep.domain.engine.job.JobCommand.*;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
 import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.job.JobEvent.*;
 import io.skep.domain.engine.usertask.TaskEntry;
@@ -44,8 +45,7 @@ public final class Jobs {
       case ActivateJobs activate -> JobActivations.activate(activate, turn);
       case StreamJobs stream -> JobActivations.activate(stream, turn);
       case EndJobStream _ -> turn.answer(new Answer.Done(0));
-      case CompleteJob(long key, JsonObject variables, JobResult result) ->
-          complete(key, variables, result == null ? JobResult.NONE : result, turn);
+      case CompleteJob complete -> complete(complete, turn);
       case FailJob fail -> fail(fail, turn);
       case ThrowError thrown -> throwError(thrown, turn);
       case YieldJobs(var activations) -> activations.forEach(each -> giveBack(each, turn));
@@ -138,11 +138,15 @@ public final class Jobs {
   public static void process(JobDecisionCommand command, Turn turn) {
     switch (command) {
       case UpdateJob both -> JobUpdates.both(both, turn);
+      case ChangeJob change -> JobUpdates.change(change, turn);
     }
   }
 
-  private static void complete(long key, JsonObject variables, JobResult result, Turn turn) {
-    Job job = findWorkable(key, "complete", turn);
+  private static void complete(CompleteJob command, Turn turn) {
+    long key = command.jobKey();
+    JsonObject variables = command.variables();
+    JobResult result = command.result() == null ? JobResult.NONE : command.result();
+    Job job = findWorkable(key, command.leaseToken(), "complete", turn);
     if (job == null) return;
     String problem = problemOf(job.origin(), variables, result, turn);
     if (problem != null) {
@@ -188,7 +192,7 @@ public final class Jobs {
   }
 
   private static void fail(FailJob command, Turn turn) {
-    Job job = findWorkable(command.jobKey(), "fail", turn);
+    Job job = findWorkable(command.jobKey(), command.leaseToken(), "fail", turn);
     if (job == null) return;
     String message = cut(command.errorMessage(), turn);
     boolean backoff = command.retries() > 0 && command.backoffMs() > 0;
@@ -219,7 +223,7 @@ public final class Jobs {
   }
 
   private static void throwError(ThrowError command, Turn turn) {
-    Job job = findWorkable(command.jobKey(), "throw an error for", turn);
+    Job job = findWorkable(command.jobKey(), command.leaseToken(), "throw an error for", turn);
     if (job == null) return;
     JobKind kind = job.origin().kind();
     boolean mayThrow =
@@ -276,15 +280,15 @@ public final class Jobs {
   }
 
   /// A job may be worked on although no worker has it now: the one whose time ran out can still
-  /// finish.
-  private static Job findWorkable(long key, String verb, Turn turn) {
+  /// finish, with a lease until the next activation.
+  private static Job findWorkable(long key, String leaseToken, String verb, Turn turn) {
     Job job = turn.sender().visible(turn.state().jobs().get(key));
     if (job == null) {
       rejectUnknown(key, verb, turn);
       return null;
     }
     return switch (job.state()) {
-      case ACTIVATABLE, ACTIVATED -> job;
+      case ACTIVATABLE, ACTIVATED -> Leases.admits(job, leaseToken, verb, turn) ? job : null;
       case FAILED, ERROR_THROWN -> {
         turn.reject(
             INVALID_STATE,

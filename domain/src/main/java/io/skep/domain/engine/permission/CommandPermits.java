@@ -39,6 +39,7 @@ import io.skep.domain.engine.job.JobCommand.FailJob;
 import io.skep.domain.engine.job.JobCommand.ThrowError;
 import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
+import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
 import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.listener.GlobalListenerCommand.CreateGlobalListener;
 import io.skep.domain.engine.listener.GlobalListenerCommand.DeleteGlobalListener;
@@ -117,6 +118,7 @@ public final class CommandPermits {
           UpdateJobRetries _,
           UpdateJobTimeout _,
           UpdateJob _,
+          ChangeJob _,
           SetVariables _,
           ResolveIncident _,
           ActivateActivities _,
@@ -142,7 +144,7 @@ public final class CommandPermits {
   public static Permit ofItems(BatchType type) {
     return switch (type) {
       case CANCEL_PROCESS_INSTANCE -> CANCEL_INSTANCE;
-      case RESOLVE_INCIDENT, MIGRATE_PROCESS_INSTANCE -> UPDATE_INSTANCE;
+      case RESOLVE_INCIDENT, MIGRATE_PROCESS_INSTANCE, UPDATE_JOB -> UPDATE_INSTANCE;
       case MODIFY_PROCESS_INSTANCE -> MODIFY_INSTANCE;
       case SUSPEND_PROCESS_INSTANCE, RESUME_PROCESS_INSTANCE -> SUSPEND_INSTANCE;
       case DELETE_PROCESS_INSTANCE -> onProcess(PermissionType.DELETE_PROCESS_INSTANCE);

@@ -38,6 +38,7 @@ import io.skep.domain.engine.job.JobCommand.FailJob;
 import io.skep.domain.engine.job.JobCommand.ThrowError;
 import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
+import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
 import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.message.CorrelationCommand.CorrelateAtOnce;
 import io.skep.domain.engine.message.Correlations;
@@ -102,6 +103,7 @@ public final class PermissionGate {
       case ThrowError thrown -> job(thrown.jobKey());
       case UpdateJobRetries update -> job(update.jobKey());
       case UpdateJobTimeout update -> job(update.jobKey());
+      case ChangeJob change -> job(change.jobKey());
       case UpdateJob update -> job(update.jobKey());
       case ResolveIncident(long key) -> part(turn.state().incidents().get(key));
       case SetVariables set -> element(UPDATE_INSTANCE, set.elementInstanceKey());

@@ -16,7 +16,8 @@ public enum BatchOperationType implements Choice {
   ADD_VARIABLE(8),
   UPDATE_VARIABLE(9),
   SUSPEND_PROCESS_INSTANCE(10),
-  RESUME_PROCESS_INSTANCE(11);
+  RESUME_PROCESS_INSTANCE(11),
+  UPDATE_JOB(12);
 
   private final int number;
 
@@ -39,6 +40,7 @@ public enum BatchOperationType implements Choice {
       case DELETE_DECISION_INSTANCE -> DELETE_DECISION_INSTANCE;
       case SUSPEND_PROCESS_INSTANCE -> SUSPEND_PROCESS_INSTANCE;
       case RESUME_PROCESS_INSTANCE -> RESUME_PROCESS_INSTANCE;
+      case UPDATE_JOB -> UPDATE_JOB;
     };
   }
 }

@@ -74,6 +74,7 @@ import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.Move;
 import io.skep.domain.engine.instance.SuspensionCommand.ResumeProcessInstance;
 import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
+import io.skep.domain.engine.job.JobChanges;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.job.JobCommand.FailJob;
 import io.skep.domain.engine.job.JobCommand.ThrowError;
@@ -156,6 +157,7 @@ class CommandPermissionsTest {
             new UpdateJobRetries(job, 3),
             new UpdateJobTimeout(job, 60_000),
             new UpdateJob(job, 3, 60_000),
+            JobChanges.NONE.withPriority(1).of(job, ""),
             new FailJob(job, 3, 0, "", NONE),
             new ThrowError(job, "e", "", NONE),
             new CompleteJob(job, NONE),

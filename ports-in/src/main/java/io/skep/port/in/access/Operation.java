@@ -9,6 +9,7 @@ import static io.skep.domain.access.PermissionType.CREATE_BATCH_OPERATION_MIGRAT
 import static io.skep.domain.access.PermissionType.CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE;
 import static io.skep.domain.access.PermissionType.CREATE_BATCH_OPERATION_RESOLVE_INCIDENT;
 import static io.skep.domain.access.PermissionType.CREATE_BATCH_OPERATION_SUSPEND_PROCESS_INSTANCE;
+import static io.skep.domain.access.PermissionType.CREATE_BATCH_OPERATION_UPDATE_JOB;
 import static io.skep.domain.access.PermissionType.CREATE_DECISION_INSTANCE;
 import static io.skep.domain.access.PermissionType.CREATE_PROCESS_INSTANCE;
 import static io.skep.domain.access.PermissionType.CREATE_TASK_LISTENER;
@@ -162,6 +163,7 @@ public enum Operation {
       OPERATE, on(BATCH, CREATE, CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE)),
   BATCH_SUSPEND_INSTANCES(
       OPERATE, on(BATCH, CREATE, CREATE_BATCH_OPERATION_SUSPEND_PROCESS_INSTANCE)),
+  BATCH_UPDATE_JOBS(OPERATE, on(BATCH, CREATE, CREATE_BATCH_OPERATION_UPDATE_JOB)),
   BATCH_DELETE_INSTANCES(
       OPERATE, on(BATCH, CREATE, CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE)),
   BATCH_DELETE_DECISION_INSTANCES(

@@ -1,0 +1,75 @@
+package io.skep.partition.jobs;
+
+import io.skep.domain.engine.job.Job;
+import io.skep.domain.engine.job.JobCommand.StreamJobs;
+import io.skep.domain.engine.permission.OnlyProcesses;
+import io.skep.partition.log.Pending;
+import io.skep.port.out.BrokerClient.JobsAvailable;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/// The streams of one type that may take the same jobs, with the jobs on offer for them. Guarded by
+/// [JobStreams].
+final class StreamLane {
+  /// Beyond that jobs are left to those that ask for them.
+  private static final int MOST_ON_OFFER = 100_000;
+
+  /// @param session of the stream's gateway
+  record StreamKey(JobsAvailable session, long streamId) {}
+
+  static final class Stream {
+    final Deque<Pending> waiting = new ArrayDeque<>();
+    int onTheirWay;
+    long lastNanos;
+    boolean ended;
+  }
+
+  /// See [io.skep.domain.engine.job.JobOrigin#plainQueue].
+  final String type;
+
+  /// `null` for all.
+  final OnlyProcesses processes;
+
+  final boolean withLease;
+
+  /// Those of the processes of which jobs were offered: the log needs no others.
+  final Set<String> seenProcesses = new HashSet<>();
+
+  /// The one whose turn it is comes first.
+  final Map<StreamKey, Stream> streams = new LinkedHashMap<>();
+
+  final OfferedJobs onOffer = new OfferedJobs();
+
+  /// Counts the requests that were sent out.
+  long filled;
+
+  /// Somebody will look whether it goes on.
+  boolean watched;
+
+  StreamLane(String type, StreamJobs first) {
+    this.type = type;
+    this.processes = first.processes();
+    this.withLease = first.withLease();
+  }
+
+  boolean isFor(StreamJobs request) {
+    return withLease == request.withLease() && Objects.equals(processes, request.processes());
+  }
+
+  boolean mayTake(Job job) {
+    return !streams.isEmpty()
+        && onOffer.size() < MOST_ON_OFFER
+        && (withLease || !job.origin().isLeased())
+        && (processes == null || processes.has(job.origin().processId()));
+  }
+
+  boolean isWaiting() {
+    for (Stream stream : streams.values()) if (!stream.waiting.isEmpty()) return true;
+    return false;
+  }
+}
