@@ -124,6 +124,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no good copy of {{ $value }} documents"
 
+      - alert: SkepSecretStoreFails
+        expr: increase(skep_secret_store_failures_total[10m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot read secrets: its log says why"
+
       - alert: SkepBackupOld
         expr: time() - max by (job, namespace, cluster) (skep_backup_last_completed_timestamp_seconds) > 2 * 86400
         for: 15m

@@ -46,6 +46,7 @@ module io.skep.domain {
   exports io.skep.domain.engine.purge;
   exports io.skep.domain.engine.record;
   exports io.skep.domain.engine.scale;
+  exports io.skep.domain.engine.secret;
   exports io.skep.domain.engine.signal;
   exports io.skep.domain.engine.store;
   exports io.skep.domain.engine.timer;

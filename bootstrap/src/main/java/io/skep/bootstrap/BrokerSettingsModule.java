@@ -21,6 +21,7 @@ import io.skep.port.in.admin.ProcessTestSettings;
 import io.skep.port.in.backup.BackupPlan;
 import io.skep.port.in.directory.DirectorySettings;
 import io.skep.port.in.document.DocumentSettings;
+import io.skep.port.in.secret.SecretSettings;
 
 /// Hands each part of a broker its settings.
 @Module
@@ -38,6 +39,11 @@ interface BrokerSettingsModule {
   @Provides
   static RestSettings rest(BrokerConfig config) {
     return config.rest();
+  }
+
+  @Provides
+  static SecretSettings secrets(BrokerConfig config) {
+    return config.secrets();
   }
 
   @Provides

@@ -14,6 +14,7 @@ import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.admin.ProcessTestSettings;
 import io.skep.port.in.directory.DirectorySettings;
 import io.skep.port.in.document.DocumentSettings;
+import io.skep.port.in.secret.SecretSettings;
 
 /// Hands each part of a gateway its settings.
 @Module
@@ -31,6 +32,11 @@ interface GatewaySettingsModule {
   @Provides
   static RestSettings rest(GatewayConfig config) {
     return config.rest();
+  }
+
+  @Provides
+  static SecretSettings secrets(GatewayConfig config) {
+    return config.secrets();
   }
 
   @Provides

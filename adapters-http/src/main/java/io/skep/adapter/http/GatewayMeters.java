@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.skep.port.out.GatewayMetrics;
+import io.skep.port.out.secret.SecretMetrics;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /// Counts what a gateway reports, under the names that dashboards for Zeebe and for gRPC read.
 @Singleton
-final class GatewayMeters implements GatewayMetrics {
+final class GatewayMeters implements GatewayMetrics, SecretMetrics {
   private static final int METHODS = 100;
   private static final int STATUSES = 20;
   private static final int JOB_TYPES = 200;
@@ -21,6 +22,7 @@ final class GatewayMeters implements GatewayMetrics {
   private final BoundedMeters<Waiting> waiting;
   private final AtomicInteger jobStreamClients = new AtomicInteger();
   private final AtomicInteger jobStreams = new AtomicInteger();
+  private final Counter secretStoreFailures;
 
   @Inject
   GatewayMeters(PrometheusMeterRegistry registry) {
@@ -34,6 +36,15 @@ final class GatewayMeters implements GatewayMetrics {
     waiting = new BoundedMeters<>(JOB_TYPES, type -> new Waiting(registry, type));
     registry.gauge("zeebe_gateway_job_stream_clients", jobStreamClients);
     registry.gauge("zeebe_gateway_job_stream_streams", jobStreams);
+    secretStoreFailures =
+        Counter.builder("skep_secret_store_failures")
+            .description("How often the store of secrets, or a secret in it, could not be read")
+            .register(registry);
+  }
+
+  @Override
+  public void secretStoreFailed() {
+    secretStoreFailures.increment();
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.skep.port.in.backup.ScheduledBackups;
 import io.skep.port.in.query.HistoryMoves;
 import io.skep.port.out.GatewayMetrics;
 import io.skep.port.out.PartitionMetrics;
+import io.skep.port.out.secret.SecretMetrics;
 import jakarta.inject.Singleton;
 
 /// The Monitoring API and the meters that it shows. Needs [MonitoringSettings], NodeStatus,
@@ -29,6 +30,9 @@ public interface HttpModule {
 
   @Binds
   GatewayMetrics gatewayMetrics(GatewayMeters meters);
+
+  @Binds
+  SecretMetrics secretMetrics(GatewayMeters meters);
 
   @Binds
   MeterRegistry meterRegistry(PrometheusMeterRegistry registry);

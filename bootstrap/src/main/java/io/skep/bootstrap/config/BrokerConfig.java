@@ -27,6 +27,7 @@ import io.skep.bootstrap.config.keys.PartitioningKeys;
 import io.skep.bootstrap.config.keys.ProcessTestKeys;
 import io.skep.bootstrap.config.keys.RecordKeys;
 import io.skep.bootstrap.config.keys.RestKeys;
+import io.skep.bootstrap.config.keys.SecretKeys;
 import io.skep.bootstrap.config.keys.SecurityKeys;
 import io.skep.bootstrap.config.keys.SignInKeys;
 import io.skep.bootstrap.config.value.Hosts;
@@ -38,6 +39,7 @@ import io.skep.port.in.PartitionSettings;
 import io.skep.port.in.admin.ProcessTestSettings;
 import io.skep.port.in.backup.BackupPlan;
 import io.skep.port.in.document.DocumentSettings;
+import io.skep.port.in.secret.SecretSettings;
 import io.skep.port.out.security.Credentials;
 import java.time.Duration;
 import java.util.List;
@@ -54,6 +56,7 @@ public record BrokerConfig(
     GatewayApiSettings gatewayApi,
     RestSettings rest,
     DocumentSettings documents,
+    SecretSettings secrets,
     ConnectorSettings connectors,
     AccessSettings access,
     SignInSettings signIn,
@@ -116,6 +119,7 @@ public record BrokerConfig(
               configuration,
               configuration.of(BrokerKeys.IN_MEMORY) ? null : configuration.dataDirectory(),
               configuration.of(NetworkKeys.MAX_MESSAGE_SIZE)),
+          SecretKeys.settings(configuration),
           ConnectorKeys.settings(configuration, gatewayApi.maxMessageBytes()),
           access,
           SignInKeys.settings(configuration),

@@ -19,6 +19,7 @@ import io.skep.bootstrap.config.keys.PartitioningKeys;
 import io.skep.bootstrap.config.keys.ProcessTestKeys;
 import io.skep.bootstrap.config.keys.RecordKeys;
 import io.skep.bootstrap.config.keys.RestKeys;
+import io.skep.bootstrap.config.keys.SecretKeys;
 import io.skep.bootstrap.config.keys.SecurityKeys;
 import io.skep.bootstrap.config.keys.SignInKeys;
 import java.util.ArrayList;
@@ -56,6 +57,7 @@ public final class Catalogue {
                   GatewayKeys.EMBEDDED.common(),
                   RestKeys.ALL,
                   DocumentKeys.ALL,
+                  SecretKeys.ALL,
                   ConnectorKeys.ALL,
                   AuditKeys.ALL,
                   ProcessTestKeys.ALL,
@@ -76,6 +78,7 @@ public final class Catalogue {
                   GatewayKeys.standaloneOnly(),
                   RestKeys.ALL,
                   DocumentKeys.ALL,
+                  SecretKeys.ALL,
                   ConnectorKeys.ALL,
                   AuditKeys.ALL,
                   ProcessTestKeys.ALL,

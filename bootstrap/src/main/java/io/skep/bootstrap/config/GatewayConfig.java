@@ -20,6 +20,7 @@ import io.skep.bootstrap.config.keys.HttpTlsKeys;
 import io.skep.bootstrap.config.keys.MemberKeys;
 import io.skep.bootstrap.config.keys.ProcessTestKeys;
 import io.skep.bootstrap.config.keys.RestKeys;
+import io.skep.bootstrap.config.keys.SecretKeys;
 import io.skep.bootstrap.config.keys.SecurityKeys;
 import io.skep.bootstrap.config.keys.SignInKeys;
 import io.skep.port.in.CommandSizeLimit;
@@ -27,6 +28,7 @@ import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.GatewaySettings.LongPolling;
 import io.skep.port.in.admin.ProcessTestSettings;
 import io.skep.port.in.document.DocumentSettings;
+import io.skep.port.in.secret.SecretSettings;
 import io.skep.port.out.member.MemberSecrets;
 import io.skep.port.out.security.Credentials;
 import java.time.Duration;
@@ -40,6 +42,7 @@ public record GatewayConfig(
     GatewayApiSettings gatewayApi,
     RestSettings rest,
     DocumentSettings documents,
+    SecretSettings secrets,
     ConnectorSettings connectors,
     AccessSettings access,
     SignInSettings signIn,
@@ -68,6 +71,7 @@ public record GatewayConfig(
         gatewayApi,
         rest,
         DocumentKeys.settings(configuration, null, configuration.of(keys.maxMessageSize)),
+        SecretKeys.settings(configuration),
         ConnectorKeys.settings(configuration, gatewayApi.maxMessageBytes()),
         access,
         SignInKeys.settings(configuration),

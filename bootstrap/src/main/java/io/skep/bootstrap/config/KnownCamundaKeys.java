@@ -168,6 +168,11 @@ final class KnownCamundaKeys {
         harmless("Tokens are taken by skep.access.oidc.*", "camunda.identity.*"),
         harmless("Documents are kept by the brokers: skep.documents.*", "camunda.document.*"),
         harmless("There is no MCP server", "camunda.mcp.*"),
+        refused(
+            OFF,
+            "Skep has no store in AWS or GCP, and one only, with the id default. Mount the secrets as files, and set"
+                + " camunda.secrets.stores.file.default.path",
+            "camunda.secrets.stores.*"),
         harmless("Skep needs no licence key", "camunda.license.*"),
         harmless("This is for clients", "camunda.client.*", "camunda.connector.*"),
         harmless(

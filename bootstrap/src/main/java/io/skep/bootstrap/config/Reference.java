@@ -18,6 +18,7 @@ import io.skep.bootstrap.config.keys.PartitioningKeys;
 import io.skep.bootstrap.config.keys.ProcessTestKeys;
 import io.skep.bootstrap.config.keys.RecordKeys;
 import io.skep.bootstrap.config.keys.RestKeys;
+import io.skep.bootstrap.config.keys.SecretKeys;
 import io.skep.bootstrap.config.keys.SecurityKeys;
 import io.skep.bootstrap.config.keys.SignInKeys;
 import java.util.LinkedHashSet;
@@ -147,6 +148,10 @@ final class Reference {
             "Documents",
             "Of brokers and gateways: see [Documents](rest.md#documents).\n",
             DocumentKeys.ALL),
+        keys(
+            "Secrets",
+            "Of a gateway, and of a broker with one: see [Secrets](secrets.md).\n",
+            SecretKeys.ALL),
         keys(
             "Connectors",
             "Of a gateway, and of a broker with one: see [Connectors](connectors.md).\n",

@@ -145,6 +145,12 @@ final class LimitsPage {
     fixed("characters of a business id", "domain", "Creations.MAX_BUSINESS_ID", REFUSED);
     fixed("characters of a tenant id", "ports-in", "TenantScope.MAX_LENGTH", REFUSED);
     fixed("bytes of a cluster variable", "domain", "ClusterVariables.MAX_BYTES", REFUSED);
+    fixed("bytes of a secret's file", "bootstrap", "DirectorySecrets.MAX_BYTES", "an incident");
+    fixed(
+        "references to secrets of an element",
+        "domain",
+        "SecretReferences.MAX_PER_ELEMENT",
+        "an incident");
     fixed("characters of a job's error message", "domain", "Jobs.MAX_MESSAGE", "cut off");
     fixed("jobs for one request and partition", "domain", "JobActivations.MAX_LOOKS", "ask again");
     group("counts of a request");

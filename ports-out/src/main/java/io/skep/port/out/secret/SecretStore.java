@@ -44,6 +44,11 @@ public interface SecretStore {
   /// @throws SecretStoreException if the store or this secret cannot be read
   Optional<String> find(String tenantId, String name);
 
+  /// The value if it is at hand in memory. Reads nothing, so an event loop may call this.
+  default Optional<String> cached(String tenantId, String name) {
+    return Optional.empty();
+  }
+
   /// The names of a tenant's secrets, sorted.
   ///
   /// @throws SecretStoreException if the store cannot be read
@@ -55,7 +60,7 @@ public interface SecretStore {
         ? "Expected a secret '%s', but the store has none of that name".formatted(name)
         : ("Expected a secret '%s', but no store of secrets is configured. Set"
                 + " camunda.secrets.stores.file.default.path to a directory with a file for each"
-                + " secret")
+                + " secret, or camunda.connector.secret-provider.environment.enabled to true")
             .formatted(name);
   }
 }

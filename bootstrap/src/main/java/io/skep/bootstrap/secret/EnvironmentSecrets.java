@@ -1,0 +1,52 @@
+package io.skep.bootstrap.secret;
+
+import io.skep.domain.engine.Tenants;
+import io.skep.domain.engine.secret.SecretReferences;
+import io.skep.port.out.secret.SecretStore;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/// Secrets as the environment variables that have a prefix. No other variable can be reached.
+final class EnvironmentSecrets implements SecretStore {
+  private final Map<String, String> variables;
+  private final String prefix;
+  private final boolean isPerTenant;
+
+  /// @param isPerTenant whether the tenant's id and `_` follow the prefix
+  EnvironmentSecrets(Map<String, String> variables, String prefix, boolean isPerTenant) {
+    this.variables = variables;
+    this.prefix = prefix;
+    this.isPerTenant = isPerTenant;
+  }
+
+  /// A shell cannot set a name with `-` or `.`, so `db-password` is also looked for as
+  /// `db_password` and `DB_PASSWORD`.
+  @Override
+  public Optional<String> find(String tenantId, String name) {
+    if (!SecretReferences.isName(name)) return Optional.empty();
+    String plain = name.replace('-', '_').replace('.', '_');
+    for (String each : List.of(name, plain, plain.toUpperCase(Locale.ROOT))) {
+      String value = variables.get(prefixOf(tenantId) + each);
+      if (value != null) return Optional.of(value);
+    }
+    return Optional.empty();
+  }
+
+  @Override
+  public List<String> names(String tenantId) {
+    String own = prefixOf(tenantId);
+    return variables.keySet().stream()
+        .filter(variable -> variable.startsWith(own))
+        .map(variable -> variable.substring(own.length()))
+        .filter(SecretReferences::isName)
+        .sorted()
+        .toList();
+  }
+
+  private String prefixOf(String tenantId) {
+    if (!isPerTenant) return prefix;
+    return prefix + (tenantId.isEmpty() ? Tenants.DEFAULT : tenantId) + "_";
+  }
+}
