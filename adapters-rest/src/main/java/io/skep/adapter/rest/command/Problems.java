@@ -2,7 +2,6 @@ package io.skep.adapter.rest.command;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.http.Problem;
 import io.skep.port.out.Reply.Refused;
 
@@ -14,10 +13,9 @@ public final class Problems {
     int status =
         switch (rejection.reason()) {
           case INVALID_ARGUMENT, EXCEEDED_BATCH_RECORD_SIZE -> 400;
-          case ALREADY_EXISTS -> command instanceof CreateClusterVariable ? 409 : 400;
           case FORBIDDEN -> 403;
           case NOT_FOUND -> 404;
-          case INVALID_STATE -> 409;
+          case ALREADY_EXISTS, INVALID_STATE -> 409;
           case PROCESSING_ERROR -> 500;
         };
     // The others are Zeebe's, and so are the words around the message.

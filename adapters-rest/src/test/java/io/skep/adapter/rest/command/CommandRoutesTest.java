@@ -289,7 +289,7 @@ class CommandRoutesTest {
   @ParameterizedTest
   @CsvSource({
     "INVALID_ARGUMENT,400",
-    "ALREADY_EXISTS,400",
+    "ALREADY_EXISTS,409",
     "NOT_FOUND,404",
     "INVALID_STATE,409",
     "PROCESSING_ERROR,500"
