@@ -6,11 +6,11 @@ import io.skep.adapter.bpmn.feel.FeelSyntaxException;
 import io.skep.adapter.bpmn.model.BpmnFile;
 import io.skep.adapter.bpmn.model.UnreadableModelException;
 import io.skep.domain.engine.deployment.ResourceKind;
+import io.skep.domain.engine.deployment.ResourceNames;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.StaticText;
 import jakarta.inject.Inject;
-import java.util.Locale;
 
 /// Picks the language by the ending of the file's name.
 final class ResourceReader implements ProcessReader {
@@ -22,15 +22,11 @@ final class ResourceReader implements ProcessReader {
   public Reading read(String resourceName, byte[] content) {
     if (resourceName.isBlank())
       return new Unreadable("Expected a resource to have a name, but it has none");
-    return switch (ending(resourceName)) {
+    return switch (ResourceNames.ending(resourceName)) {
       case "bpmn", "xml" -> BpmnFile.read(content);
       case "dmn" -> decisions(content);
       case "form" -> JsonDocument.read(ResourceKind.FORM, content);
       case "rpa" -> JsonDocument.read(ResourceKind.FILE, content);
-      // Zeebe's answer, which clients can observe.
-      case "txt" ->
-          new Unreadable(
-              "unknown resource type, expected a name that ends with .bpmn, .dmn, .form or anything but .txt");
       default -> new Document(ResourceKind.FILE, resourceName, "");
     };
   }
@@ -51,9 +47,5 @@ final class ResourceReader implements ProcessReader {
     } catch (UnreadableModelException e) {
       return new Unreadable(e.getMessage());
     }
-  }
-
-  private static String ending(String resourceName) {
-    return resourceName.substring(resourceName.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
   }
 }

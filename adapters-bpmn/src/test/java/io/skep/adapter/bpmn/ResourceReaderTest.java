@@ -73,6 +73,7 @@ class ResourceReaderTest {
         "A.FORM; {\"id\":\"f\",\"versionTag\":\"v1\"}; FORM; f; v1",
         "a.form; {\"id\":7}; FORM; 7; ''",
         "a.rpa; {\"id\":\"robot\",\"versionTag\":\"v1\"}; FILE; robot; v1",
+        "prompt.txt; hello; FILE; prompt.txt; ''",
         "notes.md; '# Notes'; FILE; notes.md; ''",
         "Dockerfile; FROM scratch; FILE; Dockerfile; ''"
       })
@@ -90,7 +91,6 @@ class ResourceReaderTest {
       delimiter = ';',
       quoteCharacter = '\'',
       value = {
-        "order.txt; hello; unknown resource type",
         "''; hello; Expected a resource to have a name",
         "a.form; hello; Expected a value at line 1",
         "a.form; {hello; Invalid JSON",

@@ -20,6 +20,7 @@ import io.skep.domain.engine.condition.ConditionCommand.EvaluateConditional;
 import io.skep.domain.engine.decision.DecisionCommand.EvaluateDecision;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.deployment.Resource;
+import io.skep.domain.engine.deployment.ResourceNames;
 import io.skep.domain.engine.element.InstanceDetails;
 import io.skep.domain.engine.instance.InstanceCommand;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
@@ -66,7 +67,7 @@ final class Requests {
   static DeployResources deploy(DeployResourceRequest request) {
     var resources =
         request.getResourcesList().stream()
-            .map(file -> new Resource(file.getName(), file.getContent().toByteArray()))
+            .map(file -> resource(file.getName(), file.getContent()))
             .toList();
     DeploymentLimits.check(resources, Runtime.getRuntime().maxMemory());
     return new DeployResources(resources, Tenants.of("DeployResource", request.getTenantId()));
@@ -76,10 +77,22 @@ final class Requests {
   static DeployResources deploy(DeployProcessRequest request) {
     var resources =
         request.getProcessesList().stream()
-            .map(file -> new Resource(file.getName(), file.getDefinition().toByteArray()))
+            .map(file -> resource(file.getName(), file.getDefinition()))
             .toList();
     DeploymentLimits.check(resources, Runtime.getRuntime().maxMemory());
     return new DeployResources(resources, Tenants.of("DeployProcess", Tenants.DEFAULT));
+  }
+
+  /// Clients of 8.6 to 8.9 know that a text file is refused, and in these words.
+  private static Resource resource(String name, ByteString content) {
+    if (ResourceNames.ending(name).equals("txt")) {
+      throw Status.INVALID_ARGUMENT
+          .withDescription(
+              "Command 'CREATE' rejected with code 'INVALID_ARGUMENT': Expected to deploy new resources, but encountered the following errors:\n'%s': unknown resource type. Deploy a .txt file by the REST API"
+                  .formatted(name))
+          .asRuntimeException();
+    }
+    return ResourceNames.completed(new Resource(name, content.toByteArray()));
   }
 
   static EvaluateDecision evaluate(EvaluateDecisionRequest request) {

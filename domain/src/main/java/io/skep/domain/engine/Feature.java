@@ -218,12 +218,14 @@ public enum Feature {
   /// Jobs may be leased, and their priorities may be changed, also by a batch.
   JOB_LEASES(7),
 
-// Logic version 7: business ids.
+  // Logic version 7: business ids.
 
-// Logic version 7: secrets and cluster variables.
+  // Logic version 7: secrets and cluster variables.
 
-// Logic version 7: others.
-;
+  // Logic version 7: others.
+  /// Files named `.txt` are deployed like other files.
+  TEXT_FILES(7),
+  ;
 
   private final int sinceLogic;
 

@@ -361,4 +361,15 @@ class FormerLogicTest {
     assertRejected(Reason.INVALID_ARGUMENT, partition.deploy(objected));
     assertInstanceOf(Answer.ResourcesDeployed.class, partition.deploy(later, form));
   }
+
+  @Test
+  void shouldRefuseTextFiles() {
+    var prompt = partition.file("prompt.txt", new Document(ResourceKind.FILE, "prompt.txt", ""));
+
+    partition.follow(6);
+    assertRejected(Reason.INVALID_ARGUMENT, partition.deploy(prompt));
+
+    partition.follow(7);
+    assertInstanceOf(Answer.ResourcesDeployed.class, partition.deploy(prompt));
+  }
 }

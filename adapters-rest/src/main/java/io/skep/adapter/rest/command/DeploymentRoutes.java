@@ -10,6 +10,7 @@ import io.skep.domain.engine.deployment.DeployedProcess;
 import io.skep.domain.engine.deployment.DeployedResource;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.deployment.Resource;
+import io.skep.domain.engine.deployment.ResourceNames;
 import io.skep.domain.limit.DeploymentLimits;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
@@ -55,7 +56,8 @@ public final class DeploymentRoutes implements RouteTable.Source {
     var resources = new ArrayList<Resource>();
     String tenantId = "";
     for (Part part : request.parts()) {
-      if (part.isFile()) resources.add(new Resource(part.fileName(), part.content()));
+      if (part.isFile())
+        resources.add(ResourceNames.completed(new Resource(part.fileName(), part.content())));
       else if (part.name().equals("tenantId")) tenantId = part.text();
       else {
         throw Problem.unreadable(

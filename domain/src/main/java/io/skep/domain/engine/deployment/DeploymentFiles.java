@@ -67,6 +67,12 @@ final class DeploymentFiles {
   }
 
   private void add(Resource file, Turn turn) {
+    if (!turn.has(Feature.TEXT_FILES) && ResourceNames.ending(file.name()).equals("txt")) {
+      refuse(
+          file,
+          "unknown resource type, expected a name that ends with .bpmn, .dmn, .form or anything but .txt");
+      return;
+    }
     switch (turn.reader().read(file.name(), file.content())) {
       case Unreadable(String text) -> refuse(file, text);
       case Readable(var models, var objections, int sinceLogic) -> {
