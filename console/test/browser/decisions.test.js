@@ -131,6 +131,14 @@ test('should draw a file without a diagram, and boxed expressions', async () => 
   await page.getByText('n * 2').waitFor();
 });
 
+test("should show the decision that the Modeler's link names", async () => {
+  const page = await skep.open(`operate/decisions?name=${encodeURIComponent('größe')}&version=1`);
+  await page.getByText('size + 1').waitFor();
+
+  await page.goto(`${skep.broker.url}operate/decisions?name=shipping&version=99`);
+  await page.getByText('It may have been deleted.').waitFor();
+});
+
 test('should say what is not there, and show values without their model', async () => {
   const { decisionEvaluationKey } = await evaluate('shipping', {});
   const page = await skep.open(`#/decision/${decisionEvaluationKey}-9`);

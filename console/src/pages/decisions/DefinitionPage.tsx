@@ -1,7 +1,7 @@
 // A deployed decision, to be looked at and tried.
 import { useState } from 'preact/hooks';
 import { about } from '../../api/changes';
-import { get, searchAll, unlessMissing } from '../../api/client';
+import { get, search, searchAll, unlessMissing } from '../../api/client';
 import type { DecisionDefinition } from '../../api/types/decisions';
 import { go, to, useAddress } from '../../app/address';
 import { act } from '../../app/command';
@@ -21,10 +21,22 @@ import { fetchXml, useModel } from './models';
 import { NoModel } from './NoModel';
 import './decisions.css';
 
-async function read(key: string, signal: AbortSignal) {
-  const opened =
-    /^\d{1,19}$/.test(key) &&
-    (await unlessMissing(get<DecisionDefinition>(`decision-definitions/${key}`, signal), null));
+/** The decision of a link without a key, as the Modeler has them: `?name=ID&version=N`. */
+async function named(query: URLSearchParams, signal: AbortSignal) {
+  const [name, version] = [query.get('name'), query.get('version') ?? ''];
+  if (!name) return null;
+  const filter = {
+    decisionDefinitionId: name,
+    tenantId: query.get('tenant') ?? undefined,
+    ...(/^\d{1,9}$/.test(version) ? { version: Number(version) } : { isLatestVersion: true }),
+  };
+  return (await search<DecisionDefinition>('decision-definitions', { filter, limit: 1, signal })).items[0];
+}
+
+async function read(key: string, query: URLSearchParams, signal: AbortSignal) {
+  const opened = /^\d{1,19}$/.test(key)
+    ? await unlessMissing(get<DecisionDefinition>(`decision-definitions/${key}`, signal), null)
+    : await named(query, signal);
   if (!opened) return null;
   const { decisionRequirementsId, tenantId } = opened;
   const filter = { decisionRequirementsId, tenantId };
@@ -37,9 +49,12 @@ async function read(key: string, signal: AbortSignal) {
 
 /** `?element=ID` shows another decision or a knowledge model of the same file. */
 export default function DefinitionPage({ id }: PageProps) {
-  const { data, error } = useLive((signal) => read(id, signal), [id], { concerns: about('decision-definitions') });
+  const { query } = useAddress();
+  const { data, error } = useLive((signal) => read(id, query, signal), [id || String(query)], {
+    concerns: about('decision-definitions'),
+  });
   const model = useModel(data?.opened.decisionDefinitionKey);
-  const element = useAddress().query.get('element');
+  const element = query.get('element');
   const [isTrying, setTrying] = useState(false);
   const definition =
     data?.related.find(
@@ -61,7 +76,8 @@ export default function DefinitionPage({ id }: PageProps) {
   const nodes = isRead ? model.nodes.filter((one) => logicOf(one.element)) : [];
   const own = nodes.find((one) => one.id === decisionDefinitionId);
   const shown = nodes.find((one) => one.id === element) ?? own;
-  const linkOf = (node: GraphNode) => to(['decision-definition', id], { element: node.id });
+  const linkOf = (node: GraphNode) =>
+    to(['decision-definition', data.opened.decisionDefinitionKey], { element: node.id });
 
   async function save() {
     const xml = await fetchXml(decisionDefinitionKey);

@@ -15,8 +15,10 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URLEncoder;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -86,8 +88,12 @@ public final class ConsoleRoutes implements RouteTable.Source {
         .get("/console/{file...}", now(request -> file(request.parameter("file"), request)))
         .get("/operate", now(request -> redirect(request, "/#/")))
         .get("/operate/{page...}", now(request -> redirect(request, "/#/")))
+        .get("/operate/processes", now(ConsoleRoutes::process))
+        .get("/operate/decisions", now(ConsoleRoutes::decision))
+        .get("/operate/decisions/{decisionInstanceId}", now(ConsoleRoutes::evaluation))
         .get("/operate/processes/{processInstanceKey}", now(ConsoleRoutes::instance))
         .get("/tasklist", now(request -> redirect(request, "/#/tasks")))
+        .get("/tasklist/processes", now(request -> redirect(request, "/#/processes")))
         .get("/tasklist/{userTaskKey}", now(ConsoleRoutes::task))
         .get("/identity", now(ConsoleRoutes::access))
         .get("/identity/{page...}", now(ConsoleRoutes::access))
@@ -102,6 +108,40 @@ public final class ConsoleRoutes implements RouteTable.Source {
 
   private static Response redirect(Request request, String path) {
     return Response.redirect(request.publicAddress().reference(path));
+  }
+
+  /// Where the Modeler links to a process that it has deployed.
+  private static Response process(Request request) {
+    return redirect(request, "/#/instances" + filter(request, "process", "version", "tenant"));
+  }
+
+  /// Where the Modeler links to a decision that it has deployed.
+  private static Response decision(Request request) {
+    return redirect(
+        request,
+        filter(request, "name").isEmpty()
+            ? "/#/decisions"
+            : "/#/decision-definition" + filter(request, "name", "version", "tenant"));
+  }
+
+  private static Response evaluation(Request request) {
+    return redirect(request, "/#/decision/" + encoded(request.parameter("decisionInstanceId")));
+  }
+
+  /// A query with those of the parameters that narrow anything; empty if none does.
+  private static String filter(Request request, String... names) {
+    var query = new StringJoiner("&", "?", "").setEmptyValue("");
+    for (String name : names) {
+      String value = request.query(name);
+      if (value == null || value.isEmpty()) continue;
+      boolean isAny = value.equals("all") && (name.equals("version") || name.equals("tenant"));
+      if (!isAny) query.add(name + "=" + encoded(value));
+    }
+    return query.toString();
+  }
+
+  private static String encoded(String text) {
+    return URLEncoder.encode(text, UTF_8);
   }
 
   /// Where other tools link to an instance.

@@ -12,6 +12,7 @@ import io.skep.http.Client;
 import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.http.ResponseStream;
+import io.skep.http.Target;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ConsoleRoutesTest {
@@ -31,6 +33,14 @@ class ConsoleRoutesTest {
 
   /// What the route with this path answers.
   private Response get(String route, Map<String, String> parameters, Map<String, String> headers) {
+    return get(route, parameters, Map.of(), headers);
+  }
+
+  private Response get(
+      String route,
+      Map<String, String> parameters,
+      Map<String, String> query,
+      Map<String, String> headers) {
     var answered = new Response[1];
     var client =
         new Client() {
@@ -60,7 +70,7 @@ class ConsoleRoutesTest {
         .findFirst()
         .orElseThrow()
         .handler()
-        .handle(new Request("GET", route, parameters, Map.of(), headers::get, new byte[0]), client);
+        .handle(new Request("GET", route, parameters, query, headers::get, new byte[0]), client);
     return answered[0];
   }
 
@@ -154,6 +164,23 @@ class ConsoleRoutesTest {
     var problem = assertThrows(Problem.class, () -> file(name, Map.of()));
 
     assertEquals(404, problem.status());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/operate/processes?process=order&version=2&active=true, /#/instances?process=order&version=2",
+    "/operate/processes?process=a%26b%0D%0A&version=all, /#/instances?process=a%26b%0D%0A",
+    "/operate/processes, /#/instances",
+    "/operate/decisions?name=dish&version=1&tenant=a, /#/decision-definition?name=dish&version=1&tenant=a",
+    "/operate/decisions, /#/decisions",
+    "/tasklist/processes, /#/processes"
+  })
+  void shouldLeadTheModelersLinksToWhatWasDeployed(String link, String page) {
+    Target target = Target.parse(link, "");
+
+    Response response = get(target.path(), Map.of(), target.parameters(), Map.of());
+
+    assertEquals(page, response.headers().get("location"));
   }
 
   @Test
