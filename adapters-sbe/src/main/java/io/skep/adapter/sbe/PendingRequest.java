@@ -27,6 +27,7 @@ final class PendingRequest implements Reply.Listener, TimerTask, Dispatch {
   private final int partitionId;
   private final byte[] command;
   private final long timeoutMs;
+  private final long startNanos = System.nanoTime();
   private volatile Timeout timeout;
   private volatile BrokerChannel sentBy;
   private long id;
@@ -66,6 +67,11 @@ final class PendingRequest implements Reply.Listener, TimerTask, Dispatch {
   @Override
   public boolean isWaiting() {
     return !isDone();
+  }
+
+  @Override
+  public long leftMs() {
+    return timeoutMs - (System.nanoTime() - startNanos) / 1_000_000;
   }
 
   long timeoutMs() {

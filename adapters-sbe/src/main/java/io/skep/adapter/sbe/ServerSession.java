@@ -186,6 +186,12 @@ final class ServerSession implements FrameChannel.End, JobsAvailable {
       return !closed && System.nanoTime() - arrivedNanos < timeoutNanos;
     }
 
+    @Override
+    public long leftMs() {
+      if (timeoutNanos == Long.MAX_VALUE) return Long.MAX_VALUE;
+      return (timeoutNanos - (System.nanoTime() - arrivedNanos)) / 1_000_000;
+    }
+
     void refuse(Reason reason, String message) {
       onReply(new Refused(reason, message, -1));
     }

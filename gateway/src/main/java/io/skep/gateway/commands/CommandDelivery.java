@@ -2,6 +2,8 @@ package io.skep.gateway.commands;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.Topology;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.out.Clock;
 import io.skep.port.out.Membership;
@@ -102,7 +104,14 @@ final class CommandDelivery {
       return;
     }
     asked = topology;
-    leaders.send(topology, partitionId, command, leftMs, reply -> onReply(partitionId, reply));
+    long waitMs = awaitsResult() ? Math.max(leftMs, leftMs + Reply.RESULT_GRACE_MS) : leftMs;
+    leaders.send(topology, partitionId, command, waitMs, reply -> onReply(partitionId, reply));
+  }
+
+  private boolean awaitsResult() {
+    return command instanceof Command own
+        && own.itself() instanceof CreateProcessInstance create
+        && create.result() != null;
   }
 
   private long leftMs() {

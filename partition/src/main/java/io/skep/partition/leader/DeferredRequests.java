@@ -4,8 +4,10 @@ import io.skep.domain.engine.Answer;
 import io.skep.partition.log.Pending;
 import io.skep.port.out.Clock;
 import io.skep.port.out.Reply;
+import io.skep.port.out.Scheduler;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 
 /// Requests that wait for a later turn, by their number: for a deployment to be distributed, or for
@@ -20,7 +22,12 @@ public final class DeferredRequests implements LeaderDuty {
   /// How often those that nobody waits for are looked for at most.
   private static final long LOOK_NANOS = 1_000_000_000;
 
+  /// How often the time of those that wait for a result is checked: one alarm serves them all.
+  private static final long CHECK_MS = 100;
+
   private final int partitionId;
+  private final Scheduler scheduler;
+  private final AtomicBoolean isCheckDue = new AtomicBoolean();
   private final Clock clock;
   private final IntSupplier leader;
   private final Map<Long, Waiting> waiting = new ConcurrentHashMap<>();
@@ -29,7 +36,8 @@ public final class DeferredRequests implements LeaderDuty {
   /// Without the command, which may be large.
   ///
   /// @param arrivedNanos when the request came
-  public record Waiting(Reply.Listener listener, long arrivedNanos) {
+  /// @param instanceKey whose result it waits for; 0 if none, or if its creation is not committed
+  public record Waiting(Reply.Listener listener, long arrivedNanos, long instanceKey) {
     public void answer(Answer answer) {
       listener.onReply(new Reply.Answered(answer));
     }
@@ -42,6 +50,18 @@ public final class DeferredRequests implements LeaderDuty {
           -1);
     }
 
+    private boolean isOverdue() {
+      return instanceKey != 0 && listener.leftMs() <= Reply.RESULT_GRACE_MS;
+    }
+
+    private void timeOut() {
+      refuse(
+          Reply.Reason.TIMEOUT,
+          "Expected process instance %d to end within the request's timeout, but it has not ended. It goes on: look it up by its key"
+              .formatted(instanceKey),
+          -1);
+    }
+
     private void refuse(Reply.Reason reason, String message, int leader) {
       listener.onReply(new Reply.Refused(reason, message, leader));
     }
@@ -50,7 +70,8 @@ public final class DeferredRequests implements LeaderDuty {
   /// Begins without requests.
   ///
   /// @param leader the broker that leads now, -1 if none is known
-  public DeferredRequests(int partitionId, Clock clock, IntSupplier leader) {
+  public DeferredRequests(int partitionId, Clock clock, Scheduler scheduler, IntSupplier leader) {
+    this.scheduler = scheduler;
     this.leader = leader;
     this.partitionId = partitionId;
     this.clock = clock;
@@ -80,7 +101,31 @@ public final class DeferredRequests implements LeaderDuty {
   }
 
   public void add(long request, Pending pending) {
-    waiting.put(request, new Waiting(pending.listener(), pending.arrivedNanos()));
+    waiting.put(request, new Waiting(pending.listener(), pending.arrivedNanos(), 0));
+  }
+
+  /// Says which instance a request waits for, so that it is told the key if its time runs out. Does
+  /// nothing if the request does not wait any more.
+  ///
+  /// @param instanceKey of an instance whose creation is committed
+  public void awaits(long request, long instanceKey) {
+    Waiting one = waiting.get(request);
+    if (one == null || one.listener().leftMs() == Long.MAX_VALUE) return;
+    if (waiting.replace(request, one, new Waiting(one.listener(), one.arrivedNanos(), instanceKey)))
+      checkSoon();
+  }
+
+  private void checkSoon() {
+    if (isCheckDue.compareAndSet(false, true)) scheduler.schedule(CHECK_MS, this::timeOutOverdue);
+  }
+
+  private void timeOutOverdue() {
+    isCheckDue.set(false);
+    waiting.forEach(
+        (request, one) -> {
+          if (one.isOverdue() && waiting.remove(request, one)) one.timeOut();
+          else if (one.instanceKey() != 0) checkSoon();
+        });
   }
 
   /// Takes out a request that is about to be answered.

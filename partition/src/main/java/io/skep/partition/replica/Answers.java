@@ -2,8 +2,10 @@ package io.skep.partition.replica;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.JobsActivated;
+import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Outcome;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.instance.InstanceEvent.ResultAwaited;
 import io.skep.domain.engine.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.job.JobCommand.StreamJobs;
 import io.skep.partition.jobs.JobNews;
@@ -56,7 +58,7 @@ final class Answers {
   /// @param request the number of the command as a request
   void conclude(Pending pending, long request, Outcome outcome) {
     if (pending != null) {
-      if (outcome.answer() == null) defer(pending, request);
+      if (outcome.answer() == null) defer(pending, request, outcome);
       else answer(pending, outcome.answer());
     }
     for (Outcome.Reply reply : outcome.replies()) {
@@ -70,8 +72,13 @@ final class Answers {
     if (sequencer.isLeading()) jobNews.turned(outcome, prompting);
   }
 
-  private void defer(Pending pending, long request) {
+  private void defer(Pending pending, long request, Outcome outcome) {
     deferred.add(request, pending);
+    // Unless the result has come in the same turn.
+    if (outcome.replies().isEmpty() || outcome.replies().getLast().request() != request) {
+      for (Event event : outcome.events())
+        if (event instanceof ResultAwaited awaited) withheld.add(new AwaitedInstance(awaited));
+    }
     // It may be in vain if the lead was lost meanwhile.
     if (!sequencer.isLeading()) deferred.stop();
   }
@@ -120,6 +127,20 @@ final class Answers {
     @Override
     public void withdraw() {
       sequencer.refuseInterrupted(pending);
+    }
+  }
+
+  /// The key of an instance, which may be told once its creation is committed.
+  private final class AwaitedInstance implements Effect {
+    private final ResultAwaited awaited;
+
+    AwaitedInstance(ResultAwaited awaited) {
+      this.awaited = awaited;
+    }
+
+    @Override
+    public void release() {
+      deferred.awaits(awaited.request(), awaited.key());
     }
   }
 

@@ -28,4 +28,9 @@ record HarmlessListener(
   public boolean isWaiting() {
     return listener.isWaiting();
   }
+
+  @Override
+  public long leftMs() {
+    return listener.leftMs();
+  }
 }

@@ -160,7 +160,9 @@ public final class PartitionReplica implements Replica {
             ownCommands::propose);
 
     this.observer = new EngineObserver(partitionId, environment.metrics());
-    this.deferred = new DeferredRequests(partitionId, environment.clock(), sequencer::leader);
+    this.deferred =
+        new DeferredRequests(
+            partitionId, environment.clock(), environment.scheduler(), sequencer::leader);
     this.turns =
         new EngineTurns(
             origin,

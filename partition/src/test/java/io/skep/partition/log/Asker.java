@@ -16,6 +16,14 @@ public final class Asker implements Reply.Listener {
   /// It has given up.
   public boolean gone;
 
+  /// How much longer it waits.
+  public long leftMs = Long.MAX_VALUE;
+
+  @Override
+  public long leftMs() {
+    return leftMs;
+  }
+
   @Override
   public void onReply(Reply reply) {
     replies.add(reply);

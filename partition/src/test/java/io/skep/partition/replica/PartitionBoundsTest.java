@@ -12,12 +12,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.condition.ConditionCommand.EvaluateConditional;
+import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.json.JsonObject;
 import io.skep.partition.leader.DeferredRequests;
 import io.skep.partition.leader.MailSender;
 import io.skep.partition.log.Asker;
+import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Reason;
 import io.skep.port.out.Reply.Refused;
 import java.util.ArrayList;
@@ -27,6 +29,33 @@ import org.junit.jupiter.api.Test;
 /// How much waits on a partition, and that whoever brings more is told so.
 class PartitionBoundsTest {
   private static final int AT_A_TIME = 500;
+
+  @Test
+  void shouldNameTheInstanceWhoseResultDoesNotComeInTime() {
+    // given
+    var world = new BrokerWorld(1, 1);
+    var partition = SimulatedPartition.alone(world);
+    partition.deploy(oneTask());
+    Asker asker = partition.submit(createAwaiting("order"));
+    asker.leftMs = Reply.RESULT_GRACE_MS + 1;
+    partition.log.settle();
+    world.time.pass(1_000);
+    assertFalse(asker.isTold());
+
+    // when
+    asker.leftMs--;
+    world.time.pass(100);
+
+    // then
+    assertEquals(Reason.TIMEOUT, asker.refusal());
+    String message = assertInstanceOf(Refused.class, asker.reply()).message();
+    long key = Long.parseLong(message.replaceAll("\\D", ""));
+    assertTrue(message.contains("has not ended"), message);
+    Asker canceller = partition.submit(new CancelProcessInstance(key));
+    partition.log.settle();
+    assertInstanceOf(Answer.Done.class, canceller.answer());
+    assertEquals(1, asker.timesTold());
+  }
 
   @Test
   void shouldRefuseToAwaitResultsWhenManyAre() {

@@ -57,6 +57,10 @@ public sealed interface Reply {
     }
   }
 
+  /// A gateway waits so much longer for the result of an instance than its client asked for. In
+  /// that time the leader tells which instance has not ended: only the leader knows its key.
+  long RESULT_GRACE_MS = 1_000;
+
   /// Takes the one reply to a request. Called on any thread; must not block.
   @FunctionalInterface
   interface Listener {
@@ -66,6 +70,12 @@ public sealed interface Reply {
     /// takes a reply for nothing.
     default boolean isWaiting() {
       return true;
+    }
+
+    /// How much longer it waits at most, 0 or less if its time is over; [Long#MAX_VALUE] if that is
+    /// not known.
+    default long leftMs() {
+      return Long.MAX_VALUE;
     }
   }
 }
