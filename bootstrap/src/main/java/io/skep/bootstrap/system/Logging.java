@@ -26,6 +26,8 @@ public final class Logging {
     for (String library : List.of("org.apache.ratis", "io.netty", "io.grpc", "io.micrometer")) {
       set("log." + library, detailed ? "info" : level.equals("error") ? "error" : "warn");
     }
+    // At debug it would write the requests of connectors, with their secrets.
+    set("log.org.apache.hc", "off");
     // A peer that is down would fill pages; who comes and goes is told by gossip.
     if (!detailed) {
       set("log.org.apache.ratis.grpc", "error");

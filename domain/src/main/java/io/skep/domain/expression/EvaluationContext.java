@@ -2,6 +2,7 @@ package io.skep.domain.expression;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.HeapLimits;
+import java.util.List;
 
 /// What an expression can see. Valid only during one evaluation.
 public interface EvaluationContext {
@@ -25,6 +26,11 @@ public interface EvaluationContext {
   /// Something was evaluated, in so many steps as the language counts them: some 100 ns each. A
   /// turn that has taken long leaves the rest to later ones.
   default void worked(long steps) {}
+
+  /// The overloads of a function that is added to the language here; mostly none.
+  default List<HostFunction> functions(String name) {
+    return List.of();
+  }
 
   /// How much memory the evaluation may take.
   default HeapLimits limits() {

@@ -48,10 +48,13 @@ final class TurnFunctions implements FunctionProvider {
           EngineFunctions.only(EngineFunctions.function(_ -> new ValNumber(randomNumber())));
       case "uuid" ->
           EngineFunctions.only(EngineFunctions.function(_ -> new ValString(uuid().toString())));
-      default ->
-          context.has(Feature.LIBRARY_EXP_AND_LOG)
-              ? BuiltIns.named(name)
-              : BuiltIns.formerlyNamed(name);
+      default -> {
+        var added = context.functions(name);
+        if (!added.isEmpty()) yield HostFunctions.of(added);
+        yield context.has(Feature.LIBRARY_EXP_AND_LOG)
+            ? BuiltIns.named(name)
+            : BuiltIns.formerlyNamed(name);
+      }
     };
   }
 

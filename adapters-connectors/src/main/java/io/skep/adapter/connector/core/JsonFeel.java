@@ -6,11 +6,16 @@ import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.HostFunction;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.expression.ValueType;
+import io.skep.domain.json.Json;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Evaluates FEEL over JSON, with the engine's limits. Thread-safe.
@@ -36,7 +41,18 @@ public final class JsonFeel {
   /// @param scope its members are the variables
   /// @throws InputException if it is no expression, or fails
   public JsonNode evaluate(String text, ObjectNode scope) {
-    return switch (parse(text).evaluate(new Scope(scope))) {
+    return evaluate(text, scope, _ -> List.of());
+  }
+
+  /// The same with more functions, such as [ConnectorFunctions].
+  ///
+  /// @throws ConnectorException also what one of them threw
+  public JsonNode evaluate(
+      String text, ObjectNode scope, Function<String, List<HostFunction>> functions) {
+    var context = new Scope(scope, functions);
+    Evaluation evaluation = parse(text).evaluate(context);
+    if (context.failure != null) throw context.failure;
+    return switch (evaluation) {
       case Evaluation.Failure failure -> throw new InputException(failure.message());
       case Evaluation.Value value -> {
         JsonNode tree = Trees.parse(value.json());
@@ -73,8 +89,30 @@ public final class JsonFeel {
     private final ObjectNode variables;
     private final long nowMs = time.millis();
 
-    Scope(ObjectNode variables) {
+    private final Function<String, List<HostFunction>> functions;
+
+    /// Of a function. The language would make a null of it.
+    private @Nullable ConnectorException failure;
+
+    Scope(ObjectNode variables, Function<String, List<HostFunction>> functions) {
       this.variables = variables;
+      this.functions = functions;
+    }
+
+    @Override
+    public List<HostFunction> functions(String name) {
+      return functions.apply(name).stream()
+          .map(function -> new HostFunction(function.parameters(), given -> call(function, given)))
+          .toList();
+    }
+
+    private Evaluation.Value call(HostFunction function, List<byte[]> arguments) {
+      try {
+        if (failure == null) return function.body().apply(arguments);
+      } catch (ConnectorException e) {
+        failure = e;
+      }
+      return new Evaluation.Value(ValueType.NULL, Json.nullValue(), List.of());
     }
 
     @Override

@@ -2,7 +2,10 @@ package io.skep.adapter.connector.core;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.domain.expression.HostFunction;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 
 /// Makes variables of a connector's result.
 ///
@@ -19,10 +22,16 @@ public record ResultMapping(String resultVariable, String resultExpression) {
   ///
   /// @throws InputException if the expression fails, or gives neither a context nor null
   public ObjectNode variables(JsonNode result, JsonFeel feel) {
+    return variables(result, feel, _ -> List.of());
+  }
+
+  /// The same with more functions, such as [ConnectorFunctions].
+  public ObjectNode variables(
+      JsonNode result, JsonFeel feel, Function<String, List<HostFunction>> functions) {
     ObjectNode variables = Trees.object();
     if (!resultVariable.isBlank()) variables.set(resultVariable, result);
     if (resultExpression.isBlank()) return variables;
-    JsonNode mapped = feel.evaluate(resultExpression, scopeOf(result));
+    JsonNode mapped = feel.evaluate(resultExpression, scopeOf(result), functions);
     if (mapped instanceof ObjectNode context) return variables.setAll(context);
     if (mapped.isNull()) return variables;
     throw new InputException(
