@@ -19,7 +19,6 @@ import io.skep.port.out.Membership;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 
 @Singleton
@@ -36,7 +35,7 @@ final class CommandGatewayUseCase implements CommandGateway {
   private final RecentResources recent = new RecentResources();
 
   /// Shared by all clients of this gateway, so that their instances spread evenly together.
-  private final AtomicLong turn = new AtomicLong();
+  private final Turns turns;
 
   @Inject
   CommandGatewayUseCase(
@@ -52,6 +51,7 @@ final class CommandGatewayUseCase implements CommandGateway {
     this.watch = watch;
     this.clock = clock;
     this.settings = settings;
+    turns = new Turns(clock);
     room = new CommandRoom(settings.heapBytes(), settings.commandSize());
   }
 
@@ -83,7 +83,7 @@ final class CommandGatewayUseCase implements CommandGateway {
     return switch (command.destination()) {
       case Destination.Fixed(int partitionId) -> new PartitionChoice.Only(partitionId);
       case Destination.OfCorrelationKey(String key) -> new PartitionChoice.OfCorrelationKey(key);
-      case Destination.Any _ -> new PartitionChoice.InTurn(turn.getAndIncrement());
+      case Destination.Any _ -> new PartitionChoice.InTurn(turns.next());
     };
   }
 

@@ -4,12 +4,15 @@ import static io.skep.gateway.commands.CommandGatewayFixture.CREATE;
 import static io.skep.gateway.commands.CommandGatewayFixture.DONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.skep.port.in.CommandGateway;
 import io.skep.port.out.FakeBrokers;
 import io.skep.port.out.FakeMembership;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Answered;
 import io.skep.port.out.Reply.Reason;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,6 +33,57 @@ class InstanceCreationTest {
 
     // then
     assertEquals(List.of(1, 2, 3, 1, 2, 3), brokers.partitions());
+  }
+
+  @Test
+  void shouldCreateInstancesInEvenRunsWhileTheyComeFast() {
+    // given
+    var gateway = fixture.gateway(FakeMembership.withLeaders(1, 3));
+    create(gateway, Turns.MANY, 0);
+
+    // when
+    List<Integer> partitions = create(gateway, 3 * Turns.RUN, 0);
+
+    // then
+    assertEquals(
+        Stream.of(3, 1, 2).flatMap(id -> Collections.nCopies(Turns.RUN, id).stream()).toList(),
+        partitions);
+  }
+
+  @Test
+  void shouldCreateInstancesOneByOneAgainAfterARush() {
+    // given
+    var gateway = fixture.gateway(FakeMembership.withLeaders(1, 3));
+    create(gateway, Turns.MANY + 2, 0);
+
+    // when
+    fixture.time.pass(1000);
+
+    // then
+    assertEquals(List.of(1, 2, 3, 1), create(gateway, 4, 0));
+  }
+
+  @Test
+  void shouldCreateInstancesOneByOneAtAThousandASecond() {
+    // given
+    var gateway = fixture.gateway(FakeMembership.withLeaders(1, 3));
+
+    // when
+    create(gateway, Turns.MANY + 2, 1);
+
+    // then
+    assertEquals(List.of(1, 2, 3, 1), create(gateway, 4, 1));
+  }
+
+  /// @return the partitions that they went to
+  private List<Integer> create(CommandGateway gateway, int count, long pauseMs) {
+    int before = brokers.partitions().size();
+    for (int i = 0; i < count; i++) {
+      gateway.send(CREATE, 0, replies::add);
+      brokers.last().answer(DONE);
+      fixture.time.pass(pauseMs);
+    }
+    return brokers.partitions().subList(before, before + count);
   }
 
   @Test
