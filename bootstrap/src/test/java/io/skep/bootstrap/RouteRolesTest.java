@@ -233,6 +233,7 @@ class RouteRolesTest {
       WORK POST /v2/messages/correlation
       WORK POST /v2/messages/publication
       WORK POST /v2/process-instances
+      WORK POST /v2/process-instances/{}/business-id-assignment
       WORK POST /v2/signals/broadcast
       WORK POST /v2/tasks/{}/completion
       WORK POST /v2/tasks/{}/documents

@@ -8,6 +8,7 @@ import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.deployment.DeploymentCommand.DistributeDeployment;
 import io.skep.domain.engine.deployment.DeploymentCommand.DistributeResources;
 import io.skep.domain.engine.directory.DirectoryCommand;
+import io.skep.domain.engine.element.InstanceDetails;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
@@ -101,6 +102,7 @@ final class CommandVocabulary {
     for (Component component : COMPONENTS.get(record.getClass())) {
       // Its stored shape has them, if there are any.
       if (record instanceof CreateProcessInstance && component.name.equals("elementIds")) continue;
+      if (isLeftOut(record, component)) continue;
       String name = withoutUnit(kind.fieldName(component.name));
       switch (component.valueIn(record)) {
         case Long number -> to.number(name, number);
@@ -123,6 +125,13 @@ final class CommandVocabulary {
         case null, default -> {}
       }
     }
+  }
+
+  /// What only the engine keeps of an instance, and the business id of a message that has none.
+  private static boolean isLeftOut(Object record, Component component) {
+    if (record instanceof InstanceDetails)
+      return component.name.equals("assignedAfterKey") || component.name.equals("isCounted");
+    return component.name.equals("businessId") && component.valueIn(record).equals("");
   }
 
   /// The protocol's milliseconds do not say so.

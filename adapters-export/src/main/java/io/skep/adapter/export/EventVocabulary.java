@@ -5,6 +5,7 @@ import io.skep.domain.engine.Event;
 import io.skep.domain.engine.audit.AuditEvent;
 import io.skep.domain.engine.backup.BackupEvent;
 import io.skep.domain.engine.batch.BatchEvent;
+import io.skep.domain.engine.businessid.BusinessIdEvent;
 import io.skep.domain.engine.clock.ClockEvent;
 import io.skep.domain.engine.clustervariable.ClusterVariableEvent;
 import io.skep.domain.engine.compensation.CompensationEvent;
@@ -77,6 +78,7 @@ final class EventVocabulary {
           ClusterVariableEvent _,
           PurgeEvent _,
           BatchEvent _,
+          BusinessIdEvent _,
           GlobalListenersChanged _ ->
           null;
     };
@@ -266,6 +268,16 @@ final class EventVocabulary {
                 InstructionRecordMapper.migration(instructions, to);
                 if (context != null) definition(context.place().definition(), to);
                 InstanceRecordMapper.root(context, to);
+              });
+      case InstanceEvent.BusinessIdAssigned(long key, Place place, String businessId) ->
+          new Vocabulary(
+              "PROCESS_INSTANCE_BUSINESS_ID",
+              "ASSIGNED",
+              to -> {
+                to.number("processInstanceKey", key)
+                    .number("rootProcessInstanceKey", key)
+                    .text("businessId", businessId);
+                definition(place.definition(), to);
               });
       case InstanceEvent.ResultAwaited _ -> null;
     };

@@ -26,6 +26,19 @@ final class InstanceRecordMapper {
     to.texts("tags", context.details().tags()).text("businessId", context.details().businessId());
   }
 
+  /// The same for a job or a task, which has a business id only if the instance had it before.
+  @SuppressWarnings("ReferenceEquality") // NONE is one shared object.
+  static void details(RecordContext context, long key, JsonLine to) {
+    if (context == null || context.details() == InstanceDetails.NONE) return;
+    to.texts("tags", context.details().tags())
+        .text("businessId", context.details().businessIdOf(key));
+  }
+
+  /// A business id, unless it is empty.
+  static JsonLine businessId(String businessId, JsonLine to) {
+    return businessId.isEmpty() ? to : to.text("businessId", businessId);
+  }
+
   /// Who has called the process instance.
   static void parent(RecordContext context, JsonLine to) {
     if (context == null || context.caller() == null) return;

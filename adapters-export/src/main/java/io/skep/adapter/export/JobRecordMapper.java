@@ -138,7 +138,7 @@ final class JobRecordMapper {
     if (origin.priority() != 0) to.number("priority", origin.priority());
     lease(origin.leaseToken(), to);
     InstanceRecordMapper.root(context, to);
-    InstanceRecordMapper.details(context, to);
+    InstanceRecordMapper.details(context, origin.key(), to);
     return to;
   }
 

@@ -26,7 +26,7 @@ final class MessageVocabulary {
       case MessageEvent.MessageExpired(_, var content) -> message("EXPIRED", content);
       case MessageEvent.SubscriptionCreated(_, var waiting) ->
           subscription("CREATED", waiting, NO_MESSAGE, _ -> {});
-      case MessageEvent.MessageCorrelating(_, var waiting, long messageKey, var variables) ->
+      case MessageEvent.MessageCorrelating(_, var waiting, long messageKey, var variables, _) ->
           subscription("CORRELATING", waiting, messageKey, to -> to.json("variables", variables));
       case MessageEvent.MessageCorrelated(_, var waiting, long messageKey) ->
           subscription("CORRELATED", waiting, messageKey, _ -> {});
@@ -39,7 +39,8 @@ final class MessageVocabulary {
               "CORRELATED",
               started.subscription(),
               to ->
-                  to.number("processInstanceKey", started.processInstanceKey())
+                  InstanceRecordMapper.businessId(started.content().businessId(), to)
+                      .number("processInstanceKey", started.processInstanceKey())
                       .text("correlationKey", started.content().correlationKey())
                       .number("messageKey", started.messageKey())
                       .json("variables", started.content().variables()));
@@ -58,7 +59,8 @@ final class MessageVocabulary {
         "MESSAGE",
         intent,
         to ->
-            to.text("name", content.name())
+            InstanceRecordMapper.businessId(content.businessId(), to)
+                .text("name", content.name())
                 .text("correlationKey", content.correlationKey())
                 .text("messageId", content.messageId())
                 .number("timeToLive", content.timeToLiveMs())
@@ -82,6 +84,7 @@ final class MessageVocabulary {
               .number("messageKey", messageKey)
               .flag("interrupting", waiting.interrupting())
               .text("tenantId", waiting.address().tenantId());
+          InstanceRecordMapper.businessId(waiting.businessId(), to);
           more.accept(to);
         });
   }
@@ -129,8 +132,8 @@ final class MessageVocabulary {
               .flag("interrupting", event.start().interrupting())
               .text("tenantId", definition.tenantId());
           InstanceRecordMapper.root(context, to);
-          if (context != null && !context.details().businessId().isEmpty())
-            to.text("businessId", context.details().businessId());
+          if (context != null)
+            InstanceRecordMapper.businessId(context.details().businessIdOf(event.key()), to);
           more.accept(to);
         });
   }

@@ -45,7 +45,7 @@ final class UserTaskRecordMapper {
     EventVocabulary.definition(place.definition(), to);
     to.number("processDefinitionVersion", place.definition().version());
     InstanceRecordMapper.root(context, to);
-    InstanceRecordMapper.details(context, to);
+    InstanceRecordMapper.details(context, event.key(), to);
   }
 
   private static JsonObject headers(Place place) {

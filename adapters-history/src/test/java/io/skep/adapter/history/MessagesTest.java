@@ -126,7 +126,7 @@ class MessagesTest {
               EngineFixture.START_MS,
               List.of(
                   new MessageEvent.MessagePublished(7, content),
-                  new MessageEvent.MessageCorrelating(6, waiting, 7, content.variables()),
+                  new MessageEvent.MessageCorrelating(6, waiting, 7, content.variables(), false),
                   new MessageEvent.MessageExpired(7, content)));
       fixture.history().whenSecured(1, 10).toCompletableFuture().join();
       assertEquals(List.of("a CORRELATED"), messages(fixture));

@@ -334,6 +334,30 @@ paths:
         '204': {description: It is done.}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{processInstanceKey}/business-id-assignment:
+    parameters:
+      - {name: processInstanceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [instances]
+      operationId: assignProcessInstanceBusinessId
+      summary: Give a business id to a running root instance that has none
+      description: Refused while business ids are unique. To repeat it with the same id changes nothing.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [businessId]
+              properties:
+                businessId: {type: string, minLength: 1, maxLength: 256}
+                operationReference: {type: integer, format: int64}
+      responses:
+        '204': {description: It is done.}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{processInstanceKey}/suspension:
     parameters:
       - {name: processInstanceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
@@ -685,6 +709,7 @@ paths:
                 correlationKey: {type: string, description: "Whom it is for; empty for a message that starts processes"}
                 timeToLive: {type: integer, format: int64, description: "How long it is kept, in milliseconds"}
                 messageId: {type: string, description: "Refuses the same message again while the first is kept"}
+                businessId: {type: string, maxLength: 256, description: "Only instances with it take the message; an instance that the message starts gets it"}
                 variables: {type: object, additionalProperties: true}
                 tenantId: {type: string}
       responses:
@@ -716,6 +741,7 @@ paths:
               properties:
                 name: {type: string}
                 correlationKey: {type: string}
+                businessId: {type: string, maxLength: 256, description: "Only instances with it take the message; an instance that the message starts gets it"}
                 variables: {type: object, additionalProperties: true}
                 tenantId: {type: string}
       responses:

@@ -226,7 +226,8 @@ public record BrokerConfig(
           configuration.of(BrokerKeys.RESIDENT_INSTANCES),
           configuration.of(BrokerKeys.ACCEPT_CHANGED_OUTCOMES),
           DRAIN,
-          configuration.of(ListenerKeys.USER_TASK, List.of()));
+          configuration.of(ListenerKeys.USER_TASK, List.of()),
+          configuration.of(BrokerKeys.UNIQUE_BUSINESS_IDS));
     }
 
     private DiskSettings disk() {

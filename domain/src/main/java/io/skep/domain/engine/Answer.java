@@ -28,6 +28,7 @@ public sealed interface Answer extends PartitionResponse
         Answer.ConditionsEvaluated,
         Answer.JobsActivated,
         Answer.ResourcesNeeded,
+        Answer.Redirected,
         Answer.SignalTakers,
         Answer.MessageTaken,
         Answer.MessagesReceived,
@@ -123,6 +124,10 @@ public sealed interface Answer extends PartitionResponse
   /// Nothing was done or recorded: the command came with partial permissions, and is to be sent
   /// again with those on these resources. Gateways do that; clients never get it.
   record ResourcesNeeded(List<String> resourceIds) implements Answer {}
+
+  /// Nothing was done: the command is to be sent to a partition, a little later if that is the one
+  /// that answers. Gateways do that; clients never get it.
+  record Redirected(int partitionId) implements Answer {}
 
   /// Who would take a signal on one partition, by BPMN process id.
   ///

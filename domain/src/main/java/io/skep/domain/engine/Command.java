@@ -5,6 +5,7 @@ import io.skep.domain.encoding.SealedForm;
 import io.skep.domain.engine.audit.AuditCommand;
 import io.skep.domain.engine.backup.BackupCommand;
 import io.skep.domain.engine.batch.BatchCommand;
+import io.skep.domain.engine.businessid.BusinessIdCommand;
 import io.skep.domain.engine.clock.ClockCommand;
 import io.skep.domain.engine.clustervariable.ClusterVariableCommand;
 import io.skep.domain.engine.condition.ConditionCommand;
@@ -70,6 +71,7 @@ public sealed interface Command extends PartitionRequest
         DirectoryCommand,
         PurgeCommand,
         GlobalListenerCommand,
+        BusinessIdCommand,
         BackupCommand,
         HistoryCommand,
         AuditCommand,

@@ -12,6 +12,8 @@ import io.skep.domain.engine.batch.BatchCommand.ContinueBatches;
 import io.skep.domain.engine.batch.BatchCommand.EndBatchItem;
 import io.skep.domain.engine.batch.Batches;
 import io.skep.domain.engine.batch.RunningBatch;
+import io.skep.domain.engine.businessid.BusinessIdCommand;
+import io.skep.domain.engine.businessid.UniqueIds;
 import io.skep.domain.engine.clock.ClockCommand;
 import io.skep.domain.engine.clock.Clocks;
 import io.skep.domain.engine.clustervariable.ClusterVariableCommand;
@@ -522,6 +524,7 @@ public final class Engine {
       case AuditCommand c -> Audit.process(c, turn);
       case HistoryCommand c -> HistoryCommand.process(c, turn);
       case ScaleCommand c -> Scaling.process(c, turn);
+      case BusinessIdCommand c -> UniqueIds.process(c, turn);
       case BatchCommand c -> Batches.process(c, turn);
       case GlobalListenerCommand c -> GlobalListeners.process(c, turn);
       case Envelope _ -> turn.reject(MISPLACED_ENVELOPE.reason(), MISPLACED_ENVELOPE.message());

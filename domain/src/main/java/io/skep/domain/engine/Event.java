@@ -3,6 +3,7 @@ package io.skep.domain.engine;
 import io.skep.domain.engine.audit.AuditEvent;
 import io.skep.domain.engine.backup.BackupEvent;
 import io.skep.domain.engine.batch.BatchEvent;
+import io.skep.domain.engine.businessid.BusinessIdEvent;
 import io.skep.domain.engine.clock.ClockEvent;
 import io.skep.domain.engine.clustervariable.ClusterVariableEvent;
 import io.skep.domain.engine.compensation.CompensationEvent;
@@ -56,6 +57,7 @@ public sealed interface Event
         DocumentEvent,
         DirectoryEvent,
         GlobalListenersChanged,
+        BusinessIdEvent,
         BackupEvent,
         HistoryEvent,
         AuditEvent,

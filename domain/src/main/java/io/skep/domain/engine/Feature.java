@@ -220,6 +220,10 @@ public enum Feature {
 
   // Logic version 7: business ids.
 
+  /// Messages and subscriptions have business ids, running instances can be given one, and ids may
+  /// have to be unique.
+  BUSINESS_IDS(7),
+
   // Logic version 7: secrets and cluster variables.
 
   // Logic version 7: others.

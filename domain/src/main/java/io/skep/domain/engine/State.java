@@ -6,6 +6,8 @@ import io.skep.domain.engine.backup.BackupEvent;
 import io.skep.domain.engine.backup.BackupMark;
 import io.skep.domain.engine.batch.BatchEvent;
 import io.skep.domain.engine.batch.BatchTable;
+import io.skep.domain.engine.businessid.BusinessIdEvent;
+import io.skep.domain.engine.businessid.ClaimTable;
 import io.skep.domain.engine.clock.ClockEvent;
 import io.skep.domain.engine.clock.PartitionTime;
 import io.skep.domain.engine.clustervariable.ClusterVariableEvent;
@@ -98,6 +100,7 @@ public final class State {
   private MessageSubscriptionTable messageSubscriptions;
   private ProcessSubscriptionTable processSubscriptions;
   private StartLockTable startLocks;
+  private ClaimTable claims;
   private SignalSubscriptionTable signalSubscriptions;
   private FollowUpBacklog backlog;
   private BatchTable batches;
@@ -149,6 +152,7 @@ public final class State {
     messageSubscriptions = new MessageSubscriptionTable(journal, aggregates, fingerprints);
     processSubscriptions = new ProcessSubscriptionTable(elements);
     startLocks = new StartLockTable(journal, aggregates, fingerprints);
+    claims = new ClaimTable(journal, aggregates, fingerprints);
     signalSubscriptions = new SignalSubscriptionTable(journal, elements, fingerprints);
     backlog = new FollowUpBacklog(journal);
     batches = new BatchTable(journal);
@@ -266,6 +270,7 @@ public final class State {
         mailboxes.apply(e);
       }
       case BatchEvent e -> batches.apply(e);
+      case BusinessIdEvent e -> claims.apply(e);
       case ClusterVariableEvent e -> clusterVariables.apply(e);
       case DocumentEvent e -> documents.apply(e);
       case DirectoryEvent e -> directory.apply(e);
@@ -277,11 +282,13 @@ public final class State {
   /// Cannot be taken back. What was stored counts as ended for the next checkpoint.
   private void purge(PurgeEvent event) {
     MailboxTable before = mailboxes;
+    ClaimTable claimsBefore = claims;
     aggregates.endAll();
     createTables();
     use(reader);
     mailboxes.goOnFrom(before, event);
     globalListeners.purge();
+    claims.goOnFrom(claimsBefore);
     journal.begin();
   }
 
@@ -407,6 +414,11 @@ public final class State {
 
   public ProcessSubscriptionTable processSubscriptions() {
     return processSubscriptions;
+  }
+
+  /// Whether business ids are unique, and those in use whose home this partition is.
+  public ClaimTable claims() {
+    return claims;
   }
 
   public StartLockTable startLocks() {

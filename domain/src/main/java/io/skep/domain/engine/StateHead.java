@@ -5,6 +5,7 @@ import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.batch.BatchTable;
 import io.skep.domain.engine.batch.RunningBatch;
+import io.skep.domain.engine.businessid.Uniqueness;
 import io.skep.domain.engine.clock.ClockSetting;
 import io.skep.domain.engine.clock.PartitionTime;
 import io.skep.domain.engine.clustervariable.ClusterVariable;
@@ -86,6 +87,7 @@ final class StateHead {
   private final long backupId;
   private final long restoredId;
   private final Scale scale;
+  private final Uniqueness uniqueness;
   private final long signalStarts;
   private final int format;
 
@@ -99,6 +101,7 @@ final class StateHead {
     backupId = state.backupMark().backupId();
     restoredId = state.backupMark().restoredId();
     scale = state.scale().get();
+    uniqueness = state.claims().uniqueness();
     signalStarts = state.backlog().signalStarts();
     int logicVersion = state.logicVersion() == 0 ? Engine.LOGIC_VERSION : state.logicVersion();
     format = format(logicVersion);
@@ -116,7 +119,7 @@ final class StateHead {
 
   /// The oldest one that has all there is.
   private int format(int logicVersion) {
-    if (logicVersion >= 7) return WITH_LOGIC_7;
+    if (logicVersion >= 7 || !uniqueness.isNever()) return WITH_LOGIC_7;
     if (directory != null) return WITH_DIRECTORY;
     if (logicVersion >= 4 || restoredId != 0) return WITH_LOGIC_4;
     if (signalStarts != 0) return WITH_SIGNAL_STARTS;
@@ -148,6 +151,7 @@ final class StateHead {
     if (format >= WITH_LOGIC_4) documents.write(out);
     if (format >= WITH_LOGIC_7) out.writeBoolean(directory != null);
     if (directory != null) directory.write(out);
+    if (format >= WITH_LOGIC_7) uniqueness.write(out);
     return out.toBytes();
   }
 
@@ -187,6 +191,7 @@ final class StateHead {
     if (format >= WITH_LOGIC_4) state.documents().read(in);
     boolean hasDirectory = format >= WITH_LOGIC_7 ? in.readBoolean() : format == WITH_DIRECTORY;
     if (hasDirectory) state.directory().read(in);
+    if (format >= WITH_LOGIC_7) state.claims().restore(Uniqueness.read(in));
     if (!in.atEnd())
       throw new CorruptStateException("Expected the end of a state's head, but there is more");
   }

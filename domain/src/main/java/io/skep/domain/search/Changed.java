@@ -4,6 +4,7 @@ import io.skep.domain.engine.Event;
 import io.skep.domain.engine.audit.AuditEvent;
 import io.skep.domain.engine.backup.BackupEvent;
 import io.skep.domain.engine.batch.BatchEvent;
+import io.skep.domain.engine.businessid.BusinessIdEvent;
 import io.skep.domain.engine.clock.ClockEvent;
 import io.skep.domain.engine.clustervariable.ClusterVariableEvent;
 import io.skep.domain.engine.compensation.CompensationEvent;
@@ -71,6 +72,8 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
           new Changed(Entity.DEPLOYED_FILE, 0, resource.tenantId());
       case DeploymentEvent.VersionDeleted(var resource) ->
           new Changed(Entity.DEPLOYED_FILE, 0, resource.tenantId());
+      case InstanceEvent.BusinessIdAssigned assigned ->
+          in(Entity.PROCESS_INSTANCE, assigned.place());
       case BatchEvent _ -> new Changed(Entity.BATCH_OPERATION, 0, null);
       // These come with an event of the same turn that is named above.
       case ElementEvent.FlowTaken _,
@@ -105,6 +108,7 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
           OutboxEvent _,
           ClockEvent _,
           GlobalListenersChanged _,
+          BusinessIdEvent _,
           BackupEvent _,
           HistoryEvent _,
           DocumentEvent _,

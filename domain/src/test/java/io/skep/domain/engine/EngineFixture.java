@@ -436,6 +436,7 @@ public final class EngineFixture {
     assertEquals(0, state().messageSubscriptions().size(), "subscriptions of any partition");
     assertEquals(0, state().signalSubscriptions().size(), "subscriptions to signals");
     assertEquals(0, state().startLocks().size(), "instances that were started by a message");
+    assertEquals(0, state().claims().count(), "business ids in use");
     assertEquals(0, state().processes().retiredCount(), "deleted processes");
     assertEquals(Long.MAX_VALUE, engine().nextDueAtMs(), "due");
     assertEquals(false, engine().hasBacklog(), "backlog");

@@ -99,6 +99,7 @@ public final class StateInvariants {
         instances
             + messages
             + subscriptions
+            + state.claims().count()
             + state.processes().residentCount()
             + state.resources().residentCount(),
         state.aggregates().sortedKeys().length,

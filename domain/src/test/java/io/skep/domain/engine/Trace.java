@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.skep.domain.engine.audit.AuditEvent;
 import io.skep.domain.engine.backup.BackupEvent;
 import io.skep.domain.engine.batch.BatchEvent;
+import io.skep.domain.engine.businessid.BusinessIdEvent;
 import io.skep.domain.engine.clock.ClockEvent;
 import io.skep.domain.engine.clustervariable.ClusterVariableEvent;
 import io.skep.domain.engine.compensation.CompensationEvent;
@@ -98,6 +99,7 @@ final class Trace {
           DirectoryEvent _,
           BatchEvent _,
           GlobalListenersChanged _,
+          BusinessIdEvent _,
           PurgeEvent _ ->
           intent(event, "");
     };

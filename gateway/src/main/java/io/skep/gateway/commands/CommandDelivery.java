@@ -2,6 +2,7 @@ package io.skep.gateway.commands;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.Topology;
+import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.protocol.PartitionRequest;
@@ -29,11 +30,13 @@ final class CommandDelivery {
   private final TopologyWatch watch;
   private final Clock clock;
   private final PartitionRequest command;
-  private final PartitionChoice choice;
+
   private final long timeoutMs;
   private final long startNanos;
   private final Reply.Listener listener;
 
+  private PartitionChoice choice;
+  private Runnable onRedirection = () -> {};
   private int retries;
 
   /// What was known when a broker was last asked.
@@ -59,11 +62,18 @@ final class CommandDelivery {
     this.membership = membership;
     this.watch = watch;
     this.clock = clock;
+
     this.command = command;
     this.choice = choice;
     this.timeoutMs = timeoutMs;
     this.startNanos = clock.nanoTime();
     this.listener = listener;
+  }
+
+  /// Has somebody learn that a partition has sent the command to another.
+  CommandDelivery telling(Runnable ofRedirection) {
+    onRedirection = ofRedirection;
+    return this;
   }
 
   void attempt() {
@@ -120,6 +130,7 @@ final class CommandDelivery {
 
   private void onReply(int partitionId, Reply reply) {
     switch (reply) {
+      case Answered(Answer.Redirected(int home)) -> redirect(partitionId, home);
       case Answered answered -> listener.onReply(answered);
       case Refused refused -> {
         switch (refused.reason()) {
@@ -144,6 +155,21 @@ final class CommandDelivery {
         }
       }
     }
+  }
+
+  private void redirect(int partitionId, int home) {
+    onRedirection.run();
+    choice = new PartitionChoice.Only(home);
+    if (home != partitionId) {
+      attempt();
+      return;
+    }
+    hindrance =
+        new Refused(
+            Reason.UNREACHABLE,
+            "Expected to check that the business id is unique, but uniqueness was just switched on and not all partitions have told of their instances yet: try again",
+            -1);
+    backOff(leftMs());
   }
 
   private void tryElsewhereOrLater() {

@@ -32,6 +32,8 @@ final class CommandGatewayUseCase implements CommandGateway {
   private final GatewaySettings settings;
   private final CommandRoom room;
   private final ForbiddenCommands refusals;
+  private final BusinessIdHomes homes;
+  private final Runnable noteRedirection;
   private final RecentResources recent = new RecentResources();
 
   /// Shared by all clients of this gateway, so that their instances spread evenly together.
@@ -50,6 +52,8 @@ final class CommandGatewayUseCase implements CommandGateway {
     this.membership = membership;
     this.watch = watch;
     this.clock = clock;
+    homes = new BusinessIdHomes(clock);
+    noteRedirection = homes::noteRedirection;
     this.settings = settings;
     turns = new Turns(clock);
     room = new CommandRoom(settings.heapBytes(), settings.commandSize());
@@ -83,7 +87,10 @@ final class CommandGatewayUseCase implements CommandGateway {
     return switch (command.destination()) {
       case Destination.Fixed(int partitionId) -> new PartitionChoice.Only(partitionId);
       case Destination.OfCorrelationKey(String key) -> new PartitionChoice.OfCorrelationKey(key);
-      case Destination.Any _ -> new PartitionChoice.InTurn(turns.next());
+      case Destination.Any _ -> {
+        PartitionChoice home = homes.choiceFor(command);
+        yield home != null ? home : new PartitionChoice.InTurn(turns.next());
+      }
     };
   }
 
@@ -103,6 +110,7 @@ final class CommandGatewayUseCase implements CommandGateway {
       PartitionRequest command, PartitionChoice choice, long ms, Reply.Listener listener) {
     new CommandDelivery(
             leaders, membership, watch, clock, understood(command), choice, ms, listener)
+        .telling(noteRedirection)
         .attempt();
   }
 

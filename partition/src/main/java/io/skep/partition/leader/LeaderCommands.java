@@ -6,6 +6,7 @@ import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.backup.BackupCommand;
 import io.skep.domain.engine.batch.BatchCommand.ContinueBatches;
+import io.skep.domain.engine.businessid.BusinessIdCommand;
 import io.skep.domain.engine.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.listener.GlobalListenerCommand.ConfigureGlobalListeners;
 import io.skep.partition.log.ClusterLogicVersion;
@@ -104,5 +105,12 @@ public final class LeaderCommands implements LeaderDuty {
     var known = state.globalListeners().configured();
     if (known.size() != configured.size() || !known.containsAll(configured))
       propose(new ConfigureGlobalListeners(configured), _ -> {});
+  }
+
+  /// Has all partitions go by this broker's setting for unique business ids.
+  public void configureUniqueness(State state) {
+    if (partitionId == Routing.DEPLOYMENT_PARTITION
+        && state.claims().uniqueness().isOn() != settings.uniqueBusinessIds())
+      propose(new BusinessIdCommand.ConfigureUniqueness(settings.uniqueBusinessIds()), _ -> {});
   }
 }

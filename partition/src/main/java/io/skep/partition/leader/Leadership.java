@@ -54,6 +54,8 @@ public final class Leadership {
     logic.acted(engine.state().logicVersion());
     sequencer.lead(term, engine.nowMs(), commands.first(engine.state(), restoredId));
     for (LeaderDuty duty : duties) duty.start(engine);
+    // Before clients learn of the leader, so that none of their commands comes first.
+    commands.configureUniqueness(engine.state());
     announce.run();
     // A new leader has applied committed entries only.
     continueWork(engine, Effect::release);

@@ -25,6 +25,7 @@ import io.skep.port.out.history.History;
 import io.skep.port.out.history.HistoryFeed;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +63,9 @@ public final class BrokerWorld {
 
   /// What each broker is configured with, by node id; to be set before they start.
   public final Map<Integer, List<GlobalListener>> globalListeners = new TreeMap<>();
+
+  /// The brokers whose configuration has unique business ids.
+  public final Set<Integer> withUniqueIds = new HashSet<>();
 
   /// By node id.
   public final Map<Integer, FakeDisk> disks = new TreeMap<>();
@@ -118,7 +122,8 @@ public final class BrokerWorld {
             0,
             acceptChangedOutcomes,
             Duration.ofSeconds(1),
-            globalListeners.getOrDefault(nodeId, List.of())),
+            globalListeners.getOrDefault(nodeId, List.of()),
+            withUniqueIds.contains(nodeId)),
         resources,
         codec,
         time,

@@ -17,6 +17,8 @@ import java.util.List;
 /// @param drainTimeout how long a stop waits for what is in flight
 /// @param globalListeners who listens to the tasks for people of all processes; what counts is what
 ///   the leader of partition 1 has here
+/// @param uniqueBusinessIds whether only one running instance of a process may have a business id;
+///   what counts is what the leader of partition 1 has here
 public record PartitionSettings(
     int nodeId,
     int clusterSize,
@@ -27,13 +29,14 @@ public record PartitionSettings(
     int residentLimit,
     boolean acceptChangedOutcomes,
     Duration drainTimeout,
-    List<GlobalListener> globalListeners) {
+    List<GlobalListener> globalListeners,
+    boolean uniqueBusinessIds) {
 
   /// So many instances take about 40 MB. If more are on their way at once, each is stored and read
   /// back.
   public static final int RESIDENT_LIMIT = 20_000;
 
-  /// Without global listeners.
+  /// Without global listeners and unique business ids.
   public PartitionSettings(
       int nodeId,
       int clusterSize,
@@ -54,7 +57,8 @@ public record PartitionSettings(
         residentLimit,
         acceptChangedOutcomes,
         drainTimeout,
-        List.of());
+        List.of(),
+        false);
   }
 
   /// With partitions spread round robin, and a limit that stays where it is.

@@ -10,6 +10,7 @@ import io.skep.domain.engine.Event;
 import io.skep.domain.engine.audit.AuditEvent;
 import io.skep.domain.engine.backup.BackupEvent;
 import io.skep.domain.engine.batch.BatchEvent;
+import io.skep.domain.engine.businessid.BusinessIdEvent;
 import io.skep.domain.engine.clock.ClockEvent;
 import io.skep.domain.engine.clustervariable.ClusterVariableEvent;
 import io.skep.domain.engine.compensation.CompensationEvent;
@@ -197,6 +198,7 @@ public final class Indexer {
       // Element events say all that searches show of an instance.
       case InstanceEvent.InstanceCreated _,
           InstanceEvent.InstanceModified _,
+          InstanceEvent.BusinessIdAssigned _,
           InstanceEvent.InstanceMigrated _,
           InstanceEvent.ResultAwaited _,
           InstanceEvent.ResultGiven _ -> {}
@@ -207,6 +209,7 @@ public final class Indexer {
           OutboxEvent _,
           ClockEvent _,
           GlobalListenersChanged _,
+          BusinessIdEvent _,
           BackupEvent _,
           DocumentEvent _,
           DirectoryEvent _,

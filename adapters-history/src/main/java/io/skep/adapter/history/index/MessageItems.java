@@ -49,7 +49,7 @@ final class MessageItems {
               .set(MessageFields.END_DATE, timeMs)
               .set(MessageFields.END_NUMBER, ++endNumber);
       // As in the engine, a message that is on its way counts as given.
-      case MessageEvent.MessageCorrelating(_, Waiting to, long key, _) ->
+      case MessageEvent.MessageCorrelating(_, Waiting to, long key, _, _) ->
           setGiven(key, to.bpmnProcessId(), true);
       case MessageEvent.MessageRejected(_, Waiting by, long key) ->
           setGiven(key, by.bpmnProcessId(), false);

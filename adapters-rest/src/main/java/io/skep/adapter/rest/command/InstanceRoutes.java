@@ -8,6 +8,7 @@ import io.skep.domain.engine.Answer.InstanceCompleted;
 import io.skep.domain.engine.Answer.InstanceCreated;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.element.InstanceDetails;
+import io.skep.domain.engine.instance.InstanceCommand.AssignBusinessId;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.instance.InstanceCommand.ResultRequest;
@@ -49,6 +50,10 @@ public final class InstanceRoutes implements RouteTable.Source {
                 request -> request.body().number("requestTimeout", 0),
                 Answer.class,
                 InstanceRoutes::created))
+        .requiring(Operation.UPDATE_INSTANCE)
+        .post(
+            ONE + "business-id-assignment",
+            CommandCall.done(commands, InstanceRoutes::assignBusinessId))
         .requiring(Operation.MODIFY_INSTANCE)
         .post(ONE + "modification", CommandCall.done(commands, Modifications::read))
         .post(ONE + "modification/dry-run", DryRuns.of(commands, Modifications::read))
@@ -140,6 +145,12 @@ public final class InstanceRoutes implements RouteTable.Source {
             .texts("tags", instance.tags())
             .textOrNull("businessId", instance.businessId())
             .close());
+  }
+
+  private static Command assignBusinessId(Request request) {
+    JsonBody body = request.body();
+    return OperationReferences.of(
+        body, new AssignBusinessId(key(request), body.neededText("businessId")));
   }
 
   private static Command migrate(Request request) {

@@ -54,7 +54,8 @@ public final class MessageRoutes implements RouteTable.Source {
         body.number("timeToLive", 0),
         body.text("messageId", ""),
         body.object("variables"),
-        Tenants.of(request));
+        Tenants.of(request),
+        body.text("businessId", ""));
   }
 
   private static Command correlate(Request request) {
@@ -63,7 +64,8 @@ public final class MessageRoutes implements RouteTable.Source {
         body.neededText("name"),
         body.text("correlationKey", ""),
         body.object("variables"),
-        Tenants.of(request));
+        Tenants.of(request),
+        body.text("businessId", ""));
   }
 
   private static Response taken(MessageTaken answer) {

@@ -35,8 +35,9 @@ final class MessageCodec {
 
   static int encode(MessageCommand command, MutableDirectBuffer to, int at) {
     return switch (command) {
-      case PublishMessage publish -> encode(publish, to, at);
-      case OpenSubscription(Waiting waiting) -> encode(waiting, to, at);
+      case PublishMessage publish when publish.businessId().isEmpty() -> encode(publish, to, at);
+      case OpenSubscription(Waiting waiting) when waiting.businessId().isEmpty() ->
+          encode(waiting, to, at);
       case CloseSubscription(long key) ->
           new CloseSubscriptionEncoder()
               .wrapAndApplyHeader(to, at, new MessageHeaderEncoder())

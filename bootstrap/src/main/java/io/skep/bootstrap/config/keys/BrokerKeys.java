@@ -115,6 +115,15 @@ public final class BrokerKeys {
           "Whether a broker whose data were lost may come back with an empty directory; to be set for"
               + " one start, while all other brokers are up");
 
+  public static final Key<Boolean> UNIQUE_BUSINESS_IDS =
+      Key.of(
+          "camunda.process-instance-creation.business-id-uniqueness-enabled",
+          bool(),
+          "false",
+          "Whether only one running root instance of a process may have a"
+              + " [business id](bpmn.md#business-ids); the same on all brokers. The whole cluster goes by"
+              + " the broker that leads partition 1");
+
   /// Not a key of Zeebe's.
   public static final Key<Boolean> ACCEPT_CHANGED_OUTCOMES =
       Key.of(
@@ -262,6 +271,7 @@ public final class BrokerKeys {
           DISK_REPLICATION,
           READMIT,
           ACCEPT_CHANGED_OUTCOMES,
+          UNIQUE_BUSINESS_IDS,
           RESIDENT_INSTANCES,
           NODE_ID,
           PARTITIONS_COUNT,

@@ -35,6 +35,7 @@ import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.directory.DirectoryCommand;
 import io.skep.domain.engine.element.adhoc.AdHocCommand.ActivateActivities;
 import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
+import io.skep.domain.engine.instance.InstanceCommand;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
@@ -72,6 +73,8 @@ public final class Acts {
               .related(RESOURCE, Long.toString(c.targetDefinitionKey()));
       case SuspendProcessInstance c -> Act.on(PROCESS_INSTANCE, SUSPEND, c.processInstanceKey());
       case ResumeProcessInstance c -> Act.on(PROCESS_INSTANCE, RESUME, c.processInstanceKey());
+      case InstanceCommand.AssignBusinessId c ->
+          Act.on(PROCESS_INSTANCE, UPDATE, c.processInstanceKey()).described("businessId");
       case ActivateActivities c -> Act.on(PROCESS_INSTANCE, MODIFY, c.elementInstanceKey());
       case SetVariables c ->
           Act.on(VARIABLE, UPDATE, c.elementInstanceKey()).described(names(c.variables()));

@@ -23,6 +23,11 @@ public final class DetailedInstances {
     return instances.get(processInstanceKey).details();
   }
 
+  /// Goes through all of them, in an order that is the same on every replica; `null` at the end.
+  public FingerprintIndex.Entry after(long fingerprint, long key) {
+    return keys.next(fingerprint, key);
+  }
+
   @SuppressWarnings("ReferenceEquality") // NONE is a sentinel
   void add(ElementInstance root) {
     if (root.details() != InstanceDetails.NONE)

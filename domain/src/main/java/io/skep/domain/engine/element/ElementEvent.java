@@ -138,8 +138,11 @@ public sealed interface ElementEvent extends Event {
   /// @param variables what came with it
   record OccurrenceKept(long key, JsonObject variables) implements Internal {}
 
-  /// A process instance was created with more than variables.
+  /// A process instance was created with more than variables, or its details have changed.
   record DetailsGiven(long key, InstanceDetails details) implements ElementEvent {}
+
+  /// The home of its business id counts a process instance from now on.
+  record BusinessIdCounted(long key) implements Internal {}
 
   /// A process instance was created by a user or a client that has proved who it is.
   record StarterNamed(long key, String username) implements Internal {}

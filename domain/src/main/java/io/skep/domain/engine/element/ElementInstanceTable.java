@@ -154,6 +154,10 @@ public final class ElementInstanceTable {
         root.attach().details = details;
         detailed.add(root);
       }
+      case ElementEvent.BusinessIdCounted(long key) -> {
+        Attachments root = rows.edit(key).attach();
+        root.details = root.details.counted();
+      }
       case ElementEvent.StarterNamed(long key, String username) ->
           rows.edit(key).attach().startedBy = username;
       case ListenerReached(long key, int listener) -> rows.edit(key).attach().listener = listener;

@@ -43,7 +43,10 @@ public final class AwaitedResultTable {
       case ResultAwaited(long key, long request, var fetchVariables) ->
           rows.insert(key, aggregates.ofInstance(key), new AwaitedResult(request, fetchVariables));
       case ResultGiven(long key, _) -> rows.remove(key);
-      case InstanceCreated _, InstanceModified _, InstanceMigrated _ -> {}
+      case InstanceCreated _,
+          InstanceModified _,
+          InstanceMigrated _,
+          InstanceEvent.BusinessIdAssigned _ -> {}
     }
   }
 

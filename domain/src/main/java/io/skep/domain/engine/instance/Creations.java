@@ -5,6 +5,8 @@ import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.businessid.UniqueId;
+import io.skep.domain.engine.businessid.UniqueIds;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.deployment.ProcessTable;
 import io.skep.domain.engine.element.ElementEvent;
@@ -63,6 +65,10 @@ final class Creations {
           Reason.INVALID_STATE,
           "Expected to create instance of process with none start event, but there is no such event");
       return;
+    }
+    if (UniqueIds.isGuarded(details.businessId(), turn)) {
+      if (!UniqueIds.admit(UniqueId.of(definition, details.businessId()), turn)) return;
+      details = details.counted();
     }
     long key = turn.nextKey();
     Variables.setLocal(key, key, command.variables(), turn);

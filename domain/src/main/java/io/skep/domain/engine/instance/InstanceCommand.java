@@ -4,6 +4,7 @@ import io.skep.domain.cluster.Destination.Any;
 import io.skep.domain.encoding.Reshaped;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.element.InstanceDetails;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.List;
 public sealed interface InstanceCommand extends Command
     permits InstanceCommand.CreateProcessInstance,
         InstanceCommand.CancelProcessInstance,
+        InstanceCommand.AssignBusinessId,
         ModificationCommand,
         SuspensionCommand {
 
@@ -130,6 +132,20 @@ public sealed interface InstanceCommand extends Command
         CommandKind.toKey("PROCESS_INSTANCE", "CANCEL", CancelProcessInstance::processInstanceKey)
             .endingWork()
             .byPeople();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Gives a business id to a running root instance that has none.
+  record AssignBusinessId(long processInstanceKey, String businessId) implements InstanceCommand {
+    private static final CommandKind KIND =
+        CommandKind.toKey(
+                "PROCESS_INSTANCE_BUSINESS_ID", "ASSIGN", AssignBusinessId::processInstanceKey)
+            .byPeople()
+            .needing(Feature.BUSINESS_IDS);
 
     @Override
     public CommandKind kind() {

@@ -3,6 +3,7 @@ package io.skep.domain.engine.instance;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.InstanceDetails;
+import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.json.JsonObject;
@@ -39,4 +40,9 @@ public sealed interface InstanceEvent extends Event {
 
   /// An instance was migrated. Other events say what that has changed.
   record InstanceMigrated(long key, MigrateProcessInstance instructions) implements InstanceEvent {}
+
+  /// A running process instance was given a business id.
+  ///
+  /// @param key of the instance
+  record BusinessIdAssigned(long key, Place place, String businessId) implements InstanceEvent {}
 }

@@ -25,6 +25,7 @@ public final class Instances {
       case ModifyProcessInstance modify -> Modifications.modify(modify, turn);
       case MigrateProcessInstance migrate -> Migrations.migrate(migrate, turn);
       case CancelProcessInstance(long key) -> cancel(key, turn);
+      case InstanceCommand.AssignBusinessId assign -> BusinessIds.assign(assign, turn);
       case SuspendProcessInstance(long key) -> Suspensions.suspend(key, turn);
       case ResumeProcessInstance(long key) -> Suspensions.resume(key, turn);
     }

@@ -2,6 +2,7 @@ package io.skep.domain.engine.instance;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.businessid.UniqueIds;
 import io.skep.domain.engine.compensation.Compensation;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.ElementCommand.ActivateElement;
@@ -300,6 +301,8 @@ final class MigrationPlan {
 
   /// Carries out what was prepared.
   void run() {
+    if (root.details().isCounted())
+      UniqueIds.migrate(root.details().businessId(), root.definition(), target, turn);
     if (turn.has(Feature.MIGRATION_AT_ANY_STEP)) steps.run();
     for (Move move : moves) run(move);
     if (turn.has(Feature.MIGRATED_CONTAINERS)) {
@@ -316,7 +319,7 @@ final class MigrationPlan {
     InstanceDetails before = root.details();
     List<String> last = before.lastElementIds().stream().map(counterparts::idOf).toList();
     if (last.equals(before.lastElementIds())) return;
-    var renamed = new InstanceDetails(before.tags(), before.businessId(), last);
+    var renamed = before.endingAfter(last);
     turn.append(new DetailsGiven(root.key(), renamed));
   }
 

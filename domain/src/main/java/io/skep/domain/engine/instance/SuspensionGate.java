@@ -60,6 +60,7 @@ public final class SuspensionGate {
           turn.has(Feature.SUSPENDED_TASK_VARIABLES) && isUserTask(key, turn) && refuses(key, turn);
       case ResolveIncident(long key) -> refuses(holderOf(PartKind.INCIDENT, key, turn), turn);
       case ActivateActivities asked -> refuses(asked.elementInstanceKey(), turn);
+      case InstanceCommand.AssignBusinessId(long key, _) -> refuses(key, turn);
       case ModifyProcessInstance modify -> refuses(modify.processInstanceKey(), turn);
       case MigrateProcessInstance migrate ->
           !turn.has(Feature.MIGRATION_AT_ANY_STEP) && refuses(migrate.processInstanceKey(), turn);

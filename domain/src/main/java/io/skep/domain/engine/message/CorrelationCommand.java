@@ -3,6 +3,7 @@ package io.skep.domain.engine.message;
 import io.skep.domain.cluster.Destination.OfCorrelationKey;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.json.JsonObject;
 
 /// Commands that correlate a message with existing subscriptions, and tell the sender the result.
@@ -14,17 +15,26 @@ public sealed interface CorrelationCommand extends Command {
   /// From a client. The message is not kept: without anybody who waits it is refused.
   ///
   /// @param correlationKey empty for a message that is to start instances
-  record CorrelateAtOnce(String name, String correlationKey, JsonObject variables, String tenantId)
+  /// @param businessId as in [MessageCommand.PublishMessage]
+  record CorrelateAtOnce(
+      String name, String correlationKey, JsonObject variables, String tenantId, String businessId)
       implements CorrelationCommand {
     private static final CommandKind KIND =
         CommandKind.<CorrelateAtOnce>to(
             "MESSAGE_CORRELATION",
             "CORRELATE",
             correlate -> new OfCorrelationKey(correlate.correlationKey()));
+    private static final CommandKind WITH_BUSINESS_ID = KIND.needing(Feature.BUSINESS_IDS);
+
+    /// A message without a business id.
+    public CorrelateAtOnce(
+        String name, String correlationKey, JsonObject variables, String tenantId) {
+      this(name, correlationKey, variables, tenantId, "");
+    }
 
     @Override
     public CommandKind kind() {
-      return KIND;
+      return businessId.isEmpty() ? KIND : WITH_BUSINESS_ID;
     }
   }
 

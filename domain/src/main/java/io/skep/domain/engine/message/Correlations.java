@@ -27,7 +27,11 @@ public final class Correlations {
 
   /// The ids of the processes whose instances would take a message.
   public static List<String> waiting(CorrelateAtOnce command, Turn turn) {
-    return turn.state().messageSubscriptions().free(contentOf(command, turn).address()).stream()
+    return turn
+        .state()
+        .messageSubscriptions()
+        .free(contentOf(command, turn).address(), command.businessId())
+        .stream()
         .map(subscription -> subscription.waiting().bpmnProcessId())
         .toList();
   }
@@ -48,14 +52,17 @@ public final class Correlations {
         turn.nowMs(),
         "",
         command.variables(),
-        command.tenantId());
+        command.tenantId(),
+        command.businessId());
   }
 
   private static void correlate(CorrelateAtOnce command, Turn turn) {
+    if (Messages.refusesBusinessId(command.businessId(), turn)) return;
     MessageContent content = contentOf(command, turn);
-    List<MessageSubscription> waiting = turn.state().messageSubscriptions().free(content.address());
+    List<MessageSubscription> waiting =
+        turn.state().messageSubscriptions().free(content.address(), content.businessId());
     if (waiting.isEmpty() && Messages.started(content, turn).isEmpty()) {
-      turn.reject(Reason.NOT_FOUND, problemOf(content.address()));
+      turn.reject(Reason.NOT_FOUND, problemOf(content.address(), content.businessId()));
       return;
     }
     long key = turn.nextKey();
@@ -63,15 +70,19 @@ public final class Correlations {
     if (!waiting.isEmpty()) turn.answerLater();
     long request = turn.request();
     for (MessageSubscription each : waiting) {
-      MessageSubscriptions.correlate(each, key, content.variables(), request, turn);
+      MessageSubscriptions.correlate(each, key, content, request, turn);
       request = MessageSubscriptions.NOBODY;
     }
-    long started = Messages.start(key, content, turn);
-    if (waiting.isEmpty()) turn.answer(new MessageTaken(key, started, command.tenantId()));
+    long started = Messages.start(key, content, request, turn);
+    if (started == Messages.CLAIMING) turn.answerLater();
+    else if (waiting.isEmpty()) turn.answer(new MessageTaken(key, started, command.tenantId()));
     turn.append(new MessageExpired(key, content));
   }
 
-  private static String problemOf(Address address) {
+  static String problemOf(Address address, String businessId) {
+    if (!businessId.isEmpty())
+      return "Expected to find subscription for message with name '%s', correlation key '%s' and business id '%s', but none was found."
+          .formatted(address.messageName(), address.correlationKey(), businessId);
     return "Expected to find subscription for message with name '%s' and correlation key '%s', but none was found."
         .formatted(address.messageName(), address.correlationKey());
   }
@@ -82,6 +93,7 @@ public final class Correlations {
     MessageSubscription subscription = turn.state().messageSubscriptions().get(key);
     if (subscription == null || subscription.messageKey() != messageKey) return;
     Waiting waiting = subscription.waiting();
+    String businessId = subscription.isNarrowed ? waiting.businessId() : "";
     if (answer.accepted()) {
       MessageSubscriptions.accept(key, messageKey, turn);
       turn.reply(
@@ -89,7 +101,9 @@ public final class Correlations {
           new MessageTaken(messageKey, waiting.processInstanceKey(), waiting.address().tenantId()));
     } else if (!MessageSubscriptions.reject(key, messageKey, answer.request(), turn)) {
       // It ended just when the message was on its way.
-      turn.reply(answer.request(), new Rejection(Reason.NOT_FOUND, problemOf(waiting.address())));
+      turn.reply(
+          answer.request(),
+          new Rejection(Reason.NOT_FOUND, problemOf(waiting.address(), businessId)));
     }
   }
 }

@@ -19,21 +19,35 @@ public sealed interface MessageCommand extends Command {
   /// @param timeToLiveMs how long it is kept for those who do not wait yet; 0 or less for not at
   ///   all
   /// @param messageId refuses the same message again as long as the first is kept; empty for none
+  /// @param businessId only instances with it take the message, and it starts such ones; or empty
   record PublishMessage(
       String name,
       String correlationKey,
       long timeToLiveMs,
       String messageId,
       JsonObject variables,
-      String tenantId)
+      String tenantId,
+      String businessId)
       implements MessageCommand {
     private static final CommandKind KIND =
         CommandKind.<PublishMessage>to(
             "MESSAGE", "PUBLISH", publish -> new OfCorrelationKey(publish.correlationKey()));
+    private static final CommandKind WITH_BUSINESS_ID = KIND.needing(Feature.BUSINESS_IDS);
+
+    /// A message without a business id.
+    public PublishMessage(
+        String name,
+        String correlationKey,
+        long timeToLiveMs,
+        String messageId,
+        JsonObject variables,
+        String tenantId) {
+      this(name, correlationKey, timeToLiveMs, messageId, variables, tenantId, "");
+    }
 
     @Override
     public CommandKind kind() {
-      return KIND;
+      return businessId.isEmpty() ? KIND : WITH_BUSINESS_ID;
     }
   }
 

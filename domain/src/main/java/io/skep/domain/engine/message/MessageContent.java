@@ -10,6 +10,7 @@ import io.skep.domain.json.JsonObject;
 /// @param timeToLiveMs how long it is kept for those who do not wait yet; 0 or less if it is not
 /// @param deadlineMs the end of that, epoch milliseconds
 /// @param messageId unique for the name and correlation key as long as it is kept, or empty
+/// @param businessId only instances with it take the message, and it starts such ones; or empty
 public record MessageContent(
     String name,
     String correlationKey,
@@ -17,7 +18,32 @@ public record MessageContent(
     long deadlineMs,
     String messageId,
     JsonObject variables,
-    String tenantId) {
+    String tenantId,
+    String businessId) {
+
+  /// A message without a business id.
+  public MessageContent(
+      String name,
+      String correlationKey,
+      long timeToLiveMs,
+      long deadlineMs,
+      String messageId,
+      JsonObject variables,
+      String tenantId) {
+    this(name, correlationKey, timeToLiveMs, deadlineMs, messageId, variables, tenantId, "");
+  }
+
+  MessageContent with(String otherBusinessId) {
+    return new MessageContent(
+        name,
+        correlationKey,
+        timeToLiveMs,
+        deadlineMs,
+        messageId,
+        variables,
+        tenantId,
+        otherBusinessId);
+  }
 
   /// Who may wait for it.
   public Address address() {

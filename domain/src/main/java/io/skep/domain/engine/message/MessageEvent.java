@@ -19,7 +19,9 @@ public sealed interface MessageEvent extends Event {
   /// The message is on its way to an instance.
   ///
   /// @param key of the subscription on this partition
-  record MessageCorrelating(long key, Waiting waiting, long messageKey, JsonObject variables)
+  /// @param isNarrowed whether the message has a business id, which is the subscription's then
+  record MessageCorrelating(
+      long key, Waiting waiting, long messageKey, JsonObject variables, boolean isNarrowed)
       implements MessageEvent {}
 
   /// The instance has the message.

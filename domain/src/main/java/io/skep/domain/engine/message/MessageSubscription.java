@@ -17,6 +17,9 @@ public final class MessageSubscription extends Row {
   /// Of that message, which may have expired when it is refused; `null` if there is none.
   JsonObject variables;
 
+  /// Whether that message has a business id.
+  boolean isNarrowed;
+
   /// Whether the instance waits no longer, but still has to say what became of the message.
   boolean closing;
 
@@ -31,6 +34,7 @@ public final class MessageSubscription extends Row {
     copy.messageKey = messageKey;
     copy.variables = variables;
     copy.closing = closing;
+    copy.isNarrowed = isNarrowed;
     return copy;
   }
 

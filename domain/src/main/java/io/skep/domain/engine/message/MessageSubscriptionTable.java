@@ -29,12 +29,16 @@ public final class MessageSubscriptionTable {
   /// Those that are free to take a message, by process, in the order in which they were opened.
   private final AddressIndex<String> byAddress;
 
+  /// Those of them that have a business id, by [Address#narrowedTo].
+  private final AddressIndex<String> byBusinessId;
+
   public MessageSubscriptionTable(
       Journal journal, Aggregates aggregates, Fingerprints fingerprints) {
     this.aggregates = aggregates;
     rows = new Table<>(journal, aggregates);
     keys = new KeyMap(journal);
     byAddress = new AddressIndex<>(journal, fingerprints);
+    byBusinessId = new AddressIndex<>(journal, fingerprints);
   }
 
   /// The subscription, or `null` if there is none.
@@ -62,10 +66,12 @@ public final class MessageSubscriptionTable {
 
   /// Who is free to take a message: of each process the one that has waited longest, those first
   /// that have waited longer than others.
-  public List<MessageSubscription> free(Address address) {
+  ///
+  /// @param businessId of the message; empty if it is for anybody
+  public List<MessageSubscription> free(Address address, String businessId) {
     var free = new ArrayList<MessageSubscription>();
     for (String process : byAddress.marks(address)) {
-      MessageSubscription longest = free(address, process);
+      MessageSubscription longest = free(address, businessId, process);
       if (longest != null) free.add(longest);
     }
     free.sort(Comparator.comparingLong(MessageSubscription::key));
@@ -73,12 +79,16 @@ public final class MessageSubscriptionTable {
   }
 
   /// Who of a process is free to take a message and has waited longest, `null` if nobody is.
-  public MessageSubscription free(Address address, String bpmnProcessId) {
-    for (long key = 0; (key = byAddress.after(address, bpmnProcessId::equals, key)) != 0; ) {
+  public MessageSubscription free(Address address, String businessId, String bpmnProcessId) {
+    boolean isForAnybody = businessId.isEmpty();
+    AddressIndex<String> index = isForAnybody ? byAddress : byBusinessId;
+    Address at = isForAnybody ? address : address.narrowedTo(businessId);
+    for (long key = 0; (key = index.after(at, bpmnProcessId::equals, key)) != 0; ) {
       MessageSubscription subscription = rows.get(key);
       Waiting waiting = subscription.waiting();
-      if (waiting.bpmnProcessId().equals(bpmnProcessId) && waiting.address().equals(address))
-        return subscription;
+      if (waiting.bpmnProcessId().equals(bpmnProcessId)
+          && waiting.address().equals(address)
+          && (isForAnybody || waiting.businessId().equals(businessId))) return subscription;
     }
     return null;
   }
@@ -92,8 +102,14 @@ public final class MessageSubscriptionTable {
             new MessageSubscription(key, waiting));
         index(key);
       }
-      case MessageCorrelating(long key, Waiting waiting, long messageKey, JsonObject variables) -> {
+      case MessageCorrelating(
+              long key,
+              Waiting waiting,
+              long messageKey,
+              JsonObject variables,
+              boolean isNarrowed) -> {
         setMessage(key, messageKey, variables);
+        rows.edit(key).isNarrowed = isNarrowed;
         unindex(waiting, key);
       }
       case MessageCorrelated(long key, Waiting waiting, _) -> {
@@ -101,7 +117,7 @@ public final class MessageSubscriptionTable {
           remove(key);
         } else {
           setMessage(key, 0, null);
-          byAddress.add(waiting.address(), waiting.bpmnProcessId(), key);
+          offer(waiting, key);
         }
       }
       case MessageRejected(long key, _, _) -> remove(key);
@@ -119,13 +135,13 @@ public final class MessageSubscriptionTable {
         Waiting waiting = rows.get(key).waiting();
         setMessage(key, isPaused ? MessageSubscription.PAUSED : 0, null);
         if (isPaused) unindex(waiting, key);
-        else byAddress.add(waiting.address(), waiting.bpmnProcessId(), key);
+        else offer(waiting, key);
       }
       case MessageEvent.SubscriptionMigrated(long key, Waiting waiting) -> {
         MessageSubscription row = rows.edit(key);
         if (row.isFree()) unindex(row.waiting(), key);
         row.migrate(waiting);
-        if (row.isFree()) byAddress.add(waiting.address(), waiting.bpmnProcessId(), key);
+        if (row.isFree()) offer(waiting, key);
       }
       case MessageEvent.MessageMigrated _, MessageEvent.StartMigrated _ -> {}
       case MessagePublished _, MessageExpired _, InstanceStarted _, StartReleased _ -> {}
@@ -136,10 +152,21 @@ public final class MessageSubscriptionTable {
     MessageSubscription row = rows.edit(key);
     row.messageKey = messageKey;
     row.variables = variables;
+    row.isNarrowed = false;
+  }
+
+  private void offer(Waiting waiting, long key) {
+    byAddress.add(waiting.address(), waiting.bpmnProcessId(), key);
+    if (!waiting.businessId().isEmpty())
+      byBusinessId.add(
+          waiting.address().narrowedTo(waiting.businessId()), waiting.bpmnProcessId(), key);
   }
 
   private void unindex(Waiting waiting, long key) {
     byAddress.remove(waiting.address(), waiting.bpmnProcessId(), key);
+    if (!waiting.businessId().isEmpty())
+      byBusinessId.remove(
+          waiting.address().narrowedTo(waiting.businessId()), waiting.bpmnProcessId(), key);
   }
 
   private void remove(long key) {
@@ -157,6 +184,8 @@ public final class MessageSubscriptionTable {
     row.waiting().write(out);
     out.writeLong(row.messageKey).writeBoolean(row.closing);
     if (row.messageKey > 0) out.writeBytes(row.variables.text());
+    String businessId = row.waiting().businessId();
+    if (!businessId.isEmpty()) out.writeText(businessId).writeBoolean(row.isNarrowed);
   }
 
   public void load(Aggregate owner, StateReader in) {
@@ -164,6 +193,10 @@ public final class MessageSubscriptionTable {
     row.messageKey = in.readLong();
     row.closing = in.readBoolean();
     if (row.messageKey > 0) row.variables = JsonObject.ofCanonical(in.readBytes());
+    if (!in.atEnd()) {
+      row.migrate(row.waiting().about(in.readText()));
+      row.isNarrowed = in.readBoolean();
+    }
     rows.load(owner.key(), owner, row);
   }
 
@@ -172,6 +205,6 @@ public final class MessageSubscriptionTable {
     MessageSubscription row = rows.get(key);
     Waiting waiting = row.waiting();
     keys.put(waiting.subscriptionKey(), key);
-    if (row.isFree()) byAddress.add(waiting.address(), waiting.bpmnProcessId(), key);
+    if (row.isFree()) offer(waiting, key);
   }
 }

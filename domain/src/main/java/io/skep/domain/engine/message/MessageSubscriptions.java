@@ -24,8 +24,9 @@ final class MessageSubscriptions {
   /// Gives a new message to those who wait, to one instance of each process: the one that has
   /// waited longest.
   static void offer(long messageKey, MessageContent content, Turn turn) {
-    for (MessageSubscription free : turn.state().messageSubscriptions().free(content.address()))
-      correlate(free, messageKey, content.variables(), NOBODY, turn);
+    for (MessageSubscription free :
+        turn.state().messageSubscriptions().free(content.address(), content.businessId()))
+      correlate(free, messageKey, content, NOBODY, turn);
   }
 
   static void open(Waiting waiting, Turn turn) {
@@ -53,22 +54,38 @@ final class MessageSubscriptions {
 
   /// Gives the oldest message that is kept to somebody who is free for it.
   private static void takeNext(Waiting waiting, Turn turn) {
-    Message message =
-        turn.state().messages().oldest(waiting.address(), waiting.bpmnProcessId(), turn.nowMs());
+    Message message = turn.state().messages().oldestFor(waiting, turn.nowMs());
     if (message == null) return;
     var subscription = turn.state().messageSubscriptions().get(waiting.subscriptionKey());
-    correlate(subscription, message.key(), message.content().variables(), NOBODY, turn);
+    correlate(subscription, message.key(), message.content(), NOBODY, turn);
   }
 
   /// @param request of who wants to know whether it was taken, or [#NOBODY]
   static void correlate(
       MessageSubscription subscription,
       long messageKey,
+      MessageContent content,
+      long request,
+      Turn turn) {
+    correlate(
+        subscription,
+        messageKey,
+        content.variables(),
+        !content.businessId().isEmpty(),
+        request,
+        turn);
+  }
+
+  private static void correlate(
+      MessageSubscription subscription,
+      long messageKey,
       JsonObject variables,
+      boolean isNarrowed,
       long request,
       Turn turn) {
     Waiting waiting = subscription.waiting();
-    turn.append(new MessageCorrelating(subscription.key(), waiting, messageKey, variables));
+    turn.append(
+        new MessageCorrelating(subscription.key(), waiting, messageKey, variables, isNarrowed));
     long key = waiting.subscriptionKey();
     send(
         waiting,
@@ -93,10 +110,14 @@ final class MessageSubscriptions {
     if (subscription == null) return false;
     Waiting waiting = subscription.waiting();
     JsonObject variables = subscription.variables;
+    boolean isNarrowed = subscription.isNarrowed;
     turn.append(new MessageRejected(subscription.key(), waiting, messageKey));
     MessageSubscription other =
-        turn.state().messageSubscriptions().free(waiting.address(), waiting.bpmnProcessId());
-    if (other != null) correlate(other, messageKey, variables, request, turn);
+        turn.state()
+            .messageSubscriptions()
+            .free(
+                waiting.address(), isNarrowed ? waiting.businessId() : "", waiting.bpmnProcessId());
+    if (other != null) correlate(other, messageKey, variables, isNarrowed, request, turn);
     return other != null;
   }
 

@@ -14,14 +14,21 @@ import io.skep.domain.engine.timer.DueIndex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// Published messages that are kept, by key. Only [io.skep.domain.engine.State#apply] calls apply.
 public final class MessageTable {
   private final Aggregates aggregates;
   private final Table<Message> rows;
 
-  /// By who has had them, in the order of their publishing.
+  /// Those without a business id, by who has had them, in the order of their publishing.
   private final AddressIndex<List<String>> byAddress;
+
+  /// Those with a business id, likewise.
+  private final AddressIndex<List<String>> narrowed;
+
+  /// Those again, by [Address#narrowedTo].
+  private final AddressIndex<List<String>> byBusinessId;
 
   private final FingerprintIndex byId;
   private final Fingerprints fingerprints;
@@ -32,6 +39,8 @@ public final class MessageTable {
     this.aggregates = aggregates;
     rows = new Table<>(journal, aggregates);
     byAddress = new AddressIndex<>(journal, fingerprints);
+    narrowed = new AddressIndex<>(journal, fingerprints);
+    byBusinessId = new AddressIndex<>(journal, fingerprints);
     byId = new FingerprintIndex(journal);
     this.fingerprints = fingerprints;
     this.due = due;
@@ -49,21 +58,51 @@ public final class MessageTable {
 
   /// How many are kept.
   public int count() {
-    return byAddress.size();
+    return byAddress.size() + narrowed.size();
   }
 
   /// The oldest message at an address that instances of a process may have, `null` if there is
   /// none.
   ///
   /// @param nowMs whatever is over by then is left out
-  public Message oldest(Address address, String bpmnProcessId, long nowMs) {
-    for (long key = 0; (key = nextFor(bpmnProcessId, address, key)) != 0; ) {
+  /// @param afterKey 0 for the oldest of all
+  public Message oldest(Address address, String bpmnProcessId, long nowMs, long afterKey) {
+    for (long key = afterKey; (key = nextFor(bpmnProcessId, address, key)) != 0; ) {
       Message message = rows.get(key);
       if (message.isLive(nowMs)
           && message.isFor(bpmnProcessId)
           && message.content().address().equals(address)) return message;
     }
     return null;
+  }
+
+  /// The oldest message that a subscription may have, `null` if there is none.
+  ///
+  /// @param nowMs whatever is over by then is left out
+  Message oldestFor(Waiting waiting, long nowMs) {
+    Address address = waiting.address();
+    String businessId = waiting.businessId();
+    Predicate<List<String>> isUntaken = takers -> !takers.contains(waiting.bpmnProcessId());
+    for (long key = 0; ; ) {
+      long own =
+          businessId.isEmpty()
+              ? 0
+              : byBusinessId.after(address.narrowedTo(businessId), isUntaken, key);
+      key = lower(byAddress.after(address, isUntaken, key), own);
+      if (key == 0) return null;
+      Message message = rows.get(key);
+      MessageContent content = message.content();
+      if (message.isLive(nowMs)
+          && message.isFor(waiting.bpmnProcessId())
+          && content.address().equals(address)
+          && (content.businessId().isEmpty() || content.businessId().equals(businessId)))
+        return message;
+    }
+  }
+
+  /// Of two keys, of which 0 is none.
+  private static long lower(long one, long other) {
+    return one == 0 || (other != 0 && other < one) ? other : one;
   }
 
   /// Keys of the kept messages at an address that one process has had and another has not.
@@ -79,7 +118,9 @@ public final class MessageTable {
   }
 
   private long nextFor(String bpmnProcessId, Address address, long above) {
-    return byAddress.after(address, takers -> !takers.contains(bpmnProcessId), above);
+    Predicate<List<String>> isUntaken = takers -> !takers.contains(bpmnProcessId);
+    long plain = byAddress.after(address, isUntaken, above);
+    return narrowed.size() == 0 ? plain : lower(plain, narrowed.after(address, isUntaken, above));
   }
 
   /// Whether a message with this id is kept.
@@ -108,12 +149,12 @@ public final class MessageTable {
       case MessageExpired(long key, MessageContent content) -> {
         Message gone = rows.remove(key);
         aggregates.end(gone.owner());
-        byAddress.remove(content.address(), gone.takers(), key);
+        withdraw(gone);
         if (!content.messageId().isEmpty())
           byId.remove(fingerprintOf(content.address(), content.messageId()), key);
         if (content.isKept()) due.remove(content.deadlineMs(), DueIndex.Kind.MESSAGE, key);
       }
-      case MessageCorrelating(_, Waiting waiting, long messageKey, _) -> {
+      case MessageCorrelating(_, Waiting waiting, long messageKey, _, _) -> {
         if (rows.has(messageKey))
           changeTakers(messageKey, message -> message.take(waiting.bpmnProcessId()));
       }
@@ -121,10 +162,13 @@ public final class MessageTable {
         if (rows.has(messageKey))
           changeTakers(messageKey, message -> message.giveBack(waiting.bpmnProcessId()));
       }
-      case InstanceStarted started ->
+      case InstanceStarted started -> {
+        // It may have expired while its business id was claimed.
+        if (rows.has(started.messageKey()))
           changeTakers(
               started.messageKey(),
               message -> message.take(started.subscription().bpmnProcessId()));
+      }
       case MessageEvent.MessageMigrated(long key, String bpmnProcessId) ->
           changeTakers(key, message -> message.take(bpmnProcessId));
       case MessageEvent.SubscriptionMigrated _,
@@ -136,16 +180,32 @@ public final class MessageTable {
 
   private void changeTakers(long key, Consumer<Message> change) {
     Message message = rows.edit(key);
-    byAddress.remove(message.content().address(), message.takers(), key);
+    withdraw(message);
     change.accept(message);
-    byAddress.add(message.content().address(), message.takers(), key);
+    offer(message);
+  }
+
+  private void offer(Message message) {
+    Address address = message.content().address();
+    String businessId = message.content().businessId();
+    (businessId.isEmpty() ? byAddress : narrowed).add(address, message.takers(), message.key());
+    if (!businessId.isEmpty())
+      byBusinessId.add(address.narrowedTo(businessId), message.takers(), message.key());
+  }
+
+  private void withdraw(Message message) {
+    Address address = message.content().address();
+    String businessId = message.content().businessId();
+    (businessId.isEmpty() ? byAddress : narrowed).remove(address, message.takers(), message.key());
+    if (!businessId.isEmpty())
+      byBusinessId.remove(address.narrowedTo(businessId), message.takers(), message.key());
   }
 
   /// Has one be found that was inserted or loaded.
   public void index(long key) {
     Message message = rows.get(key);
     MessageContent content = message.content();
-    byAddress.add(content.address(), message.takers(), key);
+    offer(message);
     if (!content.messageId().isEmpty())
       byId.add(fingerprintOf(content.address(), content.messageId()), key);
     if (content.isKept()) due.add(content.deadlineMs(), DueIndex.Kind.MESSAGE, key);
@@ -160,12 +220,15 @@ public final class MessageTable {
     message.content().write(out);
     out.writeInt(message.takers().size());
     message.takers().forEach(out::writeText);
+    if (!message.content().businessId().isEmpty()) out.writeText(message.content().businessId());
   }
 
   public void load(Aggregate owner, StateReader in) {
-    var message = new Message(owner.key(), MessageContent.read(in));
-    int takers = in.readCount();
-    for (int i = 0; i < takers; i++) message.take(in.readText());
+    MessageContent content = MessageContent.read(in);
+    var takers = new String[in.readCount()];
+    for (int i = 0; i < takers.length; i++) takers[i] = in.readText();
+    var message = new Message(owner.key(), in.atEnd() ? content : content.with(in.readText()));
+    for (String taker : takers) message.take(taker);
     rows.load(owner.key(), owner, message);
   }
 }

@@ -3,17 +3,24 @@ package io.skep.domain.engine.message;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.businessid.MessageStart;
+import io.skep.domain.engine.businessid.UniqueIds;
 import io.skep.domain.engine.deployment.StartSubscription;
+import io.skep.domain.engine.element.InstanceDetails;
 import io.skep.domain.engine.element.event.SubscribedStartEvent.Trigger;
 import io.skep.domain.engine.element.lifecycle.Elements;
 import io.skep.domain.engine.message.MessageCommand.*;
 import io.skep.domain.engine.message.MessageEvent.*;
+import io.skep.domain.engine.message.MessageEvent.MessageExpired;
 import io.skep.domain.engine.message.StartLockTable.Subject;
 import java.util.List;
 
 /// Messages on the partition of their correlation key. A message is given once to each process: to
 /// an instance that waits for it, or to a start event.
 public final class Messages {
+  /// In place of an instance's key: the home of the business id is asked first.
+  static final long CLAIMING = -1;
+
   private Messages() {}
 
   public static void process(MessageCommand command, Turn turn) {
@@ -21,7 +28,7 @@ public final class Messages {
       case PublishMessage publish -> publish(publish, turn);
       case ExpireMessage(long key) -> expire(key, turn);
       case StartNext(String processId, String correlationKey, String tenantId) ->
-          startNext(new Subject(tenantId, processId, correlationKey), turn);
+          startNext(new Subject(tenantId, processId, correlationKey), 0, turn);
       case OpenSubscription(Waiting waiting) -> MessageSubscriptions.open(waiting, turn);
       case MessageCommand.PauseSubscription(long key) -> MessageSubscriptions.pause(key, turn);
       case MessageCommand.ReopenSubscription(long key) -> ProcessSubscriptions.reopen(key, turn);
@@ -40,6 +47,7 @@ public final class Messages {
   }
 
   private static void publish(PublishMessage command, Turn turn) {
+    if (refusesBusinessId(command.businessId(), turn)) return;
     var content =
         new MessageContent(
             command.name(),
@@ -48,7 +56,8 @@ public final class Messages {
             turn.after(Math.max(0, command.timeToLiveMs())),
             command.messageId(),
             command.variables(),
-            command.tenantId());
+            command.tenantId(),
+            command.businessId());
     if (!content.messageId().isEmpty()
         && turn.state().messages().hasId(content.address(), content.messageId())) {
       turn.reject(
@@ -61,8 +70,18 @@ public final class Messages {
     turn.append(new MessagePublished(key, content));
     turn.answer(new Answer.Done(key));
     MessageSubscriptions.offer(key, content, turn);
-    start(key, content, turn);
+    start(key, content, MessageSubscriptions.NOBODY, turn);
     if (!content.isKept()) turn.append(new MessageExpired(key, content));
+  }
+
+  /// Rejects a message whose business id no instance can have, and tells whether it has.
+  static boolean refusesBusinessId(String businessId, Turn turn) {
+    if (businessId.length() <= InstanceDetails.MAX_BUSINESS_ID) return false;
+    turn.reject(
+        Reason.INVALID_ARGUMENT,
+        "Expected a business id of at most %d characters, but that of the message has %d"
+            .formatted(InstanceDetails.MAX_BUSINESS_ID, businessId.length()));
+    return true;
   }
 
   private static void expire(long key, Turn turn) {
@@ -72,13 +91,22 @@ public final class Messages {
 
   /// Starts an instance of each process that begins with such a message.
   ///
-  /// @return the key of the first of them, 0 if there is none
-  static long start(long key, MessageContent content, Turn turn) {
+  /// @param request of who is to be told the result of a claim, or [MessageSubscriptions#NOBODY]
+  /// @return the key of the first of them, 0 if there is none, or [#CLAIMING]
+  static long start(long key, MessageContent content, long request, Turn turn) {
+    if (UniqueIds.isGuarded(content.businessId(), turn)) {
+      Message message = turn.state().messages().get(key);
+      List<String> processIds = started(content, turn).stream().filter(message::isFor).toList();
+      if (processIds.isEmpty()) return 0;
+      UniqueIds.claim(new MessageStart(key, content, processIds, request, false), turn);
+      return CLAIMING;
+    }
     long first = 0;
     for (StartSubscription subscription : startedBy(content, turn)) {
       if (!turn.state().messages().get(key).isFor(subscription.bpmnProcessId())
           || isHeld(content, subscription, turn)) continue;
-      long instanceKey = start(key, content, subscription, turn);
+      long instanceKey =
+          start(key, content, subscription, InstanceDetails.NONE.with(content.businessId()), turn);
       if (first == 0) first = instanceKey;
     }
     return first;
@@ -92,21 +120,25 @@ public final class Messages {
         .toList();
   }
 
-  private static List<StartSubscription> startedBy(MessageContent content, Turn turn) {
+  static List<StartSubscription> startedBy(MessageContent content, Turn turn) {
     return turn.state()
         .startSubscriptions()
         .of(Trigger.MESSAGE, content.name(), content.tenantId());
   }
 
-  private static boolean isHeld(MessageContent content, StartSubscription subscription, Turn turn) {
+  static boolean isHeld(MessageContent content, StartSubscription subscription, Turn turn) {
     if (content.correlationKey().isEmpty()) return false;
     var subject =
         new Subject(content.tenantId(), subscription.bpmnProcessId(), content.correlationKey());
     return turn.state().startLocks().isHeld(subject);
   }
 
-  private static long start(
-      long key, MessageContent content, StartSubscription subscription, Turn turn) {
+  static long start(
+      long key,
+      MessageContent content,
+      StartSubscription subscription,
+      InstanceDetails details,
+      Turn turn) {
     long instanceKey = turn.nextKey();
     turn.append(new InstanceStarted(subscription.key(), subscription, key, content, instanceKey));
     Elements.enterProcess(
@@ -114,6 +146,7 @@ public final class Messages {
         subscription.definition(),
         subscription.startEvent(),
         content.variables(),
+        details,
         turn);
     return instanceKey;
   }
@@ -126,24 +159,37 @@ public final class Messages {
     turn.then(new StartNext(held.bpmnProcessId(), held.correlationKey(), held.tenantId()));
   }
 
-  private static void startNext(Subject subject, Turn turn) {
+  /// @param afterKey of the last message whose business id was in use, 0 if none was tried
+  static void startNext(Subject subject, long afterKey, Turn turn) {
     if (turn.state().startLocks().isHeld(subject)) return;
     Message next = null;
     StartSubscription by = null;
     for (StartSubscription subscription :
         turn.state().startSubscriptions().of(subject.bpmnProcessId(), subject.tenantId())) {
       if (subscription.trigger() != Trigger.MESSAGE) continue;
-      Message first = oldest(subscription, subject, turn);
+      Message first = oldest(subscription, subject, afterKey, turn);
       if (first != null && (next == null || first.key() < next.key())) {
         next = first;
         by = subscription;
       }
     }
-    if (next != null) start(next.key(), next.content(), by, turn);
+    if (next == null) return;
+    MessageContent content = next.content();
+    if (UniqueIds.isGuarded(content.businessId(), turn))
+      UniqueIds.claim(
+          new MessageStart(
+              next.key(),
+              content,
+              List.of(subject.bpmnProcessId()),
+              MessageSubscriptions.NOBODY,
+              true),
+          turn);
+    else start(next.key(), content, by, InstanceDetails.NONE.with(content.businessId()), turn);
   }
 
-  private static Message oldest(StartSubscription subscription, Subject subject, Turn turn) {
+  private static Message oldest(
+      StartSubscription subscription, Subject subject, long afterKey, Turn turn) {
     var address = new Address(subject.tenantId(), subscription.name(), subject.correlationKey());
-    return turn.state().messages().oldest(address, subject.bpmnProcessId(), turn.nowMs());
+    return turn.state().messages().oldest(address, subject.bpmnProcessId(), turn.nowMs(), afterKey);
   }
 }

@@ -35,7 +35,10 @@ public final class ProcessSubscriptions {
             self.key(),
             self.definition().bpmnProcessId(),
             new Address(self.definition().tenantId(), start.messageName(), start.correlationKey()),
-            start.interrupting());
+            start.interrupting(),
+            turn.has(Feature.BUSINESS_IDS)
+                ? turn.state().elements().detailed().of(self.processInstanceKey()).businessIdOf(key)
+                : "");
     Mail.deliver(partitionOf(start, turn), new OpenSubscription(waiting), turn);
   }
 

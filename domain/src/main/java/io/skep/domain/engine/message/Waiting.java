@@ -7,13 +7,44 @@ import io.skep.domain.encoding.StateWriter;
 ///
 /// @param subscriptionKey given by the partition of the instance, which can be told from it
 /// @param interrupting whether the waiting ends with the first message
+/// @param businessId of the instance when the waiting began, or empty
 public record Waiting(
     long subscriptionKey,
     long processInstanceKey,
     long elementInstanceKey,
     String bpmnProcessId,
     Address address,
-    boolean interrupting) {
+    boolean interrupting,
+    String businessId) {
+
+  /// In an instance without a business id.
+  public Waiting(
+      long subscriptionKey,
+      long processInstanceKey,
+      long elementInstanceKey,
+      String bpmnProcessId,
+      Address address,
+      boolean interrupting) {
+    this(
+        subscriptionKey,
+        processInstanceKey,
+        elementInstanceKey,
+        bpmnProcessId,
+        address,
+        interrupting,
+        "");
+  }
+
+  Waiting about(String otherBusinessId) {
+    return new Waiting(
+        subscriptionKey,
+        processInstanceKey,
+        elementInstanceKey,
+        bpmnProcessId,
+        address,
+        interrupting,
+        otherBusinessId);
+  }
 
   /// The same in an instance that was migrated to another process.
   public Waiting of(String otherProcessId) {
@@ -23,7 +54,8 @@ public record Waiting(
         elementInstanceKey,
         otherProcessId,
         address,
-        interrupting);
+        interrupting,
+        businessId);
   }
 
   public void write(StateWriter out) {

@@ -29,6 +29,7 @@ import io.skep.domain.engine.dryrun.DryRun;
 import io.skep.domain.engine.element.adhoc.AdHocCommand.ActivateActivities;
 import io.skep.domain.engine.evaluation.EvaluationCommand.EvaluateExpression;
 import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
+import io.skep.domain.engine.instance.InstanceCommand;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
@@ -122,6 +123,7 @@ public final class CommandPermits {
           SetVariables _,
           ResolveIncident _,
           ActivateActivities _,
+          InstanceCommand.AssignBusinessId _,
           MigrateProcessInstance _ ->
           UPDATING;
       case CreateProcessInstance _, EvaluateConditional _ -> List.of(CREATE_INSTANCE);

@@ -26,6 +26,7 @@ import io.skep.domain.engine.element.Part;
 import io.skep.domain.engine.element.adhoc.AdHocCommand.ActivateActivities;
 import io.skep.domain.engine.element.task.UserJobTask;
 import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
+import io.skep.domain.engine.instance.InstanceCommand;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
@@ -108,6 +109,7 @@ public final class PermissionGate {
       case ResolveIncident(long key) -> part(turn.state().incidents().get(key));
       case SetVariables set -> element(UPDATE_INSTANCE, set.elementInstanceKey());
       case ActivateActivities activate -> element(UPDATE_INSTANCE, activate.elementInstanceKey());
+      case InstanceCommand.AssignBusinessId(long key, _) -> element(UPDATE_INSTANCE, key);
       case CancelProcessInstance(long key) -> element(CANCEL_INSTANCE, key);
       case SuspendProcessInstance(long key) -> element(SUSPEND_INSTANCE, key);
       case ResumeProcessInstance(long key) -> element(SUSPEND_INSTANCE, key);

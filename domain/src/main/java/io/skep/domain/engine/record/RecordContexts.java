@@ -70,6 +70,7 @@ public final class RecordContexts {
       case CompensationEvent compensation -> of(compensation.place(), false, null);
       case DecisionEvaluated(_, _, Place place) when place != null -> of(place, false, null);
       case VariableEvent.VariablesSet set -> ofElement(set.scopeKey());
+      case InstanceEvent.BusinessIdAssigned assigned -> of(assigned.place(), false, null);
       case InstanceEvent.ResultGiven given -> ofElement(given.key());
       case InstanceEvent.InstanceModified modified -> ofElement(modified.key());
       case InstanceEvent.InstanceMigrated migrated -> ofElement(migrated.key());

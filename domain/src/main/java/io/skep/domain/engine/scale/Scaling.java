@@ -12,6 +12,7 @@ import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.batch.BatchCommand;
+import io.skep.domain.engine.businessid.UniquenessSwitch;
 import io.skep.domain.engine.clock.ClockCommand.MoveClock;
 import io.skep.domain.engine.clustervariable.ClusterVariable;
 import io.skep.domain.engine.clustervariable.ClusterVariableCommand.DistributeClusterVariable;
@@ -67,6 +68,7 @@ public final class Scaling {
     int before = turn.partitionCount();
     if (count == before) return;
     turn.append(new PartitionCountSet(-1, count));
+    UniquenessSwitch.shrink(count, turn);
     if (turn.state().partitionId() != Routing.DEPLOYMENT_PARTITION) return;
     for (int other = 2; other <= count; other++)
       Mail.send(other, new SetPartitionCount(count), turn);
@@ -76,6 +78,7 @@ public final class Scaling {
 
   private static void shareSettings(int partitionId, Turn turn) {
     State state = turn.state();
+    UniquenessSwitch.share(partitionId, turn);
     Mail.send(partitionId, new MoveClock(state.time().setting()), turn);
     Mail.send(partitionId, new DistributeGlobalListeners(state.globalListeners().all()), turn);
     for (ClusterVariable variable : state.clusterVariables().all())

@@ -41,7 +41,9 @@ public final class Aggregate {
     /// only if nobody asks for it, however many aggregates are in memory.
     DEFINITION,
     /// A version of decisions, a form or another file. Leaves like that of a process.
-    RESOURCE;
+    RESOURCE,
+    /// A business id that is in use, on its home partition.
+    CLAIM;
 
     /// Whether it was deployed: it never changes, and is dear to bring back.
     public boolean isDefinition() {

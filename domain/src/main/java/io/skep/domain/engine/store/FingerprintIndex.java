@@ -11,6 +11,15 @@ public final class FingerprintIndex implements Journal.Undoable {
 
   private record Change(long fingerprint, boolean added) {}
 
+  /// A row in the index.
+  public record Entry(long fingerprint, long key) {}
+
+  /// The entry behind another, by fingerprints and then by keys; `null` if there is none.
+  public Entry next(long fingerprint, long key) {
+    SortedPairs.Cursor at = keys.from(fingerprint, key + 1);
+    return at.atEnd() ? null : new Entry(at.major(), at.minor());
+  }
+
   public boolean isEmpty() {
     return keys.isEmpty();
   }

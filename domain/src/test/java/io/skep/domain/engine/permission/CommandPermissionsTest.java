@@ -65,6 +65,7 @@ import io.skep.domain.engine.envelope.RestrictedCommand;
 import io.skep.domain.engine.evaluation.EvaluationCommand.EvaluateExpression;
 import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.instance.Ancestry;
+import io.skep.domain.engine.instance.InstanceCommand;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.instance.InstanceCommand.ResultRequest;
@@ -175,6 +176,10 @@ class CommandPermissionsTest {
                 "helping"),
             onProcess(modify, MODIFY_PROCESS_INSTANCE, "order"),
             onProcess(new DryRun(modify), MODIFY_PROCESS_INSTANCE, "order"),
+            onProcess(
+                new InstanceCommand.AssignBusinessId(instance, "A"),
+                UPDATE_PROCESS_INSTANCE,
+                "order"),
             onProcess(new SuspendProcessInstance(instance), SUSPEND_PROCESS_INSTANCE, "order"),
             // That it is suspended is not told either.
             onProcess(modify, MODIFY_PROCESS_INSTANCE, "order"),

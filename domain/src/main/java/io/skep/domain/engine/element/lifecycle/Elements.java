@@ -2,10 +2,13 @@ package io.skep.domain.engine.element.lifecycle;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.businessid.UniqueIds;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.ElementCommand;
 import io.skep.domain.engine.element.ElementCommand.*;
 import io.skep.domain.engine.element.ElementEvent.*;
+import io.skep.domain.engine.element.ElementEvent.Cause;
+import io.skep.domain.engine.element.ElementEvent.ElementActivated;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.ElementState;
 import io.skep.domain.engine.element.InstanceDetails;
@@ -115,15 +118,27 @@ public final class Elements {
   /// @param variables what came with the event
   public static void enterProcess(
       long key, ProcessDefinition definition, int startEvent, JsonObject variables, Turn turn) {
+    enterProcess(key, definition, startEvent, variables, InstanceDetails.NONE, turn);
+  }
+
+  /// The same for an instance with details.
+  public static void enterProcess(
+      long key,
+      ProcessDefinition definition,
+      int startEvent,
+      JsonObject variables,
+      InstanceDetails details,
+      Turn turn) {
     Container root = definition.model().root();
     var place = new Place(key, key, 0, definition, root);
     if (!root.handlers().isEmpty()
         || (turn.has(Feature.START_LISTENERS_OF_EVENT_STARTS)
             && ExecutionListeners.hearStart(root))) {
-      Scopes.enter(place, Cause.START, startEvent, variables, turn);
+      Scopes.enter(place, Cause.START, startEvent, variables, details, turn);
       return;
     }
     turn.append(new ElementActivating(place, Cause.START, turn.startTimeMs()));
+    give(key, details, turn);
     turn.append(new ElementActivated(place));
     turn.then(new EnterEvent(key, startEvent, variables));
   }
@@ -202,6 +217,7 @@ public final class Elements {
   static void leave(ElementInstance self, Turn turn) {
     if (self.scopeKey() == 0) {
       Instances.giveResult(self, turn);
+      if (self.details().isCounted()) UniqueIds.release(self, turn);
       Messages.release(self.key(), turn);
       completeInstance(self, turn);
       return;

@@ -11,6 +11,7 @@ import io.skep.domain.engine.element.ElementEvent.ScopeInterrupted;
 import io.skep.domain.engine.element.ElementEvent.TokenDropped;
 import io.skep.domain.engine.element.ElementEvent.TokenMade;
 import io.skep.domain.engine.element.ElementInstance;
+import io.skep.domain.engine.element.InstanceDetails;
 import io.skep.domain.engine.element.PartKind;
 import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.element.event.HandlerStartEvent;
@@ -31,7 +32,19 @@ public final class Scopes {
   /// @param startEvent index of the event
   /// @param variables what came with it
   static void enter(Place place, Cause cause, int startEvent, JsonObject variables, Turn turn) {
+    enter(place, cause, startEvent, variables, InstanceDetails.NONE, turn);
+  }
+
+  /// The same for a process instance with details.
+  static void enter(
+      Place place,
+      Cause cause,
+      int startEvent,
+      JsonObject variables,
+      InstanceDetails details,
+      Turn turn) {
     turn.append(new ElementActivating(place, cause, turn.startTimeMs()));
+    Elements.give(place.key(), details, turn);
     turn.append(new ScopeInterrupted(place.key(), startEvent, variables));
     // Unless it is mapped it goes up to the process in any case, and what the process waits for may
     // be found out from it.

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.element.lifecycle;
 
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.businessid.UniqueIds;
 import io.skep.domain.engine.element.ElementCommand.TerminateElement;
 import io.skep.domain.engine.element.ElementCommand.TerminateEmptied;
 import io.skep.domain.engine.element.ElementEvent.CalledProcessEnded;
@@ -116,6 +117,7 @@ public final class Terminations {
     long key = self.key();
     if (self.scopeKey() == 0) {
       Instances.abandonResult(key, turn);
+      if (self.details().isCounted()) UniqueIds.release(self, turn);
       Messages.release(key, turn);
     }
     if (self.callerKey() != 0) turn.append(new CalledProcessEnded(self.callerKey()));

@@ -1,0 +1,123 @@
+package io.skep.domain.engine.businessid;
+
+import io.skep.domain.encoding.RecordForm;
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.businessid.BusinessIdEvent.ClaimChanged;
+import io.skep.domain.engine.businessid.BusinessIdEvent.UniquenessChanged;
+import io.skep.domain.engine.store.Aggregate;
+import io.skep.domain.engine.store.Aggregates;
+import io.skep.domain.engine.store.FingerprintIndex;
+import io.skep.domain.engine.store.Fingerprints;
+import io.skep.domain.engine.store.Journal;
+import io.skep.domain.engine.store.Table;
+import java.util.List;
+
+/// The setting of uniqueness, and the business ids in use whose home this partition is. Each claim
+/// is an aggregate. Only [io.skep.domain.engine.State#apply] calls apply.
+public final class ClaimTable implements Journal.Undoable {
+  private final Journal journal;
+  private final Aggregates aggregates;
+  private final Fingerprints fingerprints;
+  private final Table<ClaimRow> rows;
+  private final FingerprintIndex byId;
+  private Uniqueness uniqueness = Uniqueness.NEVER;
+
+  public ClaimTable(Journal journal, Aggregates aggregates, Fingerprints fingerprints) {
+    this.journal = journal;
+    this.aggregates = aggregates;
+    this.fingerprints = fingerprints;
+    rows = new Table<>(journal, aggregates);
+    byId = new FingerprintIndex(journal);
+  }
+
+  private static final class ClaimRow extends io.skep.domain.engine.store.Row {
+    Claim claim;
+
+    ClaimRow(Claim claim) {
+      this.claim = claim;
+    }
+
+    @Override
+    protected ClaimRow copy() {
+      return new ClaimRow(claim);
+    }
+  }
+
+  public Uniqueness uniqueness() {
+    return uniqueness;
+  }
+
+  /// How many ids are in use, in memory or not.
+  public int count() {
+    return byId.size();
+  }
+
+  /// The key of an id's claim, 0 if the id is free.
+  long keyOf(UniqueId id) {
+    long fingerprint = fingerprintOf(id);
+    for (long key = 0; (key = byId.after(fingerprint, key)) != 0; )
+      if (get(key).id().equals(id)) return key;
+    return 0;
+  }
+
+  Claim get(long key) {
+    return rows.get(key).claim;
+  }
+
+  private long fingerprintOf(UniqueId id) {
+    long fingerprint = fingerprints.and(fingerprints.of(id.businessId()), id.bpmnProcessId());
+    return fingerprints.and(fingerprint, id.tenantId());
+  }
+
+  public void apply(BusinessIdEvent event) {
+    switch (event) {
+      case UniquenessChanged(_, Uniqueness changed) -> {
+        journal.note(this, 0, uniqueness);
+        uniqueness = changed;
+      }
+      case ClaimChanged(long key, Claim claim) when claim.holders() == 0 -> {
+        aggregates.end(rows.remove(key).owner());
+        byId.remove(fingerprintOf(claim.id()), key);
+      }
+      case ClaimChanged(long key, Claim claim) when rows.has(key) -> rows.edit(key).claim = claim;
+      case ClaimChanged(long key, Claim claim) -> {
+        rows.insert(key, aggregates.begin(Aggregate.Kind.CLAIM, key), new ClaimRow(claim));
+        index(key);
+      }
+    }
+  }
+
+  @Override
+  public void undo(long key, Object before) {
+    uniqueness = (Uniqueness) before;
+  }
+
+  /// Takes over the setting from before a purge, which leaves no instance to be counted.
+  public void goOnFrom(ClaimTable before) {
+    Uniqueness last = before.uniqueness;
+    uniqueness = new Uniqueness(last.isOn(), last.epoch(), List.of(), List.of(), List.of());
+  }
+
+  /// Takes the setting of a stored state.
+  public void restore(Uniqueness stored) {
+    uniqueness = stored;
+  }
+
+  /// Enters a claim that was inserted or loaded into the index.
+  public void index(long key) {
+    byId.add(fingerprintOf(get(key).id()), key);
+  }
+
+  public void forget(long key) {
+    rows.forget(key);
+  }
+
+  public void write(long key, StateWriter out) {
+    RecordForm.of(Claim.class).write(get(key), out);
+  }
+
+  public void load(Aggregate owner, StateReader in) {
+    rows.load(owner.key(), owner, new ClaimRow(RecordForm.of(Claim.class).read(in)));
+  }
+}
