@@ -267,15 +267,16 @@ describe('without accounts', () => {
     await page.getByRole('link', { name: /Priority 80/ }).waitFor();
   });
 
-  test('should complete a task with a job by its embedded form', async () => {
+  test('should claim a task with a job and complete it by its embedded form', async () => {
     const key = await start(skep.broker, 'orders');
     const page = await skep.open(`tasklist/${key}`);
 
-    await button(page, 'Work on it anyway').waitFor();
+    await button(page, 'Claim').waitFor();
     await screenshots(page, 'tasks-job');
-    await button(page, 'Work on it anyway').click();
+    assert.equal(await button(page, 'Dates and priority').count(), 0);
+    await button(page, 'Claim').click();
     await giveName(page, 'grace');
-    await confirm(page, 'Work on it');
+    await confirm(page, 'Take it over');
     await page.locator('.fjs-form-field:not(.fjs-readonly)').getByLabel('Approved').check();
     await button(page, 'Complete task').click();
 

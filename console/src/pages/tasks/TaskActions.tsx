@@ -1,4 +1,4 @@
-// Who has a user task, and when it is due.
+// Who has a task, and when it is due.
 import { call, post } from '../../api/client';
 import type { Task } from '../../api/types/tasks';
 import { useCommand } from '../../app/command';
@@ -42,9 +42,11 @@ export function TaskActions({ task }: { task: Task }) {
       <Button disabled={disabled} onClick={() => show(<Assign task={task} />)}>
         Assign
       </Button>
-      <Button disabled={disabled} onClick={() => show(<Schedule task={task} />)}>
-        Dates and priority
-      </Button>
+      {task.implementation === 'USER_TASK' && (
+        <Button disabled={disabled} onClick={() => show(<Schedule task={task} />)}>
+          Dates and priority
+        </Button>
+      )}
     </div>
   );
 }

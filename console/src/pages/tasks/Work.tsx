@@ -43,17 +43,16 @@ function useDraft(task: Task) {
 export function Work({ task, contents: { schema, variables } }: { task: Task; contents: Contents }) {
   const { draft, isKept, round, save, discard } = useDraft(task);
   const { run, busy } = useCommand();
-  const [isOverridden, setOverridden] = useState(false);
   const form = useRef<FormHandle>(null);
   const editor = useRef<VariablesHandle>(null);
   const isJob = task.implementation === 'JOB';
-  const isOthers = !!task.assignee && task.assignee !== me() && !isOverridden;
+  const isOthers = !!task.assignee && task.assignee !== me();
   const others = `This task is assigned to ${task.assignee}.`;
   // One that nobody has is claimed on the way, if the user may.
-  const isClaimed = !task.assignee && !isJob && !lacksOn(task, 'CLAIM_AND_COMPLETE');
+  const isClaimed = !task.assignee && !lacksOn(task, 'CLAIM_AND_COMPLETE');
   const lack = isClaimed ? undefined : lacksOn(task, 'COMPLETE');
   const refusal =
-    lack ?? (isOthers ? `${others} ${isJob || lacksOn(task, 'UPDATE') ? '' : 'Claim it first.'}`.trim() : undefined);
+    lack ?? (isOthers ? `${others} ${lacksOn(task, 'UPDATE') ? '' : 'Claim it first.'}`.trim() : undefined);
   const disabled = refusal ?? waitsFor(task);
 
   async function send() {
@@ -61,20 +60,18 @@ export function Work({ task, contents: { schema, variables } }: { task: Task; co
     const entered = schema ? await form.current?.submit(() => readVariables(path)) : editor.current?.read();
     if (!entered) return;
     if (isClaimed) await claim(task);
-    const body = { variables: entered, completedBy: me(), allowOverride: isOverridden };
+    const body = { variables: entered, completedBy: me() };
     await post(`${path}/completion`, body);
     removeDraft(me(), draftSubject(task));
     notify(`${nameOf(task)} completed`);
   }
   const complete = () => disabled || named(() => run('', send));
-  const override = () => task.assignee !== me() && show(<Override task={task} then={() => setOverridden(true)} />);
 
   return (
     <div class="task-work">
       {refusal && (
         <div class="task-locked">
           <span class="user-text">{refusal}</span>
-          {isJob && !lack && <Button onClick={() => named(override)}>Work on it anyway</Button>}
         </div>
       )}
       {!schema && <MissingForm task={task} />}
@@ -119,7 +116,7 @@ export function Work({ task, contents: { schema, variables } }: { task: Task; co
           </>
         )}
       </div>
-      {isJob && <p class="hint">This task is a job, so its assignee and dates stay as the model says.</p>}
+      {isJob && <p class="hint">This task is a job, so its dates stay as the model says.</p>}
       {(schema || refusal) && <VariableList title="Variables" variables={variables} isOpen={!schema} />}
     </div>
   );
@@ -142,15 +139,6 @@ function MissingForm({ task: { externalFormReference: reference, formKey } }: { 
     </p>
   );
 }
-
-const Override = ({ task, then }: { task: Task; then: () => void }) => (
-  <Dialog title="Work on this task?" confirm="Work on it" onConfirm={then}>
-    <p class="user-text">
-      “{nameOf(task)}” stays assigned to {task.assignee}: it is a job, which cannot be claimed. If you complete it, that
-      is kept with your name.
-    </p>
-  </Dialog>
-);
 
 const Discard = ({ then }: { then: () => void }) => (
   <Dialog title="Discard the draft?" confirm="Discard" danger onConfirm={then}>

@@ -3,7 +3,7 @@ package io.skep.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.function.Function;
 
-/// Changes a user task, and explains why one with a job cannot be changed.
+/// Changes a user task, and explains why one with a job does not take a change.
 final class TaskChange {
   private TaskChange() {}
 
@@ -14,7 +14,7 @@ final class TaskChange {
     } catch (Problem.Refusal e) {
       if (!e.isNotFound() || !hasJob(server, key)) throw e;
       throw new Problem(
-          "Expected a task that can be assigned and changed, but %d is a job and stays as its model says. It can be completed. Add zeebe:userTask to the model for more"
+          "Expected a task that takes this change, but %d is a job and stays as its model says. It can be completed, and assigned once all brokers are upgraded. Add zeebe:userTask to the model for more"
               .formatted(key),
           e);
     }

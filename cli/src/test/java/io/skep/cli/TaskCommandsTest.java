@@ -110,7 +110,7 @@ class TaskCommandsTest {
   }
 
   @Test
-  void shouldSayWhyATaskWithAJobCannotBeClaimed() {
+  void shouldSayWhyATaskWithAJobDoesNotTakeAChange() {
     api.refuses("POST /v2/user-tasks/7/assignment", 404, "no such user task");
 
     Result result = api.type("claim", "7", "bob");

@@ -34,6 +34,7 @@ import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.Timer;
 import io.skep.domain.engine.timer.TimerEvent;
+import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
 import io.skep.domain.engine.usertask.UserTaskWaiting;
 import io.skep.domain.engine.variable.VariableCommand;
@@ -69,6 +70,7 @@ final class EventVocabulary {
       case DueEvent _,
           OutboxEvent _,
           UserTaskWaiting _,
+          TaskDraftSaved _,
           ClockEvent _,
           BackupEvent _,
           HistoryEvent _,

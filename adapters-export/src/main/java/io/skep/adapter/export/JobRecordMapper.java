@@ -80,6 +80,7 @@ final class JobRecordMapper {
               to -> {
                 if (origin.priority() == 0) to.number("priority", 0);
               });
+      case JobEvent.JobAssigned _ -> job("UPDATED", before, _ -> {});
       case JobEvent.JobBlocked _ -> null;
     };
   }

@@ -15,6 +15,7 @@ import io.skep.domain.engine.envelope.AttributedCommand;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.job.JobResult;
+import io.skep.domain.engine.usertask.UserTaskCommand;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.expression.FakeExpression;
 import io.skep.domain.expression.StaticText;
@@ -147,6 +148,28 @@ class TasksTest {
     assertEquals("ada", task().get("completedBy"));
     assertEquals("{\"ok\":true}", task().get("completionVariables"));
     assertEquals(1, fixture.all(Entity.TASK_ENTRY).size());
+  }
+
+  @Test
+  void shouldShowWhoHasAJobNowAndItsDraftWhileItIsOpen() {
+    // given
+    engine.deploy(process().ask("approve", ANYBODY));
+    long instance = engine.create("order");
+
+    // when
+    engine.process(new UserTaskCommand.AssignUserTask(key(), "ada", false, ""));
+    engine.process(new UserTaskCommand.SaveTaskDraft(key(), json("{\"n\":1}")));
+    assertEquals("ada", task().get("assignee"));
+    engine.process(new UserTaskCommand.SaveTaskDraft(key(), json("{\"n\":2}")));
+    engine.process(new UserTaskCommand.AssignUserTask(key(), "", true, ""));
+
+    // then
+    assertNull(task().get("assignee"));
+    assertEquals(
+        List.of("{\"n\":2}"),
+        fixture.all(Entity.TASK_ENTRY).stream().map(entry -> entry.get("variables")).toList());
+    engine.cancel(instance);
+    assertEquals(List.of(), fixture.all(Entity.TASK_ENTRY));
   }
 
   @Test

@@ -26,6 +26,7 @@ import io.skep.domain.engine.timer.StartTimer;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.Timer;
 import io.skep.domain.engine.timer.TimerEvent;
+import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTask;
 import io.skep.domain.engine.usertask.UserTaskEvent;
 import io.skep.domain.engine.usertask.UserTaskEvent.Step;
@@ -184,6 +185,9 @@ public final class EngineSurvey {
         ConditionSubscription waiting = state.conditions().get(key);
         events.accept(new ConditionEvent.ConditionCreated(key, waiting.place(), waiting.start()));
       }
+      case TASK_DRAFT ->
+          events.accept(
+              new TaskDraftSaved(key, holder.place(), state.userTasks().draft(key).variables()));
       case COMPENSATION -> {}
     }
   }

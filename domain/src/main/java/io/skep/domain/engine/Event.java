@@ -27,6 +27,7 @@ import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.TimerEvent;
+import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
 import io.skep.domain.engine.usertask.UserTaskWaiting;
 import io.skep.domain.engine.variable.VariableEvent;
@@ -47,6 +48,7 @@ public sealed interface Event
         CompensationEvent,
         UserTaskEvent,
         UserTaskWaiting,
+        TaskDraftSaved,
         ConditionEvent,
         TimerEvent,
         StartTimerEvent,

@@ -229,6 +229,9 @@ public enum Feature {
   // Logic version 7: others.
   /// Files named `.txt` are deployed like other files.
   TEXT_FILES(7),
+
+  /// The job of a user task can be assigned, and tasks of both kinds keep a draft.
+  TASK_DRAFTS_AND_JOB_ASSIGNEES(7),
   ;
 
   private final int sinceLogic;

@@ -59,6 +59,7 @@ import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.StartTimerTable;
 import io.skep.domain.engine.timer.TimerEvent;
 import io.skep.domain.engine.timer.TimerTable;
+import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
 import io.skep.domain.engine.usertask.UserTaskTable;
 import io.skep.domain.engine.usertask.UserTaskWaiting;
@@ -238,6 +239,7 @@ public final class State {
       case VariableEvent e -> variables.apply(e);
       case UserTaskEvent e -> userTasks.apply(e);
       case UserTaskWaiting e -> userTasks.apply(e);
+      case TaskDraftSaved e -> userTasks.apply(e);
       case CompensationEvent e -> compensations.apply(e);
       case ConditionEvent e -> conditions.apply(e);
       case TimerEvent e -> timers.apply(e);

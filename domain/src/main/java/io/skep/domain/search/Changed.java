@@ -29,6 +29,7 @@ import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.TimerEvent;
+import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
 import io.skep.domain.engine.usertask.UserTaskWaiting;
 import io.skep.domain.engine.variable.VariableEvent;
@@ -103,6 +104,7 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
           DeploymentEvent.DistributionEnded _,
           CompensationEvent _,
           UserTaskWaiting _,
+          TaskDraftSaved _,
           StartTimerEvent _,
           DueEvent _,
           OutboxEvent _,

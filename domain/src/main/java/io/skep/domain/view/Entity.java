@@ -38,6 +38,7 @@ public enum Entity {
   TASK("tasks", TaskFields.USER_TASK_KEY, Place.ONE_PARTITION, TaskFields.all()),
 
   /// What was entered to complete a [#TASK], and by whom. Clients see it as a part of the task.
+  /// Under the key of its element instance: the draft of an open one.
   TASK_ENTRY(
       "task-entries", TaskEntryFields.USER_TASK_KEY, Place.ONE_PARTITION, TaskEntryFields.all()),
 

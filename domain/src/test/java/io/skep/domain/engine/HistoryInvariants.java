@@ -115,6 +115,7 @@ public final class HistoryInvariants {
           JobEvent.JobSuspended _,
           JobEvent.JobResumed _,
           JobEvent.JobPriorityUpdated _,
+          JobEvent.JobAssigned _,
           JobEvent.JobRetriesUpdated _ -> {}
     }
   }

@@ -30,6 +30,7 @@ import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.TimerEvent;
+import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
 import io.skep.domain.engine.usertask.UserTaskWaiting;
 import io.skep.domain.engine.variable.VariableEvent;
@@ -43,6 +44,7 @@ final class Trace {
       case ElementEvent element -> line(element);
       case UserTaskEvent e -> "USER_TASK %s %s".formatted(e.place().element().id(), e.step());
       case UserTaskWaiting _ -> "USER_TASK WAITING";
+      case TaskDraftSaved _ -> "TASK_DRAFT SAVED";
       case JobEvent job -> "JOB " + job.origin().type() + " " + intent(event, "Job");
       case VariableEvent.VariableCreated created ->
           "VARIABLE " + created.name() + "=" + new String(created.value(), UTF_8) + " CREATED";

@@ -73,6 +73,7 @@ public final class EngineObserver {
           case JobEvent.JobRetriesUpdated _ -> "retries_updated";
           case JobEvent.JobTimeoutUpdated _ -> "timeout_updated";
           case JobEvent.JobPriorityUpdated _ -> "priority_updated";
+          case JobEvent.JobAssigned _ -> "assigned";
           case JobEvent.JobBlocked _ -> "blocked";
           case JobEvent.JobSuspended _ -> "suspended";
           case JobEvent.JobResumed _ -> "resumed";

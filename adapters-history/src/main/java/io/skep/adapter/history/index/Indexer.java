@@ -35,6 +35,7 @@ import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.TimerEvent;
+import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
 import io.skep.domain.engine.usertask.UserTaskWaiting;
 import io.skep.domain.engine.variable.VariableEvent;
@@ -167,6 +168,7 @@ public final class Indexer {
         taskEntries.apply(e);
         jobs.apply(e);
       }
+      case TaskDraftSaved e -> taskEntries.apply(e);
       case ProcessSubscriptionEvent e -> subscriptions.apply(e, timeMs, number);
       case MessageEvent e -> {
         subscriptions.apply(e, timeMs, number);

@@ -70,6 +70,8 @@ final class JobItems {
               .set(JobFields.RETRIES, retries);
       case JobEvent.JobTimeoutUpdated(JobOrigin origin, long deadlineMs) ->
           changed(origin, timeMs).set(JobFields.DEADLINE, deadlineMs);
+      case JobEvent.JobAssigned(JobOrigin origin) ->
+          changed(origin, timeMs).set(JobFields.CUSTOM_HEADERS, origin.headers().toString());
       // It never reached its worker, so nobody has it until the deadline.
       case JobEvent.JobYielded(JobOrigin origin) ->
           changed(origin, timeMs).clear(JobFields.DEADLINE);

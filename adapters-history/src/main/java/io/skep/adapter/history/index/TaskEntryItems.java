@@ -4,12 +4,13 @@ import io.skep.adapter.history.store.Batch;
 import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.job.JobEvent;
 import io.skep.domain.engine.job.JobEvent.JobCompleted;
+import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.TaskEntry;
 import io.skep.domain.engine.usertask.UserTaskEvent;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.TaskEntryFields;
 
-/// Indexes what tasks for people are completed with, and by whom.
+/// Indexes what tasks for people are completed with, and by whom; and their drafts.
 final class TaskEntryItems {
   private final Batch batch;
   private final StoredItems stored;
@@ -32,6 +33,13 @@ final class TaskEntryItems {
   void apply(JobEvent event) {
     if (event instanceof JobCompleted(var job, TaskEntry entry) && entry != null)
       keep(job.key(), job.place(), entry);
+  }
+
+  /// A draft has the key of the task's element instance, which a migration leaves as it is.
+  void apply(TaskDraftSaved event) {
+    long key = event.place().key();
+    if (event.variables().isEmpty()) drop(key);
+    else keep(key, event.place(), new TaskEntry("", event.variables()));
   }
 
   private void keep(long key, Place place, TaskEntry entry) {

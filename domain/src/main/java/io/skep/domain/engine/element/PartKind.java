@@ -9,6 +9,7 @@ import io.skep.domain.engine.job.Jobs;
 import io.skep.domain.engine.message.ProcessSubscriptions;
 import io.skep.domain.engine.signal.Signals;
 import io.skep.domain.engine.timer.Timers;
+import io.skep.domain.engine.usertask.TaskDrafts;
 import io.skep.domain.engine.usertask.TaskListeners;
 
 /// The kinds of [Part] that an element instance can have. When the instance ends, its parts end in
@@ -22,6 +23,7 @@ public enum PartKind implements Numbered {
   SIGNAL_SUBSCRIPTION(5, Signals::close),
   COMPENSATION(6, Compensations::end),
   CONDITION(7, Conditions::close),
+  TASK_DRAFT(9, TaskDrafts::end),
   /// The last, for somebody may have to be asked before it ends.
   USER_TASK(8, (key, _, turn) -> TaskListeners.cancel(key, turn));
 

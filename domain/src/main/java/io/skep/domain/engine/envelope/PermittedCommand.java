@@ -11,6 +11,7 @@ import io.skep.domain.engine.permission.Need;
 import io.skep.domain.engine.permission.Permissions;
 import io.skep.domain.engine.usertask.UserTaskCommand;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.engine.usertask.UserTaskCommand.SaveTaskDraft;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +44,10 @@ public record PermittedCommand(Command command, Permissions permissions) impleme
     boolean isAllowed =
         own instanceof UserTaskCommand
             ? isOnAll(
-                own instanceof CompleteUserTask ? TaskAction.COMPLETE : TaskAction.UPDATE, grants)
+                own instanceof CompleteUserTask || own instanceof SaveTaskDraft
+                    ? TaskAction.COMPLETE
+                    : TaskAction.UPDATE,
+                grants)
             : isOnAll(permits, grants);
     return isAllowed ? command : new PermittedCommand(command, Permissions.of(grants, permits));
   }

@@ -24,6 +24,7 @@ import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
 import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.usertask.UserTaskCommand;
+import io.skep.domain.engine.usertask.UserTasks;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 
 /// Keeps commands from suspended process instances: steps wait until the instance is resumed, and
@@ -55,7 +56,9 @@ public final class SuspensionGate {
       case ChangeJob change -> refusesJob(change.jobKey(), turn);
       case UpdateJob both -> refusesJob(both.jobKey(), turn);
       case UserTaskCommand asked ->
-          refuses(holderOf(PartKind.USER_TASK, asked.userTaskKey(), turn), turn);
+          UserTasks.jobOf(asked, turn) != null
+              ? refusesJob(asked.userTaskKey(), turn)
+              : refuses(holderOf(PartKind.USER_TASK, asked.userTaskKey(), turn), turn);
       case SetVariables(long key, _, _) ->
           turn.has(Feature.SUSPENDED_TASK_VARIABLES) && isUserTask(key, turn) && refuses(key, turn);
       case ResolveIncident(long key) -> refuses(holderOf(PartKind.INCIDENT, key, turn), turn);

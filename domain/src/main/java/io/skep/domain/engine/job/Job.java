@@ -43,7 +43,7 @@ public final class Job extends Part {
     origin = new JobOrigin(key(), type(), place, origin.details());
   }
 
-  /// Takes another priority or lease.
+  /// Takes another priority, lease or assignee.
   void follow(JobOrigin changed) {
     origin = changed;
   }

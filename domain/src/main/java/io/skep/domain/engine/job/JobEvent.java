@@ -55,5 +55,10 @@ public sealed interface JobEvent extends Event {
   /// Its process instance was resumed, so it can be handed out.
   record JobResumed(JobOrigin origin) implements JobEvent {}
 
+  /// The job of a user task is for somebody else, or for nobody.
+  ///
+  /// @param origin with the headers that it has from now on
+  record JobAssigned(JobOrigin origin) implements JobEvent {}
+
   record JobCanceled(JobOrigin origin) implements JobEvent {}
 }

@@ -98,6 +98,11 @@ public record JobOrigin(long key, String type, Place place, Details details) {
     return own == null ? ((JobTask) place.element()).headers() : own;
   }
 
+  /// The same with other headers.
+  public JobOrigin withHeaders(JsonObject headers) {
+    return new JobOrigin(key, type, place, new Details(kind(), headers, priority(), lease()));
+  }
+
   /// Writes or reads the details as fields of the [Job], whose own numbers end at 6.
   ///
   /// @param storedType the type as it was just written or read

@@ -107,6 +107,7 @@ public final class JobTable {
       case JobTimedOut(JobOrigin origin) -> become(origin.key(), JobState.ACTIVATABLE, 0);
       case JobRecurred(JobOrigin origin) -> become(origin.key(), JobState.ACTIVATABLE, 0);
       case JobYielded(JobOrigin origin) -> become(origin.key(), JobState.ACTIVATABLE, 0);
+      case JobEvent.JobAssigned(JobOrigin origin) -> rows.edit(origin.key()).follow(origin);
       case JobBlocked(JobOrigin origin) -> become(origin.key(), JobState.FAILED, 0);
       case JobSuspended(JobOrigin origin) -> activatable.remove(rows.get(origin.key()).origin());
       case JobResumed(JobOrigin origin) -> activatable.add(rows.get(origin.key()).origin());

@@ -51,6 +51,7 @@ import io.skep.domain.engine.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.engine.usertask.UserTaskCommand.SaveTaskDraft;
 import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import java.util.List;
@@ -136,7 +137,7 @@ public final class CommandPermits {
       case DeleteResource _ -> List.of(DELETE_PROCESS, DELETE_DRD, DELETE_FORM, DELETE_FILE);
       case AssignUserTask _ -> ASSIGNING;
       case UpdateUserTask _ -> TaskAction.UPDATE.permits();
-      case CompleteUserTask _ -> TaskAction.COMPLETE.permits();
+      case CompleteUserTask _, SaveTaskDraft _ -> TaskAction.COMPLETE.permits();
       case CreateBatch create -> List.of(ofItems(create.work().type()));
       default -> List.of();
     };

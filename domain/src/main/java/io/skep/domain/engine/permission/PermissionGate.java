@@ -49,8 +49,10 @@ import io.skep.domain.engine.usertask.UserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand;
 import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.engine.usertask.UserTaskCommand.SaveTaskDraft;
 import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
 import io.skep.domain.engine.usertask.UserTaskDetails;
+import io.skep.domain.engine.usertask.UserTasks;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import java.util.ArrayList;
 import java.util.List;
@@ -211,11 +213,15 @@ public final class PermissionGate {
 
   private void task(UserTaskCommand command) {
     UserTask task = turn.sender().visible(turn.state().userTasks().get(command.userTaskKey()));
-    if (task == null) return;
-    UserTaskDetails details = task.details();
+    Job job = task == null ? UserTasks.jobOf(command, turn) : null;
+    if (task != null) task(command, task, task.details());
+    else if (job != null) task(command, job, UserJobTask.peopleOf(job.origin().headers()));
+  }
+
+  private void task(UserTaskCommand command, Part task, UserTaskDetails details) {
     TaskAction action =
         switch (command) {
-          case CompleteUserTask _ -> TaskAction.COMPLETE;
+          case CompleteUserTask _, SaveTaskDraft _ -> TaskAction.COMPLETE;
           case UpdateUserTask _ -> TaskAction.UPDATE;
           case AssignUserTask assign ->
               isClaim(assign, details) && !may(TaskAction.UPDATE, processOf(task), details)

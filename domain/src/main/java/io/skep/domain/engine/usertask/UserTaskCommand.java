@@ -2,6 +2,7 @@ package io.skep.domain.engine.usertask;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
@@ -12,7 +13,7 @@ public sealed interface UserTaskCommand extends Command {
   /// What the one who asks calls it; empty for its usual name.
   String action();
 
-  /// Gives a task to somebody.
+  /// Gives a task to somebody. Also for the job of a user task.
   ///
   /// @param assignee empty for nobody
   /// @param allowOverride whether it may be taken from somebody else
@@ -50,6 +51,26 @@ public sealed interface UserTaskCommand extends Command {
         CommandKind.<CompleteUserTask>toKey("USER_TASK", "COMPLETE", CompleteUserTask::userTaskKey)
             .endingWork()
             .byPeople();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Keeps what somebody has entered so far, in place of what was kept before. Also for the job of
+  /// a user task. Drafts are in no records.
+  ///
+  /// @param variables empty to discard the draft
+  record SaveTaskDraft(long userTaskKey, JsonObject variables) implements UserTaskCommand {
+    private static final CommandKind KIND =
+        CommandKind.toKey(null, null, SaveTaskDraft::userTaskKey)
+            .needing(Feature.TASK_DRAFTS_AND_JOB_ASSIGNEES);
+
+    @Override
+    public String action() {
+      return "";
+    }
 
     @Override
     public CommandKind kind() {

@@ -7,6 +7,7 @@ import io.skep.domain.engine.element.PartTable;
 /// All open user tasks, by key. Only [io.skep.domain.engine.State#apply] calls apply.
 public final class UserTaskTable {
   private final PartTable<UserTask> rows;
+  private final PartTable<TaskDraft> drafts;
 
   public UserTaskTable(ElementInstanceTable elements) {
     rows =
@@ -15,6 +16,12 @@ public final class UserTaskTable {
             elements,
             (key, holder) -> new UserTask(key, holder, UserTaskDetails.UNREAD, 0),
             _ -> {});
+    drafts = new PartTable<>(PartKind.TASK_DRAFT, elements, TaskDraft::new, _ -> {});
+  }
+
+  /// The draft with this key of its own, or `null` if there is none.
+  public TaskDraft draft(long key) {
+    return drafts.get(key);
   }
 
   /// The task, or `null` if there is none.
@@ -41,6 +48,15 @@ public final class UserTaskTable {
           rows.edit(event.key()).waiting = null;
       case ASSIGNING, UPDATING, COMPLETING, CANCELING, CORRECTED -> {}
     }
+  }
+
+  public void apply(TaskDraftSaved event) {
+    if (event.variables().isEmpty()) {
+      drafts.end(event.key());
+      return;
+    }
+    if (drafts.get(event.key()) == null) drafts.begin(new TaskDraft(event.key(), event.place()));
+    drafts.edit(event.key()).variables = event.variables();
   }
 
   public void apply(UserTaskWaiting event) {

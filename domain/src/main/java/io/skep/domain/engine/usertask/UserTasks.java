@@ -10,12 +10,17 @@ import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.PartKind;
 import io.skep.domain.engine.element.task.NativeUserTask;
+import io.skep.domain.engine.element.task.UserJobTask;
+import io.skep.domain.engine.job.Job;
+import io.skep.domain.engine.job.JobEvent.JobAssigned;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.job.JobResult;
 import io.skep.domain.engine.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.*;
+import io.skep.domain.engine.usertask.UserTaskCommand.SaveTaskDraft;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Handles the commands of user tasks.
 public final class UserTasks {
@@ -23,6 +28,11 @@ public final class UserTasks {
 
   public static void process(UserTaskCommand command, Turn turn) {
     UserTask task = turn.sender().visible(turn.state().userTasks().get(command.userTaskKey()));
+    Job job = task == null ? jobOf(command, turn) : null;
+    if (job != null) {
+      process(job, command, turn);
+      return;
+    }
     if (task == null) {
       turn.reject(
           NOT_FOUND,
@@ -36,8 +46,35 @@ public final class UserTasks {
           case AssignUserTask assign -> assign(task, assign, turn);
           case UpdateUserTask update -> update(task, update, turn);
           case CompleteUserTask complete -> complete(task, complete, turn);
+          case SaveTaskDraft save -> TaskDrafts.save(task, save.variables(), turn);
         };
     if (isDone) turn.answer(new Answer.Done(task.key()));
+  }
+
+  /// The job of a user task that a command is about; `null` if it is about none, or is nothing that
+  /// such a job takes.
+  public static @Nullable Job jobOf(UserTaskCommand command, Turn turn) {
+    if (!(command instanceof AssignUserTask || command instanceof SaveTaskDraft)
+        || !turn.has(Feature.TASK_DRAFTS_AND_JOB_ASSIGNEES)) return null;
+    Job job = turn.sender().visible(turn.state().jobs().get(command.userTaskKey()));
+    return job != null && job.type().equals(UserJobTask.JOB_TYPE) ? job : null;
+  }
+
+  private static void process(Job job, UserTaskCommand command, Turn turn) {
+    boolean isDone =
+        command instanceof SaveTaskDraft save
+            ? TaskDrafts.save(job, save.variables(), turn)
+            : assign(job, (AssignUserTask) command, turn);
+    if (isDone) turn.answer(new Answer.Done(job.key()));
+  }
+
+  /// The assignee is a header of the job, where workers, searches and permissions read it.
+  private static boolean assign(Job job, AssignUserTask command, Turn turn) {
+    JsonObject headers = job.origin().headers();
+    if (refusesClaim(command, UserJobTask.peopleOf(headers).assignee(), turn)) return false;
+    JsonObject assigned = UserJobTask.withAssignee(headers, command.assignee());
+    turn.append(new JobAssigned(job.origin().withHeaders(assigned)));
+    return true;
   }
 
   private static boolean refusesWhileWaiting(UserTask task, Turn turn) {
@@ -96,22 +133,26 @@ public final class UserTasks {
     return new UserTaskTransition(event, "", to, "", Turn.nothing(), 0, false, 0, null, List.of());
   }
 
-  private static boolean assign(UserTask task, AssignUserTask command, Turn turn) {
-    String before = task.details().assignee();
+  private static boolean refusesClaim(AssignUserTask command, String before, Turn turn) {
     if (!command.allowOverride() && !before.isEmpty()) {
       turn.reject(
           INVALID_STATE,
           "Expected to claim user task with key '%d', but it has already been assigned to '%s'"
-              .formatted(task.key(), before));
-      return false;
+              .formatted(command.userTaskKey(), before));
+      return true;
     }
     if (!command.allowOverride() && command.assignee().isEmpty()) {
       turn.reject(
           INVALID_STATE,
           "Expected to claim user task with key '%d', but there is nobody to claim it for: an assignee is needed"
-              .formatted(task.key()));
-      return false;
+              .formatted(command.userTaskKey()));
+      return true;
     }
+    return false;
+  }
+
+  private static boolean assign(UserTask task, AssignUserTask command, Turn turn) {
+    if (refusesClaim(command, task.details().assignee(), turn)) return false;
     UserTaskDetails details = task.details().withAssignee(command.assignee());
     String action = orUsual(command.action(), command.allowOverride() ? "assign" : "claim");
     return take(task, JobKind.ASSIGNING_LISTENER, action, details, Turn.nothing(), turn);

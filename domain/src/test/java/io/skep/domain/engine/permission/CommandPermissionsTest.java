@@ -309,7 +309,7 @@ class CommandPermissionsTest {
     cases().forEach(each -> known.add(each.command().getClass().getSimpleName()));
     // TaskPermissionsTest has these; the rule of the next two is that of the other listener
     // commands.
-    known.addAll(List.of("AssignUserTask", "UpdateUserTask", "CompleteUserTask"));
+    known.addAll(List.of("AssignUserTask", "UpdateUserTask", "CompleteUserTask", "SaveTaskDraft"));
     known.addAll(List.of("CreateGlobalListener", "UpdateGlobalListener"));
     // Gateways send these in their own name.
     known.addAll(List.of("YieldJobs", "ListSignalTakers", "ReplaceLayout"));

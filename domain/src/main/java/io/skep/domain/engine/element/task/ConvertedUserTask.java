@@ -1,5 +1,6 @@
 package io.skep.domain.engine.element.task;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.DeployedResource;
 import io.skep.domain.engine.deployment.ProcessDefinition;
@@ -43,7 +44,7 @@ public final class ConvertedUserTask {
     findForm(assignment.form(), target);
     details =
         new UserTaskDetails(
-            text("assignee", assignment.assignee()),
+            assignee(assignment),
             names("candidateGroups"),
             names("candidateUsers"),
             header("dueDate"),
@@ -66,6 +67,14 @@ public final class ConvertedUserTask {
   /// Why the task cannot be made, `null` if it can.
   public String problem() {
     return problem;
+  }
+
+  /// Whoever has the job keeps the task, unless the target names somebody.
+  private String assignee(Assignment assignment) {
+    String named = text("assignee", assignment.assignee());
+    return named.isEmpty() && turn.has(Feature.TASK_DRAFTS_AND_JOB_ASSIGNEES)
+        ? header("assignee")
+        : named;
   }
 
   private void findForm(Assignment.Form form, ProcessDefinition target) {

@@ -64,6 +64,15 @@ public record UserJobTask(Node node, JsonObject headers, Assignment assignment) 
         UserTaskDetails.USUAL_PRIORITY);
   }
 
+  /// The same headers for another assignee, or for none if that is empty.
+  public static JsonObject withAssignee(JsonObject headers, String assignee) {
+    var all = new JsonObject.Builder();
+    if (!assignee.isEmpty()) append(all, "assignee", assignee);
+    for (int i = 0; i < headers.size(); i++)
+      if (!headers.name(i).equals(PREFIX + "assignee")) all.append(headers.name(i), headers, i);
+    return all.build();
+  }
+
   static String header(JsonObject headers, String name) {
     int at = headers.indexOf(PREFIX + name);
     return at < 0 ? "" : Json.unquote(headers.value(at));
