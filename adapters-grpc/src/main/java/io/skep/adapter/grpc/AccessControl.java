@@ -50,6 +50,8 @@ final class AccessControl implements ServerInterceptor {
           row(GatewayGrpc.getThrowErrorMethod(), Operation.UPDATE_INSTANCE),
           row(GatewayGrpc.getUpdateJobRetriesMethod(), Operation.UPDATE_INSTANCE),
           row(GatewayGrpc.getUpdateJobTimeoutMethod(), Operation.UPDATE_INSTANCE),
+          row(LaterCalls.UPDATE_JOB_PRIORITY, Operation.UPDATE_INSTANCE),
+          row(LaterCalls.ASSIGN_BUSINESS_ID, Operation.UPDATE_INSTANCE),
           row(GatewayGrpc.getEvaluateDecisionMethod(), Operation.EVALUATE_DECISION),
           row(GatewayGrpc.getPublishMessageMethod(), Operation.PUBLISH_MESSAGE),
           row(GatewayGrpc.getBroadcastSignalMethod(), Operation.TRIGGER_PROCESSES));
@@ -66,7 +68,9 @@ final class AccessControl implements ServerInterceptor {
           name(GatewayGrpc.getEvaluateDecisionMethod()),
           name(GatewayGrpc.getSetVariablesMethod()),
           name(GatewayGrpc.getUpdateJobRetriesMethod()),
-          name(GatewayGrpc.getUpdateJobTimeoutMethod()));
+          name(GatewayGrpc.getUpdateJobTimeoutMethod()),
+          name(LaterCalls.UPDATE_JOB_PRIORITY),
+          name(LaterCalls.ASSIGN_BUSINESS_ID));
 
   private static final String STREAM = name(GatewayGrpc.getStreamActivatedJobsMethod());
 

@@ -10,6 +10,7 @@ import io.skep.port.out.GatewayMetrics;
 import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Reports the calls of the gateway protocol, also those that end before they reach a handler.
 final class CallMetrics extends ServerStreamTracer.Factory {
@@ -17,7 +18,8 @@ final class CallMetrics extends ServerStreamTracer.Factory {
 
   /// Their names by their full names. Others are not reported: clients can make up any.
   private static final Map<String, String> METHODS =
-      GatewayGrpc.getServiceDescriptor().getMethods().stream()
+      Stream.concat(
+              GatewayGrpc.getServiceDescriptor().getMethods().stream(), LaterCalls.ALL.stream())
           .collect(
               Collectors.toUnmodifiableMap(
                   MethodDescriptor::getFullMethodName, MethodDescriptor::getBareMethodName));

@@ -165,7 +165,7 @@ public final class GatewayApiServer {
         // The one that is added last comes first: who may not do something takes no room.
         .intercept(new AccessControl(access, streams))
         .addStreamTracerFactory(new CallMetrics(metrics))
-        .addService(LongVariables.in(service.bindService()))
+        .addService(LongVariables.in(LaterCalls.beside(service)))
         .addService(health.getHealthService())
         .addService(ProtoReflectionServiceV1.newInstance())
         .addService(olderReflection())

@@ -59,8 +59,7 @@ import io.skep.domain.engine.deployment.DeploymentCommand.DeleteResource;
 import io.skep.domain.engine.envelope.ReferencedCommand;
 import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
-import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
-import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
+import io.skep.domain.engine.job.JobChanges;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.JobActivation;
@@ -303,7 +302,9 @@ final class GatewayService extends GatewayImplBase {
         client,
         () ->
             ReferencedCommand.of(
-                new UpdateJobRetries(request.getJobKey(), request.getRetries()),
+                JobChanges.NONE
+                    .withRetries(request.getRetries())
+                    .of(request.getJobKey(), LaterField.RETRIES_LEASE.text(request)),
                 request.getOperationReference()),
         UpdateJobRetriesResponse.getDefaultInstance());
   }
@@ -315,7 +316,9 @@ final class GatewayService extends GatewayImplBase {
         client,
         () ->
             ReferencedCommand.of(
-                new UpdateJobTimeout(request.getJobKey(), request.getTimeout()),
+                JobChanges.NONE
+                    .withTimeout(request.getTimeout())
+                    .of(request.getJobKey(), LaterField.TIMEOUT_LEASE.text(request)),
                 request.getOperationReference()),
         UpdateJobTimeoutResponse.getDefaultInstance());
   }
@@ -397,7 +400,7 @@ final class GatewayService extends GatewayImplBase {
   }
 
   /// For what is answered with nothing but that it is done.
-  private <R> void run(StreamObserver<R> client, Supplier<Command> command, R response) {
+  <R> void run(StreamObserver<R> client, Supplier<Command> command, R response) {
     UnaryCall.run(commands, client, command, CONFIGURED_TIMEOUT, Done.class, _ -> response);
   }
 }

@@ -19,7 +19,15 @@ final class JobResults {
 
   static Command complete(CompleteJobRequest request) {
     var variables = Requests.variables(request.getVariablesBytes());
-    if (!request.hasResult()) return new CompleteJob(request.getJobKey(), variables);
+    return new CompleteJob(
+        request.getJobKey(),
+        variables,
+        request.hasResult() ? result(request) : null,
+        LaterField.COMPLETION_LEASE.text(request),
+        LaterField.COMPLETION_BUSINESS_ID.text(request));
+  }
+
+  private static JobResult result(CompleteJobRequest request) {
     var result = request.getResult();
     if (result.getActivateElementsCount() > 0) {
       Requests.checkTogether(
@@ -27,21 +35,17 @@ final class JobResults {
               Stream.of(request.getVariablesBytes()),
               result.getActivateElementsList().stream().map(each -> each.getVariablesBytes())));
     }
-    return new CompleteJob(
-        request.getJobKey(),
-        variables,
-        new JobResult(
-            result.getDenied(),
-            result.getDeniedReason(),
-            corrections(result.getCorrections()),
-            result.getActivateElementsList().stream()
-                .map(
-                    each ->
-                        new Activity(
-                            each.getElementId(), Requests.variables(each.getVariablesBytes())))
-                .toList(),
-            result.getIsCompletionConditionFulfilled(),
-            result.getIsCancelRemainingInstances()));
+    return new JobResult(
+        result.getDenied(),
+        result.getDeniedReason(),
+        corrections(result.getCorrections()),
+        result.getActivateElementsList().stream()
+            .map(
+                each ->
+                    new Activity(each.getElementId(), Requests.variables(each.getVariablesBytes())))
+            .toList(),
+        result.getIsCompletionConditionFulfilled(),
+        result.getIsCancelRemainingInstances());
   }
 
   /// What is not given stays as it is.

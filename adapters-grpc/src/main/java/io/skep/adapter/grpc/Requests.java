@@ -175,7 +175,8 @@ final class Requests {
         List.copyOf(request.getFetchVariableList()),
         Tenants.of("ActivateJobs", request.getTenantFilter(), request.getTenantIdsList()),
         maxBytes,
-        OnlyProcesses.updatedBy(Tenants.SCOPE.get().grants()));
+        OnlyProcesses.updatedBy(Tenants.SCOPE.get().grants()),
+        LaterField.POLL_WITH_LEASE.flag(request));
   }
 
   /// @param maxBytes how large the jobs that come together may get
@@ -189,7 +190,8 @@ final class Requests {
             Tenants.of(
                 "StreamActivatedJobs", request.getTenantFilter(), request.getTenantIdsList()),
             maxBytes,
-            OnlyProcesses.updatedBy(Tenants.SCOPE.get().grants()));
+            OnlyProcesses.updatedBy(Tenants.SCOPE.get().grants()),
+            LaterField.STREAM_WITH_LEASE.flag(request));
     String problem = terms.problem();
     if (problem == null) return terms;
     throw Status.INVALID_ARGUMENT.withDescription(problem).asRuntimeException();
@@ -202,7 +204,8 @@ final class Requests {
         request.getTimeToLive(),
         request.getMessageId(),
         variables(request.getVariablesBytes()),
-        Tenants.of("PublishMessage", request.getTenantId()));
+        Tenants.of("PublishMessage", request.getTenantId()),
+        LaterField.MESSAGE_BUSINESS_ID.text(request));
   }
 
   static BroadcastSignal broadcast(BroadcastSignalRequest request) {
@@ -218,7 +221,8 @@ final class Requests {
         request.getRetries(),
         Math.max(0, request.getRetryBackOff()),
         request.getErrorMessage(),
-        variables(request.getVariablesBytes()));
+        variables(request.getVariablesBytes()),
+        LaterField.FAILURE_LEASE.text(request));
   }
 
   static ThrowError throwError(ThrowErrorRequest request) {
@@ -226,6 +230,7 @@ final class Requests {
         request.getJobKey(),
         request.getErrorCode(),
         request.getErrorMessage(),
-        variables(request.getVariablesBytes()));
+        variables(request.getVariablesBytes()),
+        LaterField.ERROR_LEASE.text(request));
   }
 }

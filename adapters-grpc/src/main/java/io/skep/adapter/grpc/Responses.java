@@ -1,6 +1,9 @@
 package io.skep.adapter.grpc;
 
+import static io.skep.domain.engine.Tenants.PHYSICAL;
+
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnsafeByteOperations;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ActivatedJob.JobKind;
@@ -28,6 +31,8 @@ import io.skep.domain.view.value.JobListenerEventType;
 
 /// From answers to responses.
 final class Responses {
+  private static final UnknownFieldSet PLAIN_JOB = laterFields(0, "", "");
+
   private Responses() {}
 
   static DeployResourceResponse deployed(ResourcesDeployed answer) {
@@ -129,10 +134,23 @@ final class Responses {
             .setTenantId(job.tenantId())
             .setKind(kind(job))
             .setListenerEventType(listenerEventType(job))
-            .addAllTags(job.tags());
+            .addAllTags(job.tags())
+            .setUnknownFields(
+                job.extras() == null
+                    ? PLAIN_JOB
+                    : laterFields(job.priority(), job.businessId(), job.leaseToken()));
     if (job.kind().isTaskListener())
       answer.setUserTask(task(TaskListenerHeaders.of(job.customHeaders())));
     return answer.build();
+  }
+
+  private static UnknownFieldSet laterFields(int priority, String businessId, String leaseToken) {
+    var fields = UnknownFieldSet.newBuilder();
+    LaterField.JOB_PRIORITY.write(priority, fields);
+    LaterField.JOB_BUSINESS_ID.write(businessId, fields);
+    LaterField.JOB_LEASE.write(leaseToken, fields);
+    LaterField.JOB_PHYSICAL_TENANT.write(PHYSICAL, fields);
+    return fields.build();
   }
 
   private static UserTaskProperties task(TaskListenerHeaders task) {

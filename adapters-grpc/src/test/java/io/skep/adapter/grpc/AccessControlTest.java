@@ -1,19 +1,25 @@
 package io.skep.adapter.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.Empty;
+import com.google.protobuf.UnknownFieldSet;
 import io.camunda.zeebe.gateway.protocol.GatewayGrpc;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CancelProcessInstanceRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CompleteJobRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.TopologyRequest;
+import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import io.skep.domain.engine.envelope.AttributedCommand;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Role;
@@ -21,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,6 +104,22 @@ class AccessControlTest {
     // then
     long patienceMs = gateway.sent.take().patienceMs();
     assertTrue(patienceMs <= 9_500, () -> "waits " + patienceMs + " ms");
+  }
+
+  @Test
+  void shouldGuardTheCallsThatTheGeneratedCodeLacks() {
+    var priority = UnknownFieldSet.newBuilder().mergeVarintField(2, 1).build();
+    Empty request = Empty.newBuilder().setUnknownFields(priority).build();
+    for (var method : LaterCalls.ALL) {
+      Consumer<String> call =
+          role ->
+              ClientCalls.blockingUnaryCall(
+                  as(role).getChannel(), method, CallOptions.DEFAULT, request);
+      assertEquals(Status.Code.UNAUTHENTICATED, refusal(() -> call.accept(null)));
+      assertEquals(Status.Code.PERMISSION_DENIED, refusal(() -> call.accept("LOOK")));
+      call.accept("OPERATE");
+      assertInstanceOf(AttributedCommand.class, gateway.nextCommand());
+    }
   }
 
   @Test

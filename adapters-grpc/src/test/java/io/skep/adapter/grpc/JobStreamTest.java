@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
 import io.camunda.zeebe.gateway.protocol.GatewayGrpc;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ActivateJobsRequest;
@@ -80,6 +82,11 @@ class JobStreamTest {
     // then
     assertEquals(
         GatewayOuterClass.ActivatedJob.newBuilder()
+            // The physical tenant, which the generated code does not know.
+            .setUnknownFields(
+                UnknownFieldSet.newBuilder()
+                    .mergeLengthDelimitedField(22, ByteString.copyFromUtf8("default"))
+                    .build())
             .setKey(1)
             .setType("work")
             .setProcessInstanceKey(21)
