@@ -15,6 +15,7 @@ const models = {
   WAITS,
   callee: oneTask('callee', 'Check'),
   one: oneTask('one'),
+  leased: oneTask('leased'),
 };
 const skep = useConsole({
   prepare: (broker) =>
@@ -155,6 +156,29 @@ test('should lead from a failed job to the end of its instance, and delete it', 
   await page.waitForURL(/#\/instances/);
   await page.goBack();
   await page.getByText('No such instance').waitFor();
+});
+
+test('should say that a job waits for a worker with leases, and complete it by hand', async () => {
+  const key = await start('leased');
+  const [{ type }] = await until(async () => {
+    const jobs = await find('jobs', { processInstanceKey: key });
+    return jobs.length && jobs;
+  });
+  const { jobKey, jobLeaseToken } = await until(async () => {
+    const request = { type, timeout: 600_000, maxJobsToActivate: 1, withLease: true };
+    return (await api('POST', 'jobs/activation', request)).jobs[0];
+  });
+  await api('PATCH', `jobs/${jobKey}`, { changeset: { priority: 7 } });
+  await api('POST', `jobs/${jobKey}/failure`, { retries: 2, jobLeaseToken });
+
+  const page = await skep.open(`#/workers?type=${type}`);
+  await page.getByText('1 job waits for a worker with leases').waitFor();
+  await link(page, key).click();
+  await page.getByText(/Waits for a worker with leases to try .* again, 2 retries left, priority 7/).waitFor();
+  await button(page, 'Complete by hand').click();
+  await dialog(page).getByText('This overrides the job’s lease').waitFor();
+  await confirm(page, 'Complete');
+  await stateIs(page, 'Completed');
 });
 
 test('should put the one incident among many items first', async () => {

@@ -74,6 +74,9 @@ export interface Job {
   kind: string;
   listenerEventType: string;
   retries: number;
+  priority: number;
+  /** Only workers with leases get it. */
+  isLeased: boolean;
   deadline: string | null;
   endTime: string | null;
   elementId: string | null;

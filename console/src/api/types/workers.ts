@@ -11,6 +11,8 @@ export interface JobType {
   jobType: string;
   tenantId: string;
   backlog: number;
+  /** Of the backlog, those that only workers with leases get. */
+  leased: number;
   active: number;
   incidents: number;
   created: number;

@@ -9,9 +9,15 @@ export const CompleteJob = ({ job }: { job: Job }) => (
     title={`Complete the job “${job.type}”`}
     confirm="Complete"
     done="Job completed"
-    onConfirm={(form) => post(`jobs/${job.jobKey}/completion`, { variables: variablesIn(form) })}
+    onConfirm={(form) =>
+      post(`jobs/${job.jobKey}/completion`, {
+        variables: variablesIn(form),
+        ...(job.isLeased && { jobLeaseToken: '*' }),
+      })
+    }
   >
     <p>The process goes on as if a worker had done it.</p>
+    {job.isLeased && <p>This overrides the job’s lease. A worker that still has the job cannot finish it.</p>}
     <VariablesField />
   </Dialog>
 );

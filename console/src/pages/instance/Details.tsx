@@ -75,6 +75,8 @@ export function Details({ selection, standing }: { selection: Selection; standin
         <div class="job" key={job.jobKey}>
           <strong>Job “{job.type}”</strong> {words(job.state).toLowerCase()}, {counted(job.retries, 'retry', 'retries')}{' '}
           left{job.worker && `, worker “${job.worker}”`}
+          {!!job.priority && `, priority ${job.priority}`}
+          {job.isLeased && ', leased'}
           {job.errorMessage && !incidents.some((one) => one.errorMessage === job.errorMessage) && (
             <p class="user-text quiet">{job.errorMessage}</p>
           )}

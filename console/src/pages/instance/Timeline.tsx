@@ -24,6 +24,7 @@ const OPERATIONS: Record<string, string> = {
   RESOLVE_INCIDENT: 'Incident retried',
   SUSPEND_PROCESS_INSTANCE: 'Suspended',
   RESUME_PROCESS_INSTANCE: 'Resumed',
+  UPDATE_JOB: 'Job updated',
 };
 
 async function read({ instance: { processInstanceKey }, model }: Standing, limit: number, signal: AbortSignal) {

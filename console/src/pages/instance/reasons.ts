@@ -118,25 +118,26 @@ function eventText(event: ModelNode | undefined, waiter: Waiter, nodes: Surround
 }
 
 function jobText(
-  { type, worker, retries, deadline, state, errorMessage, kind, listenerEventType }: Job,
+  { type, worker, retries, deadline, state, errorMessage, kind, listenerEventType, priority, isLeased }: Job,
   nowMs: number,
 ) {
   const name = kind.endsWith('_LISTENER')
     ? `${kind === 'TASK_LISTENER' ? 'task' : 'execution'} listener “${type}” (${listenerEventType.toLowerCase()})`
     : `job “${type}”`;
-  const left = `${counted(retries, 'retry', 'retries')} left`;
+  const left = `${counted(retries, 'retry', 'retries')} left${priority ? `, priority ${priority}` : ''}`;
+  const next = isLeased ? 'a worker with leases' : 'a worker';
   const dueMs = deadline ? Date.parse(deadline) : 0;
   if (state === 'FAILED') {
     const why = errorMessage ? `. It failed with: ${errorMessage}` : '';
-    return `Waits for a worker to try the ${name} again, ${left}${why}`;
+    return `Waits for ${next} to try the ${name} again, ${left}${why}`;
   }
   if (state === 'TIMED_OUT') {
     const who = worker ? `Worker “${worker}”` : 'The last worker';
-    return `Waits for a worker to take the ${name}, ${left}. ${who} did not finish it in time`;
+    return `Waits for ${next} to take the ${name}, ${left}. ${who} did not finish it in time`;
   }
   if (type === USER_TASK_JOB && dueMs <= nowMs) return 'Waits for somebody to complete the task';
   if (worker && dueMs > nowMs) return `Worker “${worker}” has the ${name}, for ${span(dueMs - nowMs)} more at most`;
-  return `Waits for a worker to take the ${name}, ${left}`;
+  return `Waits for ${next} to take the ${name}, ${left}`;
 }
 
 function taskText({ assignee, candidateGroups: groups, candidateUsers, dueDate }: UserTask, nowMs: number) {

@@ -4,7 +4,7 @@ import type { JobType } from '../../api/types/workers';
 import { to } from '../../app/address';
 import { useLive } from '../../app/live';
 import { OfTenant } from '../../ui/Exact';
-import { count } from '../../ui/format';
+import { count, counted } from '../../ui/format';
 import { PageLink } from '../../ui/PageLink';
 import { Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
@@ -17,6 +17,8 @@ interface OpenJob {
   processInstanceKey: string;
   worker: string;
   retries: number;
+  priority: number;
+  isLeased: boolean;
   errorMessage: string | null;
 }
 
@@ -63,6 +65,12 @@ export function TypeDetails({ type }: { type: JobType }) {
       ) : (
         <p class="quiet">No worker has asked in the last hour.</p>
       )}
+      {type.leased > 0 && (
+        <p class="problem">
+          {counted(type.leased, 'job waits', 'jobs wait')} for a worker with leases. Other workers do not get a job that
+          was leased once.
+        </p>
+      )}
       {!!data?.items.length && (
         <>
           <h2>Open jobs{data.page.totalItems > SHOWN_JOBS && `: the ${SHOWN_JOBS} with the fewest retries`}</h2>
@@ -75,6 +83,7 @@ export function TypeDetails({ type }: { type: JobType }) {
                 <th>Created</th>
                 <th>Worker</th>
                 <th class="number">Retries</th>
+                <th class="number">Priority</th>
                 <th>Last error</th>
               </tr>
             </thead>
@@ -89,8 +98,12 @@ export function TypeDetails({ type }: { type: JobType }) {
                   <td>
                     <Time iso={job.creationTime} />
                   </td>
-                  <td class="user-text">{job.worker || '–'}</td>
+                  <td class="user-text">
+                    {job.worker || '–'}
+                    {job.isLeased && <span class="quiet"> (leased)</span>}
+                  </td>
                   <td class="number">{job.retries}</td>
+                  <td class="number">{job.priority}</td>
                   <td class="user-text">
                     <div class="job-error">{job.errorMessage || '–'}</div>
                   </td>

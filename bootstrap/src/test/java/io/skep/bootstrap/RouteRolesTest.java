@@ -194,6 +194,7 @@ class RouteRolesTest {
       OPERATE POST /v2/decision-instances/{}/deletion
       OPERATE POST /v2/deployments
       OPERATE POST /v2/incidents/{}/resolution
+      OPERATE POST /v2/jobs/batch-update
       OPERATE POST /v2/process-instances/cancellation
       OPERATE POST /v2/process-instances/deletion
       OPERATE POST /v2/process-instances/incident-resolution

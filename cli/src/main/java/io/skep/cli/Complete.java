@@ -21,6 +21,7 @@ final class Complete implements Runnable {
   private @Nullable String user;
 
   @Mixin private Values variables;
+  @Mixin private LeaseOverride lease;
   @Mixin private Server server;
   @Mixin private Output output;
 
@@ -56,7 +57,7 @@ final class Complete implements Runnable {
 
   private JsonNode completeUnlisted(ObjectNode body) {
     try {
-      return server.post("/jobs/" + key + "/completion", body);
+      return lease.post(server, "/jobs/" + key + "/completion", body);
     } catch (Problem.Refusal e) {
       if (!e.isNotFound() && !e.isForbidden()) throw e;
       return completeAsNoJob(body, e);

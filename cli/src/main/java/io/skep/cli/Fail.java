@@ -41,6 +41,7 @@ final class Fail implements Runnable {
   private @Nullable String errorCode;
 
   @Mixin private Values variables;
+  @Mixin private LeaseOverride lease;
   @Mixin private Server server;
   @Mixin private Output output;
 
@@ -81,9 +82,9 @@ final class Fail implements Runnable {
     return body.put("retryBackOff", backoffSeconds * 1000L);
   }
 
-  private JsonNode send(JsonNode body) {
+  private JsonNode send(ObjectNode body) {
     try {
-      return server.post("/jobs/" + key + (errorCode == null ? "/failure" : "/error"), body);
+      return lease.post(server, "/jobs/" + key + (errorCode == null ? "/failure" : "/error"), body);
     } catch (Problem.Refusal e) {
       if (!e.isNotFound()) throw e;
       throw new Problem(

@@ -63,9 +63,14 @@ final class WaitDescriptions {
             Output.text(subscription, "messageName"), Output.text(subscription, "correlationKey"));
   }
 
+  private static String job(JsonNode job) {
+    return jobState(job)
+        + (job.path("isLeased").asBoolean() ? "; only workers with leases get it" : "");
+  }
+
   /// A job keeps its last worker and deadline when it fails, and its state when it is activated
   /// again. So nothing tells whether a worker has one that has failed.
-  private static String job(JsonNode job) {
+  private static String jobState(JsonNode job) {
     if (job.isMissingNode()) return "";
     String state = Output.text(job, "state");
     String worker = Output.text(job, "worker");

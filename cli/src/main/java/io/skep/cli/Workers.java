@@ -57,6 +57,11 @@ final class Workers implements Runnable {
     for (JsonNode item : items) table.row(row(item));
     output.table(table);
     if (type != null) showPollers(items);
+    for (JsonNode item : items)
+      if (item.path("leased").asLong() > 0)
+        output.say(
+            "Jobs of '%s' that wait for a worker with leases: %d",
+            name(item), item.path("leased").asLong());
     if (!answer.path("isComplete").asBoolean()) {
       output.say("Not all workers are known: there are too many, or a broker is away");
       return;

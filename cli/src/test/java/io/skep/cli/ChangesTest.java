@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `skep migrate` and `skep modify`.
@@ -149,5 +150,30 @@ class ChangesTest {
     assertEquals(2, result.code());
     assertTrue(result.err().startsWith("Expected"), result::err);
     assertEquals(List.of(), api.requests);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"complete,completion", "fail,failure"})
+  void shouldOverrideALeaseOnlyWhenAskedTo(String command, String path) {
+    // given
+    String call = "POST /v2/jobs/7/" + path;
+    api.answers("POST /v2/tasks/search", "{\"items\": []}");
+    api.answers("POST /v2/incidents/search", "{\"items\": []}");
+    api.refuses(
+        call, 409, "Expected to end job '7', but it is leased, and a lease token must be provided");
+
+    // when
+    Result refused = api.type(command, "7");
+    api.answers(call, "{}");
+    Result overridden = api.type(command, "7", "--override-lease");
+
+    // then
+    assertTrue(refused.err().contains("add --override-lease"), refused::err);
+    assertEquals(0, overridden.code(), overridden::err);
+    assertEquals(
+        List.of(false, true),
+        api.sent(call).stream()
+            .map(sent -> sent.body().contains("\"jobLeaseToken\":\"*\""))
+            .toList());
   }
 }

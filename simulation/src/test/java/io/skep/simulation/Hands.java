@@ -5,6 +5,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.envelope.PermittedCommand;
 import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.job.JobChanges;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.job.JobCommand.FailJob;
 import io.skep.domain.engine.job.JobCommand.ThrowError;
@@ -38,6 +39,11 @@ final class Hands {
   void take(ActivatedJob job, GatewayProcess gateway) {
     cluster.history().delivered(job.key(), job.deadlineMs());
     int mood = diligent ? 9 : random.nextInt(10);
+    // These come back, to another place in their queue.
+    if (mood <= 2) {
+      Command update = JobChanges.NONE.withPriority(mood - 1).of(job.key(), job.leaseToken());
+      gateway.machine.schedule(0, () -> gateway.commands.send(update, TIMEOUT_MS, _ -> {}));
+    }
     if (mood == 0) return;
     long workMs = mood == 1 ? 6_000 : random.nextInt(diligent ? 50 : 1_000);
     Command end = end(job, mood);
@@ -48,16 +54,18 @@ final class Hands {
   private Command end(ActivatedJob job, int mood) {
     JsonObject nothing = JsonObject.empty();
     if (mood == 2)
-      return new FailJob(job.key(), random.nextInt(3), random.nextInt(1_500), "no", nothing);
+      return new FailJob(
+          job.key(), random.nextInt(3), random.nextInt(1_500), "no", nothing, job.leaseToken());
     if (job.kind() == JobKind.AD_HOC_SUB_PROCESS)
-      return new CompleteJob(job.key(), nothing, new JobResult(List.of(), true, mood == 3));
+      return new CompleteJob(
+          job.key(), nothing, new JobResult(List.of(), true, mood == 3), job.leaseToken(), "");
     // What handles an error has nobody to handle its own.
     boolean mayThrow =
         Models.DRAWN.contains(job.bpmnProcessId())
             || (job.bpmnProcessId().equals(Models.HANDLED) && !job.elementId().equals("repair"));
     return mood == 3 && mayThrow
-        ? new ThrowError(job.key(), "code", "", nothing)
-        : new CompleteJob(job.key(), nothing);
+        ? new ThrowError(job.key(), "code", "", nothing, job.leaseToken())
+        : new CompleteJob(job.key(), nothing, null, job.leaseToken(), "");
   }
 
   private Reply.Listener ended(Command end) {
@@ -65,9 +73,9 @@ final class Hands {
       if (reply instanceof Reply.Answered(Rejection(Rejection.Reason reason, String message))
           && reason == Rejection.Reason.FORBIDDEN)
         throw new AssertionError("a permitted worker was refused: " + message);
-      if (end instanceof CompleteJob(long key, _, _, _, _)
+      if (end instanceof CompleteJob(long key, _, _, String token, _)
           && reply instanceof Reply.Answered(Answer.Done _))
-        cluster.history().completionAcknowledged(key);
+        cluster.history().completionAcknowledged(key, token);
     };
   }
 }

@@ -58,6 +58,9 @@ final class History {
     /// Until when the worker has it to which each job was handed last.
     final Map<Long, Long> deadlines = new HashMap<>();
 
+    /// The latest token of each job that was leased.
+    private final Map<Long, String> leases = new HashMap<>();
+
     /// Jobs that the worker has got to which they were handed last.
     final Set<Long> delivered = new LinkedHashSet<>();
 
@@ -161,7 +164,16 @@ final class History {
       case JobEvent.JobActivated(var job, _, long deadlineMs) -> {
         partition.deadlines.put(job.key(), deadlineMs);
         partition.delivered.remove(job.key());
+        if (job.isLeased()) tally.count(What.JOBS_LEASED);
+        String before =
+            job.isLeased()
+                ? partition.leases.put(job.key(), job.leaseToken())
+                : partition.leases.get(job.key());
+        assertTrue(
+            before == null || job.isLeased() && !before.equals(job.leaseToken()),
+            () -> "leased job %d was handed out without a new lease".formatted(job.key()));
       }
+      case JobEvent.JobPriorityUpdated _ -> tally.count(What.PRIORITIES_UPDATED);
       case JobEvent.JobTimeoutUpdated(var job, long deadlineMs) ->
           partition.deadlines.put(job.key(), deadlineMs);
       case JobEvent.JobYielded(var job) -> {
@@ -218,7 +230,11 @@ final class History {
         () -> "message %d was acknowledged and is not there".formatted(messageKey));
   }
 
-  void completionAcknowledged(long jobKey) {
+  void completionAcknowledged(long jobKey, String leaseToken) {
+    String latest = of(Routing.ofKey(jobKey)).leases.get(jobKey);
+    assertTrue(
+        latest == null || latest.equals(leaseToken),
+        () -> "job %d was completed without its latest lease".formatted(jobKey));
     assertTrue(
         of(Routing.ofKey(jobKey)).completedJobs.contains(jobKey),
         () -> "the completion of job %d was acknowledged and is not there".formatted(jobKey));

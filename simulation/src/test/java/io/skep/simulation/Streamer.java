@@ -72,7 +72,8 @@ final class Streamer {
             List.of(),
             List.of(Clients.TENANT),
             1_000_000,
-            OnlyProcesses.updatedBy(Limits.of(number)));
+            OnlyProcesses.updatedBy(Limits.of(number)),
+            number % 2 == 0);
     chosen.machine.run(() -> stream = chosen.streams.open(terms, new End(chosen, number)));
   }
 

@@ -72,7 +72,8 @@ final class Worker {
         List.of(),
         List.of(Clients.TENANT),
         1_000_000,
-        OnlyProcesses.updatedBy(Limits.of(rounds)));
+        OnlyProcesses.updatedBy(Limits.of(rounds)),
+        diligent || rounds % 3 == 0);
   }
 
   /// Where jobs of one request arrive.

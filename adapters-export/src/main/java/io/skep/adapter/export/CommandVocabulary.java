@@ -109,6 +109,7 @@ final class CommandVocabulary {
         case Integer number -> to.number(name, number);
         case String token when name.equals("leaseToken") -> JobRecordMapper.lease(token, to);
         case Boolean flag when !flag && name.equals("withLease") -> {}
+        case Boolean _ when name.equals("renewsOnly") -> {}
         case Boolean flag -> to.flag(name, flag);
         case String text -> to.text(name, text);
         case JsonObject object -> to.json(name, object);

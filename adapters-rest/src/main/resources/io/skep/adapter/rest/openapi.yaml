@@ -588,6 +588,7 @@ paths:
                 requestTimeout: {type: integer, format: int64, description: "How long to wait for the first job, in milliseconds; 0 for the server's default, below 0 for not at all"}
                 tenantIds: {type: array, items: {type: string}}
                 tenantFilter: {type: string, enum: [PROVIDED, ASSIGNED]}
+                withLease: {type: [boolean, 'null'], description: "Gives each job a new lease token. Without it, jobs that have ever had one are left out"}
       responses:
         '200':
           description: What came of it.
@@ -607,7 +608,7 @@ paths:
     patch:
       tags: [jobs]
       operationId: updateJob
-      summary: Change how often a job may be tried or how long its worker has it
+      summary: Change the retries, the time-out or the priority of a job
       requestBody:
         required: true
         content:
@@ -617,6 +618,8 @@ paths:
               required: [changeset]
               properties:
                 changeset: {$ref: '#/components/schemas/JobChanges'}
+                jobLeaseToken: {$ref: '#/components/schemas/JobLeaseToken'}
+                leaseToken: {$ref: '#/components/schemas/JobLeaseToken', description: "The former name of jobLeaseToken"}
                 operationReference: {type: integer, format: int64}
       responses:
         '204': {description: It is done.}
@@ -640,6 +643,9 @@ paths:
               properties:
                 variables: {type: object, additionalProperties: true}
                 result: {$ref: '#/components/schemas/JobResult', description: "What the worker decides, if it listens to a user task or fills an ad-hoc sub-process"}
+                jobLeaseToken: {$ref: '#/components/schemas/JobLeaseToken'}
+                leaseToken: {$ref: '#/components/schemas/JobLeaseToken', description: "The former name of jobLeaseToken"}
+                businessId: {type: [string, 'null'], description: "Gives the process instance a business id; if it cannot have it, the job is not completed"}
       responses:
         '204': {description: It is done.}
         '400': {$ref: '#/components/responses/Refused'}
@@ -664,6 +670,8 @@ paths:
                 errorMessage: {type: string}
                 retryBackOff: {type: integer, format: int64, description: "How long nobody gets it, in milliseconds"}
                 variables: {type: object, additionalProperties: true}
+                jobLeaseToken: {$ref: '#/components/schemas/JobLeaseToken'}
+                leaseToken: {$ref: '#/components/schemas/JobLeaseToken', description: "The former name of jobLeaseToken"}
       responses:
         '204': {description: It is done.}
         '404': {$ref: '#/components/responses/Unknown'}
@@ -687,6 +695,8 @@ paths:
                 errorCode: {type: string}
                 errorMessage: {type: string}
                 variables: {type: object, additionalProperties: true}
+                jobLeaseToken: {$ref: '#/components/schemas/JobLeaseToken'}
+                leaseToken: {$ref: '#/components/schemas/JobLeaseToken', description: "The former name of jobLeaseToken"}
       responses:
         '204': {description: It is done.}
         '404': {$ref: '#/components/responses/Unknown'}
@@ -1467,6 +1477,35 @@ paths:
       responses:
         '200':
           description: What came of it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [batchOperationKey, batchOperationType]
+                properties:
+                  batchOperationKey: {$ref: '#/components/schemas/Key'}
+                  batchOperationType: {type: string}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/jobs/batch-update:
+    post:
+      tags: [batches]
+      operationId: updateJobs
+      summary: Update all jobs that a filter finds and that have not ended
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [filter, changeset]
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of jobs. A property that names no value, such as an empty $in, is refused"}
+                changeset: {$ref: '#/components/schemas/JobChanges'}
+                operationReference: {type: integer, format: int64}
+      responses:
+        '200':
+          description: The batch operation.
           content:
             application/json:
               schema:
@@ -2842,6 +2881,7 @@ paths:
                         jobType: {type: string}
                         tenantId: {type: string}
                         backlog: {type: integer, description: Open jobs that no worker has and no incident holds up.}
+                        leased: {type: integer, description: Those of the backlog that only workers with leases get.}
                         active: {type: integer, description: Jobs that a worker has.}
                         incidents: {type: integer, description: Jobs that an incident holds up.}
                         created: {type: integer, description: Within the minutes.}
@@ -3612,6 +3652,10 @@ components:
       properties:
         retries: {type: integer, format: int32}
         timeout: {type: integer, format: int64, description: "From now on, in milliseconds"}
+        priority: {type: integer, format: int32, description: "Jobs with a higher one are handed out before"}
+    JobLeaseToken:
+      type: [string, 'null']
+      description: "That of the job's latest activation, or * to override its lease. A leased job needs it to be completed, failed or to throw; an update checks it if it is there"
     TaskChanges:
       type: object
       properties:
@@ -3632,7 +3676,7 @@ components:
         isCancelRemainingInstances: {type: boolean}
     ActivatedJob:
       type: object
-      required: [type, processDefinitionId, processDefinitionVersion, elementId, customHeaders, worker, retries, deadline, variables, tenantId, jobKey, processInstanceKey, processDefinitionKey, elementInstanceKey, kind, listenerEventType, userTask, tags, rootProcessInstanceKey]
+      required: [type, processDefinitionId, processDefinitionVersion, elementId, customHeaders, worker, retries, deadline, variables, tenantId, jobKey, processInstanceKey, processDefinitionKey, elementInstanceKey, kind, listenerEventType, userTask, tags, rootProcessInstanceKey, priority, businessId, physicalTenantId, jobLeaseToken]
       properties:
         type: {type: string}
         processDefinitionId: {type: string}
@@ -3653,6 +3697,11 @@ components:
         userTask: {type: [object, 'null'], additionalProperties: true, description: "The task that a listener is asked about"}
         tags: {type: array, items: {type: string}}
         rootProcessInstanceKey: {oneOf: [{$ref: '#/components/schemas/Key'}, {type: 'null'}]}
+        priority: {type: integer, format: int32}
+        businessId: {type: [string, 'null']}
+        physicalTenantId: {type: string, example: default}
+        jobLeaseToken: {type: [string, 'null'], description: "To be sent with the job's completion, failure or error; null without withLease"}
+        leaseToken: {type: [string, 'null'], description: "The former name of jobLeaseToken"}
     EvaluatedDecision:
       type: object
       required: [decisionDefinitionId, decisionDefinitionName, decisionDefinitionVersion, decisionDefinitionType, output, tenantId, matchedRules, evaluatedInputs, decisionDefinitionKey, decisionEvaluationInstanceKey]

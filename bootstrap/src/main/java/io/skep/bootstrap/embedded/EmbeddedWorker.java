@@ -52,7 +52,7 @@ public final class EmbeddedWorker implements AutoCloseable {
     var command =
         new ActivateJobs(
             type, "test", TIMEOUT_MS, MOST_JOBS, List.of(), List.of("<default>"), MOST_BYTES);
-    var asked = activation.activate(command, 0, new Receiver());
+    var asked = activation.activate(command.renewing(), 0, new Receiver());
     request = asked;
     if (closed) asked.cancel();
   }
@@ -89,7 +89,9 @@ public final class EmbeddedWorker implements AutoCloseable {
     try {
       command = command(job, handler.apply(describe(job)));
     } catch (RuntimeException | Error e) {
-      command = new FailJob(job.key(), job.retries() - 1, 0, e.toString(), JsonObject.empty());
+      command =
+          new FailJob(
+              job.key(), job.retries() - 1, 0, e.toString(), JsonObject.empty(), job.leaseToken());
     }
     // A test may have ended or moved on meanwhile: then there is nobody to tell.
     gateway.send(command, 0, _ -> {});
@@ -112,10 +114,10 @@ public final class EmbeddedWorker implements AutoCloseable {
         JsonObject.parse(result.getOrDefault("variables", "{}").toString().getBytes(UTF_8));
     String message = result.getOrDefault("message", "").toString();
     if (result.get("errorCode") instanceof String code)
-      return new ThrowError(job.key(), code, message, variables);
+      return new ThrowError(job.key(), code, message, variables, job.leaseToken());
     if (result.get("retries") instanceof Integer retries)
-      return new FailJob(job.key(), retries, 0, message, variables);
-    return new CompleteJob(job.key(), variables);
+      return new FailJob(job.key(), retries, 0, message, variables, job.leaseToken());
+    return new CompleteJob(job.key(), variables, null, job.leaseToken(), "");
   }
 
   @Override

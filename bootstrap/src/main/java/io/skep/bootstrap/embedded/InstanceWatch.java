@@ -122,7 +122,8 @@ public final class InstanceWatch implements RecordSink {
 
   private void take(JobEvent event) {
     Place place = event.origin().place();
-    String job = "a worker for jobs of type '" + event.origin().type() + "'";
+    String who = event.origin().isLeased() ? "a worker with leases" : "a worker";
+    String job = who + " for jobs of type '" + event.origin().type() + "'";
     switch (event) {
       case JobEvent.JobCompleted _, JobEvent.JobCanceled _ -> of(place).waitsNoMore(event.key());
       case JobEvent.JobActivated(_, String worker, _) ->

@@ -248,6 +248,16 @@ public final class EngineFixture {
 
   /// Asks for jobs for five minutes.
   public List<ActivatedJob> activate(String type, int maxJobs, String... fetchVariables) {
+    return activate(type, maxJobs, false, fetchVariables);
+  }
+
+  /// All jobs of a type, also leased ones.
+  public List<ActivatedJob> activateAny(String type) {
+    return activate(type, 1_000, true);
+  }
+
+  private List<ActivatedJob> activate(
+      String type, int maxJobs, boolean renews, String... fetchVariables) {
     var jobs = new ArrayList<ActivatedJob>();
     Answer.JobsActivated answer;
     do {
@@ -260,7 +270,9 @@ public final class EngineFixture {
               List.of(fetchVariables),
               List.of(TENANT),
               4_000_000);
-      answer = assertInstanceOf(Answer.JobsActivated.class, process(command).answer);
+      answer =
+          assertInstanceOf(
+              Answer.JobsActivated.class, process(renews ? command.renewing() : command).answer);
       jobs.addAll(answer.jobs());
     } while (answer.truncated() && jobs.size() < maxJobs);
     return jobs;
@@ -274,7 +286,7 @@ public final class EngineFixture {
   }
 
   public Answer complete(ActivatedJob job, String variables) {
-    return process(new CompleteJob(job.key(), json(variables))).answer;
+    return process(new CompleteJob(job.key(), json(variables), null, job.leaseToken(), "")).answer;
   }
 
   /// Does all the work there is of some types.

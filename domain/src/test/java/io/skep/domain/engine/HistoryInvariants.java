@@ -37,6 +37,8 @@ public final class HistoryInvariants {
   /// Until when a worker has each job.
   private final Map<Long, Long> deadlines = new HashMap<>();
 
+  private final Map<Long, String> leases = new HashMap<>();
+
   public HistoryInvariants(int partitionId) {
     this.partitionId = partitionId;
   }
@@ -91,6 +93,12 @@ public final class HistoryInvariants {
   private void check(JobEvent event, long nowMs) {
     switch (event) {
       case JobEvent.JobActivated(var job, _, long deadlineMs) -> {
+        String before = leases.put(job.key(), job.leaseToken());
+        assertTrue(
+            before == null
+                || before.isEmpty()
+                || job.isLeased() && !before.equals(job.leaseToken()),
+            () -> "a leased job was handed out without a new lease: " + event);
         Long held = deadlines.put(job.key(), deadlineMs);
         assertTrue(
             held == null,

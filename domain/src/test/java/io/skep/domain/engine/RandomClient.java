@@ -22,6 +22,7 @@ import io.skep.domain.engine.instance.InstanceCommand.ResultRequest;
 import io.skep.domain.engine.instance.SuspensionCommand.ResumeProcessInstance;
 import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
 import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.job.JobChanges;
 import io.skep.domain.engine.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.job.JobCommand.Activation;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
@@ -32,6 +33,7 @@ import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
 import io.skep.domain.engine.job.JobCommand.YieldJobs;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.job.JobResult;
+import io.skep.domain.engine.job.Leases;
 import io.skep.domain.engine.listener.GlobalListener;
 import io.skep.domain.engine.listener.GlobalListenerCommand.CreateGlobalListener;
 import io.skep.domain.engine.listener.GlobalListenerCommand.DeleteGlobalListener;
@@ -142,9 +144,15 @@ final class RandomClient {
       case 19 -> new EvaluateConditional(variables(), 0, TENANT);
       case 0, 1, 2 -> create();
       case 3, 4 -> activate();
-      case 5, 6, 7 -> new CompleteJob(job(), variables());
+      case 5, 6, 7 -> complete();
       case 8 ->
-          new FailJob(job(), random.nextInt(-1, 3), random.nextInt(2) * 10_000L, "no", variables());
+          new FailJob(
+              job(),
+              random.nextInt(-1, 3),
+              random.nextInt(2) * 10_000L,
+              "no",
+              variables(),
+              Leases.ANY);
       case 9 -> jobCommand();
       case 10 -> new ResolveIncident(incident());
       case 11 -> new SetVariables(element(), variables(), random.nextBoolean());
@@ -177,7 +185,8 @@ final class RandomClient {
   }
 
   private Command choice(long job, boolean done) {
-    return new CompleteJob(job, json("{}"), new JobResult(List.of(), done, random.nextBoolean()));
+    return new CompleteJob(
+        job, json("{}"), new JobResult(List.of(), done, random.nextBoolean()), Leases.ANY, "");
   }
 
   private Command userTask() {
@@ -257,13 +266,23 @@ final class RandomClient {
     long timeoutMs = 1 + random.nextInt(60_000);
     List<String> fetch = random.nextBoolean() ? List.of() : List.of("u", "ok");
     int maxBytes = random.nextInt(4) == 0 ? 290 : 1_000_000;
-    return new ActivateJobs(
-        type, "worker", timeoutMs, 1 + random.nextInt(5), fetch, List.of(TENANT), maxBytes);
+    var poll =
+        new ActivateJobs(
+            type, "worker", timeoutMs, 1 + random.nextInt(5), fetch, List.of(TENANT), maxBytes);
+    return timeoutMs % 4 == 0 ? poll.leasing() : poll;
+  }
+
+  /// With the token of an activation that may be over.
+  private Command complete() {
+    if (jobs.isEmpty()) return new CompleteJob(1, variables());
+    ActivatedJob job = jobs.get(random.nextInt(jobs.size()));
+    return new CompleteJob(job.key(), variables(), null, job.leaseToken(), "");
   }
 
   private Command jobCommand() {
-    return switch (random.nextInt(4)) {
-      case 0 -> new ThrowError(job(), RandomModel.ERROR, "text", variables());
+    return switch (random.nextInt(5)) {
+      case 0 -> new ThrowError(job(), RandomModel.ERROR, "text", variables(), Leases.ANY);
+      case 4 -> JobChanges.NONE.withPriority(random.nextInt(-1, 3)).of(job(), "");
       case 1 -> new YieldJobs(List.of(activation(), activation()));
       case 2 -> new UpdateJobRetries(job(), random.nextInt(4));
       default -> new UpdateJobTimeout(job(), random.nextInt(60_000));
@@ -314,7 +333,7 @@ final class RandomClient {
     partition.settle();
     repair();
     for (String type : RandomModel.JOB_TYPES) {
-      for (ActivatedJob job : partition.activate(type, 1_000)) {
+      for (ActivatedJob job : partition.activateAny(type)) {
         if (job.kind() != JobKind.AD_HOC_SUB_PROCESS) partition.complete(job, "{}");
         else partition.process(choice(job.key(), true));
       }
@@ -394,7 +413,8 @@ final class RandomClient {
     // Some want to say something before a task ends.
     for (int round = 0; round < 5; round++) {
       repair();
-      partition.work(RandomModel.JOB_TYPES.toArray(String[]::new));
+      for (String type : RandomModel.JOB_TYPES)
+        partition.activateAny(type).forEach(job -> partition.complete(job, "{}"));
       partition.settle();
     }
   }

@@ -54,6 +54,13 @@ class RelationsTest {
     holds(EnumSet.of(RESTART), EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION, MIGRATION));
   }
 
+  @Test
+  void shouldEndAlikeWithLeasesAndPriorities() {
+    holds(
+        EnumSet.of(Interference.LEASES),
+        EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION, MIGRATION, RESTART));
+  }
+
   /// @param perhaps each of these interferes in half of the runs
   private static void holds(Set<Interference> always, Set<Interference> perhaps) {
     Seeds.of(

@@ -9,12 +9,22 @@ import io.skep.domain.engine.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.ElementState;
+import io.skep.domain.engine.element.PartKind;
 import io.skep.domain.engine.element.model.Element;
 import io.skep.domain.engine.element.model.ProcessModel;
 import io.skep.domain.engine.instance.ModificationCommand.Mapping;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.instance.SuspensionCommand.ResumeProcessInstance;
 import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
+import io.skep.domain.engine.job.Job;
+import io.skep.domain.engine.job.JobChanges;
+import io.skep.domain.engine.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.job.JobCommand.Activation;
+import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.job.JobCommand.FailJob;
+import io.skep.domain.engine.job.JobCommand.ThrowError;
+import io.skep.domain.engine.job.JobCommand.YieldJobs;
+import io.skep.domain.engine.job.JobState;
 import io.skep.domain.engine.store.Presence;
 import io.skep.domain.engine.variable.VariableEvent;
 import java.nio.charset.StandardCharsets;
@@ -44,6 +54,8 @@ final class ScriptedRun {
     /// The second version has listeners if the first has none, and the other way round.
     OTHER_LISTENERS,
     RESTART,
+    /// Jobs are leased and given back, with other priorities.
+    LEASES,
     /// Turns end after a few steps, so that the others come between the steps of one command.
     SHORT_TURNS
   }
@@ -112,7 +124,7 @@ final class ScriptedRun {
     if (!allowed.isEmpty()) {
       Action action = oneOf(first.isEmpty() ? allowed : first);
       cues.gave(action);
-      action.commands().forEach(this::process);
+      action.commands().forEach(command -> process(withLease(command)));
       return;
     }
     List<ElementInstance> suspended =
@@ -123,6 +135,7 @@ final class ScriptedRun {
 
   private void interfere() {
     if (has(Interference.RESTART) && random.nextInt(3) == 0) restart();
+    if (has(Interference.LEASES) && random.nextBoolean()) lease();
     if (has(Interference.MIGRATION) && random.nextBoolean() && !instances().isEmpty())
       migrate(oneOf(instances()));
     if (!has(Interference.SUSPENSION) || random.nextInt(3) > 0 || instances().isEmpty()) return;
@@ -130,6 +143,49 @@ final class ScriptedRun {
     if (instance.isSuspended()) process(new ResumeProcessInstance(instance.key()));
     else if (instance.state() != ElementState.TERMINATING && suspensions++ < MAX_SUSPENSIONS)
       process(new SuspendProcessInstance(instance.key()));
+  }
+
+  private void lease() {
+    List<String> queues = List.copyOf(engine.state().jobs().activatableQueues());
+    if (queues.isEmpty()) return;
+    Job job = engine.state().jobs().nextActivatable(List.of(oneOf(queues)));
+    process(
+        new ActivateJobs(job.type(), "w", 1_000, 1, List.of(), List.of(TENANT), 1_000_000)
+            .leasing());
+    process(JobChanges.NONE.withPriority(random.nextInt(-1, 2)).of(job.key(), ""));
+    for (long key : jobsWithWorkers())
+      process(new YieldJobs(List.of(new Activation(key, Activation.ANY))));
+  }
+
+  private List<Long> jobsWithWorkers() {
+    return all().stream()
+        .flatMap(each -> Arrays.stream(each.parts(PartKind.JOB)).boxed())
+        .filter(key -> engine.state().jobs().get(key).state() == JobState.ACTIVATED)
+        .toList();
+  }
+
+  /// As the worker of the job's latest activation would send it.
+  private Command withLease(Command command) {
+    return switch (command) {
+      case CompleteJob c ->
+          new CompleteJob(c.jobKey(), c.variables(), c.result(), token(c.jobKey()), "");
+      case FailJob c ->
+          new FailJob(
+              c.jobKey(),
+              c.retries(),
+              c.backoffMs(),
+              c.errorMessage(),
+              c.variables(),
+              token(c.jobKey()));
+      case ThrowError c ->
+          new ThrowError(
+              c.jobKey(), c.errorCode(), c.errorMessage(), c.variables(), token(c.jobKey()));
+      default -> command;
+    };
+  }
+
+  private String token(long jobKey) {
+    return engine.state().jobs().get(jobKey).origin().leaseToken();
   }
 
   private void restart() {

@@ -11,11 +11,13 @@ import io.skep.domain.engine.envelope.AttributedCommand;
 import io.skep.domain.engine.envelope.PermittedCommand;
 import io.skep.domain.engine.envelope.RestrictedCommand;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.job.Leases;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.FormFields;
+import io.skep.domain.view.JobFields;
 import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.TaskFields;
 import io.skep.domain.view.VariableFields;
@@ -35,6 +37,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -180,21 +183,37 @@ final class TasksUseCase implements Tasks {
       boolean allowOverride) {
     return queries
         .one(Widening.toFindTarget(scope), Entity.TASK, taskKey)
-        .thenApply(
+        .thenCompose(
             task -> {
               checkMayComplete(scope, task);
               checkIsOpen(task);
               if (!allowOverride) checkAssignee(task, username);
-              Command plain =
-                  TaskFields.IMPLEMENTATION.of(task) == TaskImplementation.JOB
-                      ? new CompleteJob(taskKey, variables)
-                      : new CompleteUserTask(taskKey, variables, "");
+              return TaskFields.IMPLEMENTATION.of(task) == TaskImplementation.JOB
+                  ? jobCompletion(scope, taskKey, variables)
+                  : CompletableFuture.<Command>completedStage(
+                      new CompleteUserTask(taskKey, variables, ""));
+            })
+        .thenApply(
+            plain -> {
               Command own =
                   RestrictedCommand.of(
                       PermittedCommand.ofTask(plain, scope.grants()), scope.tenantIds());
               // The completion of a job has no name otherwise: workers would pay for it.
               return username == null ? own : new AttributedCommand(own, username);
             });
+  }
+
+  /// A person has no lease token, and overrides the lease of a worker. The override is sent only
+  /// where it is needed, since older brokers cannot run it; without it the engine says what is
+  /// wrong.
+  private CompletionStage<Command> jobCompletion(
+      TenantScope scope, long jobKey, JsonObject variables) {
+    return queries
+        .one(Widening.toFindTarget(scope), Entity.JOB, jobKey)
+        .thenApply(job -> Boolean.TRUE.equals(JobFields.IS_LEASED.of(job)))
+        .exceptionally(_ -> false)
+        .thenApply(
+            isLeased -> new CompleteJob(jobKey, variables, null, isLeased ? Leases.ANY : "", ""));
   }
 
   /// So that others learn nothing of the task. The engine checks again, as the task is by then.

@@ -109,7 +109,8 @@ final class WorkersUseCase implements Workers {
             since(JobFields.END_TIME, fromMs),
             JobFields.STATE.equalTo(JobState.COMPLETED));
     var failed = count(scope, wanted, since(JobFields.FAILURE_TIME, fromMs));
-    var counts = List.of(backlog, active, incidents, created, completed, failed);
+    var leased = count(scope, wanted, backlog(nowMs), JobFields.IS_LEASED.equalTo(true));
+    var counts = List.of(backlog, active, incidents, created, completed, failed, leased);
     return CompletableFuture.allOf(counts.toArray(CompletableFuture[]::new))
         .thenApply(
             _ -> {
@@ -124,7 +125,8 @@ final class WorkersUseCase implements Workers {
                           of(incidents, name),
                           of(created, name),
                           of(completed, name),
-                          of(failed, name)));
+                          of(failed, name),
+                          of(leased, name)));
               return jobs;
             });
   }
@@ -186,7 +188,7 @@ final class WorkersUseCase implements Workers {
     Set<Name> withJobs =
         jobs.keySet().stream().map(WorkersUseCase::cut).collect(Collectors.toSet());
     for (Name name : byName.keySet())
-      if (!withJobs.contains(name)) all.put(name, new Jobs(0, 0, 0, 0, 0, 0));
+      if (!withJobs.contains(name)) all.put(name, new Jobs(0, 0, 0, 0, 0, 0, 0));
     var types = new ArrayList<JobType>();
     all.forEach(
         (name, counts) -> {

@@ -71,7 +71,7 @@ class WorkersTest {
     JobType pay = types(null).getFirst();
 
     // then
-    assertEquals(new Jobs(2, 1, 1, 1, 1, 1), pay.jobs());
+    assertEquals(new Jobs(2, 1, 1, 1, 1, 1, 0), pay.jobs());
     assertEquals(nowMs - 80_000, pay.oldestMs());
   }
 

@@ -2,9 +2,11 @@ package io.skep.partition.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.access.Grants;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
@@ -13,7 +15,14 @@ import io.skep.domain.engine.batch.BatchCommand.CreateBatch;
 import io.skep.domain.engine.batch.BatchType;
 import io.skep.domain.engine.batch.BatchWork;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.envelope.PermittedCommand;
 import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
+import io.skep.domain.engine.job.JobChanges;
+import io.skep.domain.engine.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.job.JobCommand.FailJob;
+import io.skep.domain.engine.job.JobCommand.ThrowError;
+import io.skep.domain.json.JsonObject;
 import io.skep.port.out.FakeMembership;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -109,5 +118,30 @@ class ClusterLogicVersionTest {
     assertInstanceOf(Rejection.class, refusal(new CreateBatch(1, 0, suspend, List.of())));
     assertInstanceOf(
         Rejection.class, refusal(new CreateBatch(1, 0, cancel.referenced(1), List.of())));
+  }
+
+  @Test
+  void shouldHaveLeasesAndPrioritiesWaitWhoeverSendsThem() {
+    // given
+    logic.acted(6);
+    membership.commonLogicVersion = 6;
+    var poll = new ActivateJobs("work", "w", 1, 1, List.of(), List.of(), 1);
+    var nothing = JsonObject.empty();
+    JobChanges priority = JobChanges.NONE.withPriority(1);
+
+    // then
+    assertNull(refusal(PermittedCommand.of(JobChanges.NONE.withRetries(1).of(1, ""), Grants.NONE)));
+    assertNotNull(refusal(poll.leasing()));
+    assertNotNull(refusal(new CreateBatch(1, 0, BatchWork.updating(priority), List.of())));
+    for (Command command :
+        List.of(
+            priority.of(1, ""),
+            new CompleteJob(1, nothing, null, "t", ""),
+            new CompleteJob(1, nothing, null, "", "id"),
+            new FailJob(1, 1, 0, "", nothing, "t"),
+            new ThrowError(1, "e", "", nothing, "t"))) {
+      assertNotNull(refusal(command), command::toString);
+      assertNotNull(refusal(PermittedCommand.of(command, Grants.NONE)), command::toString);
+    }
   }
 }

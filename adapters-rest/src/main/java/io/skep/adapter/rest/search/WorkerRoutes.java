@@ -61,6 +61,7 @@ final class WorkerRoutes implements RouteTable.Source {
         .text("jobType", type.name())
         .text("tenantId", type.tenantId())
         .number("backlog", jobs.backlog())
+        .number("leased", jobs.leased())
         .number("active", jobs.active())
         .number("incidents", jobs.incidents())
         .number("created", jobs.created())

@@ -7,9 +7,10 @@ import io.skep.domain.engine.directory.DirectoryCommand;
 import io.skep.domain.engine.envelope.ReferencedCommand;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.job.JobCommand.FailJob;
-import io.skep.domain.engine.job.JobCommand.HandOutJobs;
+import io.skep.domain.engine.job.JobCommand.StreamJobs;
 import io.skep.domain.engine.job.JobCommand.ThrowError;
 import io.skep.domain.engine.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.permission.OnlyProcesses;
@@ -136,8 +137,8 @@ public final class MadeUpMessages {
     if (kind == ThrowError.class) components = Arrays.copyOf(components, 4);
     if (kind == BatchWork.class) components = Arrays.copyOf(components, 5);
     if (kind == ActivatedJob.class) components = Arrays.copyOf(components, 16);
-    if (HandOutJobs.class.isAssignableFrom(kind))
-      components = Arrays.copyOf(components, components.length - 1);
+    if (kind == ActivateJobs.class) components = Arrays.copyOf(components, 8);
+    if (kind == StreamJobs.class) components = Arrays.copyOf(components, 9);
     // Limited ones go by name: NamedCodecTest has them.
     if (components.length > 0 && components[components.length - 1].getType() == OnlyProcesses.class)
       components = Arrays.copyOf(components, components.length - 1);

@@ -6,6 +6,7 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.ProcessDefinition;
+import io.skep.domain.engine.element.InstanceDetails;
 import io.skep.domain.engine.incident.IncidentType;
 import io.skep.domain.engine.incident.Incidents;
 import io.skep.domain.engine.job.JobCommand.ActivateJobs;
@@ -111,7 +112,7 @@ final class JobActivations {
         return !truncated;
       }
       JobOrigin origin = job.origin();
-      if (command.withLease()) origin = origin.withLease(Leases.next(origin, turn.nowMs()));
+      if (command.leases(origin)) origin = origin.withLease(Leases.next(origin, turn.nowMs()));
       ActivatedJob handedOut = describe(job, origin);
       int bytes = handedOut.answerBytes();
       if (bytes > command.maxBytes()) {
@@ -146,6 +147,10 @@ final class JobActivations {
           turn.has(Feature.TASK_LISTENER_VARIABLES) && origin.kind().isTaskListener()
               ? TaskListeners.visible(origin.elementInstanceKey(), command.fetchVariables(), turn)
               : Variables.visible(origin.elementInstanceKey(), command.fetchVariables(), turn);
+      InstanceDetails instance =
+          turn.state().elements().detailed().of(origin.place().processInstanceKey());
+      // It takes room, and so decides how many jobs fit into an answer.
+      String businessId = turn.has(Feature.BUSINESS_IDS) ? instance.businessIdOf(job.key()) : "";
       return new ActivatedJob(
           job.key(),
           job.type(),
@@ -162,8 +167,8 @@ final class JobActivations {
           variables,
           definition.tenantId(),
           origin.kind(),
-          turn.state().elements().detailed().of(origin.place().processInstanceKey()).tags(),
-          ActivatedJob.Extras.of(origin.priority(), origin.leaseToken(), ""));
+          instance.tags(),
+          ActivatedJob.Extras.of(origin.priority(), origin.leaseToken(), businessId));
     }
   }
 

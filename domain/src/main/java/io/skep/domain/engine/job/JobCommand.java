@@ -34,8 +34,13 @@ public sealed interface JobCommand extends Command {
     /// Of which processes; `null` for all.
     OnlyProcesses processes();
 
-    /// Whether each job gets a new lease. Else jobs that have ever had one are left out.
+    /// Whether the worker takes leases. Else jobs that have ever had one are left out.
     boolean withLease();
+
+    /// Whether a job gets a new lease when it is handed out.
+    default boolean leases(JobOrigin job) {
+      return withLease();
+    }
 
     /// Where these jobs are, see [JobOrigin#queue]. The first is a [JobOrigin#plainQueue].
     default List<String> queues() {
@@ -58,6 +63,7 @@ public sealed interface JobCommand extends Command {
   /// Hands out jobs by their priorities, then in the order of their keys.
   ///
   /// @param maxJobs 1 or more
+  /// @param renewsOnly see [#renewing]
   record ActivateJobs(
       String type,
       String worker,
@@ -67,7 +73,8 @@ public sealed interface JobCommand extends Command {
       List<String> tenantIds,
       int maxBytes,
       OnlyProcesses processes,
-      boolean withLease)
+      boolean withLease,
+      boolean renewsOnly)
       implements HandOutJobs {
     private static final CommandKind KIND =
         CommandKind.ofMembers("JOB_BATCH", "ACTIVATE").naming("maxJobs", "maxJobsToActivate");
@@ -83,7 +90,17 @@ public sealed interface JobCommand extends Command {
         List<String> fetchVariables,
         List<String> tenantIds,
         int maxBytes) {
-      this(type, worker, timeoutMs, maxJobs, fetchVariables, tenantIds, maxBytes, null, false);
+      this(
+          type,
+          worker,
+          timeoutMs,
+          maxJobs,
+          fetchVariables,
+          tenantIds,
+          maxBytes,
+          null,
+          false,
+          false);
     }
 
     /// Without leases.
@@ -96,13 +113,77 @@ public sealed interface JobCommand extends Command {
         List<String> tenantIds,
         int maxBytes,
         OnlyProcesses processes) {
-      this(type, worker, timeoutMs, maxJobs, fetchVariables, tenantIds, maxBytes, processes, false);
+      this(
+          type,
+          worker,
+          timeoutMs,
+          maxJobs,
+          fetchVariables,
+          tenantIds,
+          maxBytes,
+          processes,
+          false,
+          false);
+    }
+
+    /// As clients send it.
+    public ActivateJobs(
+        String type,
+        String worker,
+        long timeoutMs,
+        int maxJobs,
+        List<String> fetchVariables,
+        List<String> tenantIds,
+        int maxBytes,
+        OnlyProcesses processes,
+        boolean withLease) {
+      this(
+          type,
+          worker,
+          timeoutMs,
+          maxJobs,
+          fetchVariables,
+          tenantIds,
+          maxBytes,
+          processes,
+          withLease,
+          false);
+    }
+
+    /// The same request for a worker that stands in for any other: it takes leased jobs too, and
+    /// leaves the others without a lease.
+    public ActivateJobs renewing() {
+      return new ActivateJobs(
+          type,
+          worker,
+          timeoutMs,
+          maxJobs,
+          fetchVariables,
+          tenantIds,
+          maxBytes,
+          processes,
+          true,
+          true);
+    }
+
+    @Override
+    public boolean leases(JobOrigin job) {
+      return withLease && (!renewsOnly || job.isLeased());
     }
 
     /// The same request with leases.
     public ActivateJobs leasing() {
       return new ActivateJobs(
-          type, worker, timeoutMs, maxJobs, fetchVariables, tenantIds, maxBytes, processes, true);
+          type,
+          worker,
+          timeoutMs,
+          maxJobs,
+          fetchVariables,
+          tenantIds,
+          maxBytes,
+          processes,
+          true,
+          false);
     }
 
     @Override
@@ -114,7 +195,16 @@ public sealed interface JobCommand extends Command {
     /// The same request for the jobs of other processes, `null` for all.
     public ActivateJobs limitedTo(OnlyProcesses others) {
       return new ActivateJobs(
-          type, worker, timeoutMs, maxJobs, fetchVariables, tenantIds, maxBytes, others, withLease);
+          type,
+          worker,
+          timeoutMs,
+          maxJobs,
+          fetchVariables,
+          tenantIds,
+          maxBytes,
+          others,
+          withLease,
+          renewsOnly);
     }
 
     /// The same request for fewer jobs.
@@ -128,7 +218,8 @@ public sealed interface JobCommand extends Command {
           tenantIds,
           maxBytes,
           processes,
-          withLease);
+          withLease,
+          renewsOnly);
     }
 
     @Override
@@ -142,7 +233,8 @@ public sealed interface JobCommand extends Command {
           tenantIds,
           maxBytes,
           processes,
-          withLease);
+          withLease,
+          renewsOnly);
     }
   }
 

@@ -7,6 +7,7 @@ import static io.skep.domain.engine.Rejection.Reason.NOT_FOUND;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.element.ElementCommand.ContinueListeners;
@@ -21,6 +22,7 @@ import io.skep.domain.engine.element.task.JobTask;
 import io.skep.domain.engine.element.task.UserJobTask;
 import io.skep.domain.engine.incident.IncidentType;
 import io.skep.domain.engine.incident.Incidents;
+import io.skep.domain.engine.instance.BusinessIds;
 import io.skep.domain.engine.job.JobCommand.*;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
@@ -155,12 +157,22 @@ public final class Jobs {
           "Expected to complete job with key '%d', but %s".formatted(key, problem));
       return;
     }
+    if (!command.businessId().isEmpty() && !assigns(job, command.businessId(), turn)) return;
     boolean isOfPeople = job.type().equals(UserJobTask.JOB_TYPE);
     TaskEntry entry = isOfPeople ? new TaskEntry(turn.sender().username(), variables) : null;
     turn.append(new JobCompleted(job.origin(), entry));
     if (job.origin().kind() == JobKind.AD_HOC_SUB_PROCESS) setLocal(job, variables, turn);
     turn.then(next(job.origin(), variables, result));
     turn.answer(new Answer.Done(key));
+  }
+
+  /// Gives the job's process instance a business id, or rejects the command.
+  private static boolean assigns(Job job, String businessId, Turn turn) {
+    long instanceKey = job.place().processInstanceKey();
+    Rejection objection = BusinessIds.objection(instanceKey, businessId, turn);
+    if (objection == null) BusinessIds.assign(instanceKey, businessId, turn);
+    else turn.reject(objection.reason(), objection.message());
+    return objection == null;
   }
 
   /// Why a worker cannot say this, `null` if it can.

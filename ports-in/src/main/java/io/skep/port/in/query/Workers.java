@@ -44,8 +44,15 @@ public interface Workers {
   /// @param backlog those that no worker has and no incident holds up
   /// @param active those that a worker has
   /// @param failed those that a worker has failed, each once
+  /// @param leased those of the backlog that only workers with leases get
   record Jobs(
-      long backlog, long active, long incidents, long created, long completed, long failed) {}
+      long backlog,
+      long active,
+      long incidents,
+      long created,
+      long completed,
+      long failed,
+      long leased) {}
 
   /// The most similar type that somebody asks for.
   ///
