@@ -19,6 +19,7 @@ import io.skep.bootstrap.permission.Things;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
+import io.skep.port.in.access.Operation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -93,6 +94,14 @@ class PermissionTableTest {
     var calls = new TreeSet<>(Client.grpcCalls());
     for (RouteTable.Route route : table.routes()) {
       if (route.isBuilt()) calls.add(Row.routeOf(route.method() + " " + route.path()));
+    }
+    // One that is also at another address needs the same there.
+    var operations = new HashMap<String, Operation>();
+    for (RouteTable.Route route : table.deferredRoutes()) {
+      String call = route.method() + " " + route.path().replaceFirst("^/(operate|tasklist)", "");
+      assertEquals(
+          operations.computeIfAbsent(call, _ -> route.operation()), route.operation(), call);
+      if (route.isBuilt()) calls.add(Row.routeOf(call));
     }
     var rows =
         Row.all().stream().map(row -> Row.routeOf(row.call())).collect(toCollection(TreeSet::new));

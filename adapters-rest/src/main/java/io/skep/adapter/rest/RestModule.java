@@ -19,6 +19,7 @@ import io.skep.adapter.rest.document.DocumentRoutes;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.SearchModule;
 import io.skep.adapter.rest.session.SessionRoutes;
+import io.skep.adapter.rest.v1.V1Routes;
 import jakarta.inject.Singleton;
 import java.util.Set;
 
@@ -103,6 +104,10 @@ public interface RestModule {
   @Binds
   @IntoSet
   RouteTable.Source history(HistoryRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source v1(V1Routes routes);
 
   @Provides
   @Singleton

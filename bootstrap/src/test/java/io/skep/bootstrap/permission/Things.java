@@ -131,6 +131,8 @@ public final class Things {
             "audit-logs", "\"userTaskKey\":\"{task}\",\"result\":\"SUCCESS\"", "auditLogKey");
       }
       case "auditedTask" -> field(run("GET /v2/audit-logs/{auditEntry}", ""), "userTaskKey");
+      case "taskVariable" -> get("task") + "-amount";
+      case "formId" -> "check";
       case "incident" -> find("incidents", ofInstance, "incidentKey");
       case "brokenElement" -> find("incidents", ofInstance, "elementInstanceKey");
       case "adHoc" ->
@@ -204,6 +206,11 @@ public final class Things {
       case "newBrokenInstance" -> find("incidents", ofInstance("order", id), "processInstanceKey");
       case "newIncident" -> find("incidents", ofInstance("order", id), "incidentKey");
       case "newTask" -> find("tasks", ofInstance("order", id), "userTaskKey");
+      case "newOwnTask" -> {
+        String key = get("newTask");
+        run("POST /v2/user-tasks/" + key + "/assignment", "{\"assignee\":\"ada\"}");
+        yield key;
+      }
       case "newJobType" -> {
         start("simple", id);
         yield id;

@@ -73,7 +73,7 @@ final class InboxUseCase implements Inbox {
     return actions;
   }
 
-  private static boolean may(Grants grants, TaskAction action, Hit task, String assignee) {
+  static boolean may(Grants grants, TaskAction action, Hit task, String assignee) {
     return grants.isAll()
         || grants
             .tasks(action)

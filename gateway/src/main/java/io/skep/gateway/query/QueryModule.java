@@ -16,6 +16,7 @@ import io.skep.port.in.query.ResourceHistory;
 import io.skep.port.in.query.Tasks;
 import io.skep.port.in.query.TimeStatistics;
 import io.skep.port.in.query.UsageStatistics;
+import io.skep.port.in.query.Worklist;
 
 /// Binds the ports that read the history.
 @Module
@@ -31,6 +32,9 @@ public interface QueryModule {
 
   @Binds
   Inbox inbox(InboxUseCase useCase);
+
+  @Binds
+  Worklist worklist(WorklistUseCase useCase);
 
   @Binds
   DefinitionFiles files(DefinitionFilesUseCase useCase);

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Tasks for people of both implementations, read from the history.
 final class TasksUseCase implements Tasks {
-  private static final String EMBEDDED_FORM = "camunda-forms:bpmn:";
+  static final String EMBEDDED_FORM = "camunda-forms:bpmn:";
 
   private final Queries queries;
 
@@ -100,7 +100,7 @@ final class TasksUseCase implements Tasks {
         .map(schema -> new Form(0, formId, version, tenantId, schema));
   }
 
-  private static Form deployed(Hit form) {
+  static Form deployed(Hit form) {
     return new Form(
         form.id(),
         requireNonNull(FormFields.FORM_ID.of(form)),

@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
 import io.skep.http.Headers;
 import io.skep.port.in.session.Sessions.Presented;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,12 @@ public final class Cookies {
 
   /// Ends each part but the last, so that parts of a former session are not taken for this one's.
   public static final String GOES_ON = "~";
+
+  /// What `POST /api/login` sets, under the names that clients of Operate and Tasklist look for.
+  public static final List<String> OF_APPLICATIONS = List.of("OPERATE-SESSION", "TASKLIST-SESSION");
+
+  /// Stands in such a cookie between the session and its token against forgery.
+  public static final String BEFORE_TOKEN = "!";
 
   private static final String SESSION = "skep-session";
 
@@ -53,6 +60,7 @@ public final class Cookies {
 
   /// `null` if there is none, or a part is missing.
   public @Nullable Presented session(boolean isChange) {
+    if (!values.containsKey(SESSION)) return ofApplication(isChange);
     var sealed = new StringBuilder();
     for (int index = 0; index < MAX_PARTS; index++) {
       String part = values.get(part(index));
@@ -60,6 +68,20 @@ public final class Cookies {
       if (!part.endsWith(GOES_ON))
         return new Presented(sealed + part, headers.get("x-csrf-token"), isChange);
       sealed.append(part, 0, part.length() - GOES_ON.length());
+    }
+    return null;
+  }
+
+  /// Some clients send the cookie alone, so it has the token in it. That counts only if no browser
+  /// has sent it, which would do so for any page; browsers name the origin of every change.
+  private @Nullable Presented ofApplication(boolean isChange) {
+    for (String name : OF_APPLICATIONS) {
+      String value = values.get(name);
+      int mark = value == null ? -1 : value.indexOf(BEFORE_TOKEN);
+      if (value == null || mark < 0) continue;
+      boolean isOfBrowser = headers.get("origin") != null || headers.get("sec-fetch-site") != null;
+      String token = isOfBrowser ? headers.get("x-csrf-token") : value.substring(mark + 1);
+      return new Presented(value.substring(0, mark), token, isChange);
     }
     return null;
   }

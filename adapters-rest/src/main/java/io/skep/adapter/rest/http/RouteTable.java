@@ -4,6 +4,7 @@ import io.skep.http.Problem;
 import io.skep.http.Target;
 import io.skep.port.in.access.Operation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +12,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds the handler for a request's method and path. A path such as `/v2/jobs/{jobKey}` has names
 /// for what may stand there; `{rest...}` at its end takes all that follows. What is written out
-/// goes before what has a name, however they were added.
+/// goes before what has a name, however they were added. `{key.digits}` takes only digits, and goes
+/// before other names.
 public final class RouteTable {
+  private static final String DIGITS = ".digits}";
+
   private final List<Route> routes = new ArrayList<>();
   private final Node root = new Node();
+  private final List<Deferred> deferred = new ArrayList<>();
 
   /// Adds routes when the first request comes.
   @FunctionalInterface
@@ -36,8 +41,53 @@ public final class RouteTable {
   private static final class Node {
     final Map<String, Node> written = new LinkedHashMap<>();
     final Map<String, Route> byMethod = new LinkedHashMap<>();
+    @Nullable Node digits;
     @Nullable Node named;
     @Nullable Node rest;
+  }
+
+  /// Routes that are made when the first request for one of them comes.
+  private static final class Deferred {
+    final List<String[]> prefixes;
+    private final Source source;
+    private @Nullable RouteTable table;
+
+    Deferred(List<String[]> prefixes, Source source) {
+      this.prefixes = prefixes;
+      this.source = source;
+    }
+
+    boolean takes(String[] pieces) {
+      for (int i = 0; i < prefixes.size(); i++) {
+        String[] prefix = prefixes.get(i);
+        int length = prefix.length;
+        if (pieces.length >= length && Arrays.equals(pieces, 0, length, prefix, 0, length))
+          return true;
+      }
+      return false;
+    }
+
+    synchronized RouteTable table() {
+      if (table == null) {
+        var made = new RouteTable();
+        source.addTo(made);
+        table = made;
+      }
+      return table;
+    }
+  }
+
+  /// Leaves all paths at and below some prefixes to a source, which is not asked for its routes
+  /// before the first request for such a path comes.
+  ///
+  /// @param prefixes such as `/v1`
+  public void defer(List<String> prefixes, Source source) {
+    deferred.add(new Deferred(prefixes.stream().map(RouteTable::pieces).toList(), source));
+  }
+
+  /// The routes that [#routes] leaves out. Makes them if no request has.
+  public List<Route> deferredRoutes() {
+    return deferred.stream().flatMap(each -> each.table().routes().stream()).toList();
   }
 
   /// The only way to add routes, so that none is without a permission.
@@ -88,6 +138,26 @@ public final class RouteTable {
       return this;
     }
 
+    /// A call that is not here, and for which there is another.
+    ///
+    /// @param advice a sentence that names the other
+    public Routes replaced(String method, String path, String advice) {
+      Handler handler =
+          (request, _) -> {
+            throw new Problem(
+                501,
+                "NOT_IMPLEMENTED",
+                "%s %s is not supported. %s".formatted(method, request.path(), advice));
+          };
+      add(new Route(method, path, operation, handler, false));
+      return this;
+    }
+
+    /// A route of another table, at another path with the same names in it.
+    public Routes alias(String path, Route route) {
+      return built(route.method(), path, route.handler());
+    }
+
     private Routes built(String method, String path, Handler handler) {
       add(new Route(method, path, operation, handler, true));
       return this;
@@ -100,6 +170,9 @@ public final class RouteTable {
       if (piece.endsWith("...}")) {
         if (node.rest == null) node.rest = new Node();
         node = node.rest;
+      } else if (piece.endsWith(DIGITS)) {
+        if (node.digits == null) node.digits = new Node();
+        node = node.digits;
       } else if (piece.startsWith("{")) {
         if (node.named == null) node.named = new Node();
         node = node.named;
@@ -115,7 +188,7 @@ public final class RouteTable {
     routes.add(route);
   }
 
-  /// All of them.
+  /// All of them but the deferred ones.
   public List<Route> routes() {
     return List.copyOf(routes);
   }
@@ -123,6 +196,8 @@ public final class RouteTable {
   /// @throws Problem if the path is malformed, there is nothing there, or nothing for this method
   Match find(String method, Target target) {
     String[] pieces = target.segments().toArray(String[]::new);
+    for (int i = 0; i < deferred.size(); i++)
+      if (deferred.get(i).takes(pieces)) return deferred.get(i).table().find(method, target);
     var allowed = new ArrayList<String>();
     Route route = find(root, pieces, 0, method, allowed);
     if (route != null) return new Match(route, parameters(route, pieces));
@@ -149,6 +224,8 @@ public final class RouteTable {
     } else {
       Node next = node.written.get(pieces[at]);
       if (next != null) found = find(next, pieces, at + 1, method, allowed);
+      if (found == null && node.digits != null && isDigits(pieces[at]))
+        found = find(node.digits, pieces, at + 1, method, allowed);
       if (found == null && node.named != null)
         found = find(node.named, pieces, at + 1, method, allowed);
     }
@@ -156,6 +233,10 @@ public final class RouteTable {
     if (found == null && node.rest != null && allowed.isEmpty())
       found = find(node.rest, pieces, pieces.length, method, new ArrayList<>());
     return found;
+  }
+
+  private static boolean isDigits(String piece) {
+    return !piece.isEmpty() && piece.chars().allMatch(c -> c >= '0' && c <= '9');
   }
 
   private static Map<String, String> parameters(Route route, String[] pieces) {
@@ -166,6 +247,8 @@ public final class RouteTable {
       if (name.endsWith("...}")) {
         var rest = List.of(pieces).subList(i, pieces.length);
         parameters.put(name.substring(1, name.length() - 4), String.join("/", rest));
+      } else if (name.endsWith(DIGITS)) {
+        parameters.put(name.substring(1, name.length() - DIGITS.length()), pieces[i]);
       } else if (name.startsWith("{")) {
         parameters.put(name.substring(1, name.length() - 1), pieces[i]);
       }

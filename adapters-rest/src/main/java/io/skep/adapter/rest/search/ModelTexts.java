@@ -14,7 +14,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /// Reads the texts of a BPMN file that are for people, and that the engine does not keep.
-final class ModelTexts implements Tasks.ModelReader {
+public final class ModelTexts implements Tasks.ModelReader {
 
   @Override
   public Optional<String> documentation(String xml, String elementId) {
@@ -42,6 +42,20 @@ final class ModelTexts implements Tasks.ModelReader {
         if (depth > 0 || elementId.equals(reader.getAttributeValue(null, "id"))) depth++;
       }
       return Optional.empty();
+    } catch (XMLStreamException e) {
+      throw notXml(e);
+    }
+  }
+
+  @Override
+  public boolean namesForm(String xml, String formId) {
+    try {
+      for (XMLStreamReader reader = open(xml); reader.hasNext(); ) {
+        if (reader.next() == XMLStreamConstants.START_ELEMENT
+            && reader.getLocalName().equals("formDefinition")
+            && formId.equals(reader.getAttributeValue(null, "formId"))) return true;
+      }
+      return false;
     } catch (XMLStreamException e) {
       throw notXml(e);
     }

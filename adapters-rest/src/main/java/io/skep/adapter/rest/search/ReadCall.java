@@ -37,7 +37,7 @@ public final class ReadCall {
   private ReadCall() {}
 
   /// @param read may throw a [Problem], or give a stage that fails with one
-  static Handler of(Function<Request, CompletionStage<Response>> read) {
+  public static Handler of(Function<Request, CompletionStage<Response>> read) {
     return (request, client) ->
         inRoom(request, read)
             .whenComplete(

@@ -14,14 +14,14 @@ import java.util.List;
 
 /// Values of variables are JSON as text, so that the text Ada is `"Ada"` with its quotes. What
 /// clients give without quotes, as most do at first, is taken for a text if it is nothing else.
-final class VariableTexts {
+public final class VariableTexts {
   private static final ObjectMapper STRICT =
       new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
   private VariableTexts() {}
 
   /// The canonical texts that a given value may stand for.
-  static List<Object> of(String given) {
+  public static List<Object> of(String given) {
     // It is made a tree, to see whether it is JSON.
     if (given.length() > Limit.SEARCH_VALUES.max())
       Limit.SEARCH_VALUES.check(JsonLimits.values(given.getBytes(UTF_8)));

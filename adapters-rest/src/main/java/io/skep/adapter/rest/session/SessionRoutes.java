@@ -112,7 +112,10 @@ public final class SessionRoutes implements RouteTable.Source {
         "Expected a form (application/x-www-form-urlencoded) with username and password, with token or with provider, but it has none of these");
   }
 
-  private static Map<String, String> form(Request request) {
+  /// The fields of a body that may have a password.
+  ///
+  /// @throws Problem if it is too long or malformed
+  public static Map<String, String> form(Request request) {
     if (request.bytes().length > MAX_FORM_BYTES)
       throw Problem.invalid(
           "Expected a form of at most %d bytes, but it has %d"

@@ -36,6 +36,9 @@ public interface Tasks {
 
     /// The `formKey` in the `zeebe:formDefinition` of an element.
     Optional<String> formKey(String xml, String elementId);
+
+    /// Whether a `zeebe:formDefinition` has this `formId`.
+    boolean namesForm(String xml, String formId);
   }
 
   /// Its deployed or embedded form. Empty if it has none, or one that only others know.

@@ -1,0 +1,193 @@
+package io.skep.gateway.query;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.Page;
+import io.skep.domain.search.Search;
+import io.skep.domain.view.ElementInstanceFields;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.TaskEntryFields;
+import io.skep.domain.view.TaskFields;
+import io.skep.domain.view.VariableFields;
+import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Hit;
+import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.Queries;
+import io.skep.port.in.query.Worklist.Value;
+import io.skep.port.in.query.Worklist.Wanted;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/// The variables that tasks see, for many tasks in few searches.
+///
+/// @param parts a scope that is widened to the parts of these tasks
+record TaskValues(Queries queries, TenantScope parts) {
+  /// By the keys of the tasks, sorted by name.
+  ///
+  /// @param tasks one or more
+  CompletionStage<Map<Long, List<Value>>> of(List<Hit> tasks, Wanted wanted) {
+    List<Long> instances =
+        tasks.stream().map(TaskFields.PROCESS_INSTANCE_KEY::of).distinct().toList();
+    List<Long> elements = tasks.stream().map(TaskFields.ELEMENT_INSTANCE_KEY::of).toList();
+    var outer = new HashMap<Long, Long>();
+    return climb(elements, outer)
+        .thenCompose(
+            _ -> {
+              var scopes = new HashSet<>(outer.keySet());
+              scopes.addAll(instances);
+              Condition theirs =
+                  Condition.all(
+                      VariableFields.PROCESS_INSTANCE_KEY.in(instances),
+                      VariableFields.SCOPE_KEY.in(scopes),
+                      wanted.names().isEmpty()
+                          ? Condition.ALWAYS
+                          : VariableFields.NAME.in(wanted.names()));
+              return queries.all(parts, Entity.VARIABLE, theirs, false);
+            })
+        .thenCompose(variables -> byScope(variables, wanted))
+        .thenApply(
+            byScope -> {
+              var seen = new HashMap<Long, List<Value>>();
+              for (Hit task : tasks) seen.put(task.id(), innermost(task, outer, byScope));
+              return seen;
+            });
+  }
+
+  /// Finds the scope around each element, around that, and so on. Process instances are no
+  /// elements, so it ends there.
+  private CompletionStage<Void> climb(List<Long> elements, Map<Long, Long> outer) {
+    if (elements.isEmpty()) return completedFuture(null);
+    return queries
+        .all(
+            parts,
+            Entity.ELEMENT_INSTANCE,
+            ElementInstanceFields.ELEMENT_INSTANCE_KEY.in(elements),
+            false)
+        .thenCompose(
+            found -> {
+              var next = new HashSet<Long>();
+              for (Hit element : found) {
+                Long around = ElementInstanceFields.ELEMENT_INSTANCE_SCOPE_KEY.of(element);
+                if (around == null) continue;
+                outer.put(element.id(), around);
+                if (!around.equals(ElementInstanceFields.PROCESS_INSTANCE_KEY.of(element)))
+                  next.add(around);
+              }
+              next.removeAll(outer.keySet());
+              return climb(List.copyOf(next), outer);
+            });
+  }
+
+  /// Long values are read in one page, whose size has a limit.
+  private CompletionStage<Map<Long, List<Value>>> byScope(List<Hit> variables, Wanted wanted) {
+    List<Long> keys =
+        variables.stream()
+            .filter(each -> isCut(each) && wanted.isWhole().test(name(each)))
+            .map(Hit::id)
+            .toList();
+    var search =
+        new Search(
+            Entity.VARIABLE,
+            VariableFields.VARIABLE_KEY.in(keys),
+            List.of(),
+            Page.first(Page.MAX_LIMIT),
+            true);
+    CompletionStage<Hits> wholes =
+        keys.isEmpty() ? completedFuture(Hits.NONE) : queries.search(parts, search);
+    return wholes.thenApply(
+        found -> {
+          var whole = new HashMap<Long, Hit>();
+          for (Hit each : found.hits()) whole.put(each.id(), each);
+          var byScope = new HashMap<Long, List<Value>>();
+          for (Hit each : variables) {
+            String json = VariableFields.VALUE.of(whole.getOrDefault(each.id(), each));
+            String tenantId = requireNonNull(VariableFields.TENANT_ID.of(each));
+            byScope
+                .computeIfAbsent(VariableFields.SCOPE_KEY.of(each), _ -> new ArrayList<>())
+                .add(
+                    new Value(
+                        name(each),
+                        tenantId,
+                        json,
+                        isCut(each) && !whole.containsKey(each.id()),
+                        null));
+          }
+          return byScope;
+        });
+  }
+
+  private static boolean isCut(Hit variable) {
+    return Boolean.TRUE.equals(VariableFields.IS_TRUNCATED.of(variable));
+  }
+
+  private static String name(Hit variable) {
+    return requireNonNull(VariableFields.NAME.of(variable));
+  }
+
+  private static List<Value> innermost(
+      Hit task, Map<Long, Long> outer, Map<Long, List<Value>> byScope) {
+    var scopes = new ArrayList<Long>();
+    for (Long at = TaskFields.ELEMENT_INSTANCE_KEY.of(task); at != null; at = outer.get(at))
+      scopes.add(at);
+    scopes.add(TaskFields.PROCESS_INSTANCE_KEY.of(task));
+    var byName = new TreeMap<String, Value>();
+    for (Long scope : scopes)
+      for (Value value : byScope.getOrDefault(scope, List.of()))
+        byName.putIfAbsent(value.name(), value);
+    return List.copyOf(byName.values());
+  }
+
+  /// Those of one task, with its draft or with what it was completed with.
+  CompletionStage<List<Value>> of(Hit task, Wanted wanted) {
+    boolean isOpen = TaskFields.COMPLETION_DATE.of(task) == null;
+    CompletionStage<JsonObject> entered =
+        isOpen ? draftOf(task) : completedFuture(object(TaskFields.COMPLETION_VARIABLES.of(task)));
+    String tenantId = requireNonNull(TaskFields.TENANT_ID.of(task));
+    return of(List.of(task), wanted)
+        .thenCombine(
+            entered,
+            (seen, values) -> {
+              var byName = new TreeMap<String, Value>();
+              for (Value each : requireNonNull(seen.get(task.id()))) byName.put(each.name(), each);
+              var names = new HashSet<>(wanted.names());
+              for (int i = 0; i < values.size(); i++) {
+                String name = values.name(i);
+                if (!names.isEmpty() && !names.contains(name)) continue;
+                String json = new String(values.value(i), UTF_8);
+                Value now = byName.getOrDefault(name, new Value(name, tenantId, null, false, null));
+                byName.put(
+                    name,
+                    isOpen
+                        ? new Value(name, tenantId, now.json(), now.isCut(), json)
+                        : new Value(name, tenantId, json, false, null));
+              }
+              return List.copyOf(byName.values());
+            });
+  }
+
+  private CompletionStage<JsonObject> draftOf(Hit task) {
+    long key = requireNonNull(TaskFields.ELEMENT_INSTANCE_KEY.of(task));
+    return queries
+        .search(parts, Search.one(Entity.TASK_ENTRY, key))
+        .thenApply(
+            found ->
+                object(
+                    found.hits().isEmpty()
+                        ? null
+                        : TaskEntryFields.VARIABLES.of(found.hits().getFirst())));
+  }
+
+  private static JsonObject object(@Nullable String json) {
+    return json == null ? JsonObject.empty() : JsonObject.parse(json.getBytes(UTF_8));
+  }
+}
