@@ -28,7 +28,6 @@ import io.skep.bootstrap.embedded.InstanceWatch;
 import io.skep.bootstrap.embedded.RecordsModule;
 import io.skep.bootstrap.secret.SecretsModule;
 import io.skep.bootstrap.system.SystemModule;
-import io.skep.bootstrap.system.ThreadScheduler;
 import io.skep.gateway.GatewayUseCasesModule;
 import io.skep.gateway.access.DirectoryCopyModule;
 import io.skep.gateway.admin.BackupsModule;
@@ -97,8 +96,6 @@ interface BrokerComponent extends ConnectorPorts {
   Lazy<RestServer> rest();
 
   DocumentImport documentImport();
-
-  ThreadScheduler scheduler();
 
   DirectoryCopy directory();
 

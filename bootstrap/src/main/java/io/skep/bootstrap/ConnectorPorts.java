@@ -1,5 +1,6 @@
 package io.skep.bootstrap;
 
+import io.skep.bootstrap.system.ThreadScheduler;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.port.in.Access;
 import io.skep.port.in.CommandGateway;
@@ -7,6 +8,7 @@ import io.skep.port.in.JobActivation;
 import io.skep.port.in.TopologyQuery;
 import io.skep.port.in.document.DocumentStore;
 import io.skep.port.in.query.Queries;
+import io.skep.port.out.ConnectorMetrics;
 import io.skep.port.out.secret.SecretStore;
 
 /// What connectors need of a broker or a gateway. They are no part of the components, whose
@@ -27,4 +29,9 @@ interface ConnectorPorts {
   SecretStore secretStore();
 
   ProcessReader reader();
+
+  ThreadScheduler scheduler();
+
+  /// A new one with each call.
+  ConnectorMetrics connectorMetrics();
 }

@@ -8,16 +8,22 @@ import io.skep.adapter.connector.core.JsonFeel;
 import io.skep.adapter.connector.http.GuardedHttp;
 import io.skep.adapter.connector.http.MemberPorts;
 import io.skep.adapter.connector.http.Resolver;
+import io.skep.adapter.connector.job.ConnectorWorker;
+import io.skep.adapter.connector.message.SendMessage;
+import io.skep.adapter.connector.rest.RestConnector;
 import io.skep.bootstrap.config.BrokerConfig;
 import io.skep.bootstrap.config.GatewayConfig;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Broker;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 
 /// Puts the connectors together, and among the steps of a start. Loaded only if they are on.
 final class ConnectorSteps {
+  private static final Duration STOP_GRACE = Duration.ofSeconds(5);
+
   private ConnectorSteps() {}
 
   static void add(Steps steps, BrokerConfig config, ConnectorPorts ports) {
@@ -59,5 +65,16 @@ final class ConnectorSteps {
             new Documents(ports.documents(), cluster),
             ports.secretStore());
     steps.then("connectorCalls", () -> {}, core.http()::close);
+    var worker =
+        new ConnectorWorker(
+            List.of(
+                new RestConnector(core.http(), core.documents(), InstantSource.system()),
+                new SendMessage(cluster)),
+            core,
+            ports.jobs(),
+            ports.topology(),
+            ports.scheduler(),
+            ports.connectorMetrics());
+    steps.then("connectorJobs", worker::start, () -> worker.stop(STOP_GRACE));
   }
 }

@@ -19,7 +19,6 @@ import io.skep.adapter.sbe.SbeModule;
 import io.skep.bootstrap.config.GatewayConfig;
 import io.skep.bootstrap.secret.SecretsModule;
 import io.skep.bootstrap.system.SystemModule;
-import io.skep.bootstrap.system.ThreadScheduler;
 import io.skep.gateway.GatewayStatusModule;
 import io.skep.gateway.GatewayUseCasesModule;
 import io.skep.gateway.access.DirectoryCopyModule;
@@ -68,8 +67,6 @@ interface GatewayComponent extends ConnectorPorts {
   RestServer rest();
 
   DocumentImport documentImport();
-
-  ThreadScheduler scheduler();
 
   DirectoryCopy directory();
 

@@ -14,6 +14,7 @@ import io.skep.port.in.admin.Exporting;
 import io.skep.port.in.backup.Backups;
 import io.skep.port.in.backup.ScheduledBackups;
 import io.skep.port.in.query.HistoryMoves;
+import io.skep.port.out.ConnectorMetrics;
 import io.skep.port.out.GatewayMetrics;
 import io.skep.port.out.PartitionMetrics;
 import io.skep.port.out.secret.SecretMetrics;
@@ -33,6 +34,9 @@ public interface HttpModule {
 
   @Binds
   SecretMetrics secretMetrics(GatewayMeters meters);
+
+  @Binds
+  ConnectorMetrics connectorMetrics(ConnectorMeters meters);
 
   @Binds
   MeterRegistry meterRegistry(PrometheusMeterRegistry registry);

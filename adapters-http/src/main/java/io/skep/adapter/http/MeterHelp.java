@@ -25,6 +25,9 @@ final class MeterHelp implements MeterFilter {
       case "grpc_server_handled" -> "Calls of clients that have ended, by status";
       case "grpc_server_handled_latency_seconds" -> "Seconds from a client's call to its end";
       case "grpc_server_started" -> "Calls of clients that have begun";
+      case "skep_connector_job_seconds" -> "Seconds from taking a connector's job to its end";
+      case "skep_connector_jobs" -> "Jobs that connectors have worked on, by outcome";
+      case "skep_connector_running_jobs" -> "Jobs that connectors are working on";
       case "skep_disk_watermark" ->
           "Free space below which the broker stops processing or replication";
       case "zeebe_backpressure_inflight_requests_count" ->

@@ -29,4 +29,10 @@ public final class Tenants {
     if (isDefault && (name.isEmpty() || name.charAt(0) != MARK)) return name;
     return MARK + (isDefault ? DEFAULT : tenantId) + MARK + name;
   }
+
+  /// The tenant of a name that [#qualify] gave.
+  public static String ofQualified(String name) {
+    int end = name.isEmpty() || name.charAt(0) != MARK ? -1 : name.indexOf(MARK, 1);
+    return end < 0 ? DEFAULT : name.substring(1, end);
+  }
 }

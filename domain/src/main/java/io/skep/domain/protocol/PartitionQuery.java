@@ -70,6 +70,14 @@ public sealed interface PartitionQuery extends PartitionRequest {
     }
   }
 
+  /// Asks for the file of a process definition whose job was just handed out. Answered with
+  /// [QueryResult.DefinitionRead]. A broker that is too old for it refuses it as malformed.
+  record ReadDefinition(int partitionId, long processDefinitionKey) implements PartitionQuery {}
+
+  /// Asks which tenants have jobs of some types to hand out. Answered with
+  /// [QueryResult.JobTenantsFound]. A broker that is too old for it refuses it as malformed.
+  record FindJobTenants(int partitionId, List<String> types) implements PartitionQuery {}
+
   /// Asks the leader of the first partition for the cluster's layout. Answered with
   /// [io.skep.domain.protocol.QueryResult.LayoutRead].
   record ReadLayout() implements PartitionQuery {

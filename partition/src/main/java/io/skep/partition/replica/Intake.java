@@ -3,6 +3,7 @@ package io.skep.partition.replica;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.State;
 import io.skep.domain.engine.condition.ConditionCommand.EvaluateConditional;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.job.JobCommand.ActivateJobs;
@@ -20,6 +21,7 @@ import io.skep.domain.protocol.PartitionQuery.ReadBrokerReport;
 import io.skep.domain.protocol.PartitionQuery.ReadHistoryStatus;
 import io.skep.domain.protocol.PartitionQuery.ReadLayout;
 import io.skep.domain.protocol.PartitionRequest;
+import io.skep.domain.protocol.PartitionResponse;
 import io.skep.domain.protocol.PeerCall.AppendEntries;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.domain.protocol.PeerCall.ReadRecords;
@@ -30,12 +32,14 @@ import io.skep.partition.history.ChangeFeed;
 import io.skep.partition.history.HistoryCopyServer;
 import io.skep.partition.history.HistoryQueries;
 import io.skep.partition.jobs.JobRequests;
+import io.skep.partition.jobs.WorkerQueries;
 import io.skep.partition.leader.DeferredRequests;
 import io.skep.partition.leader.MailSender;
 import io.skep.partition.log.Pending;
 import io.skep.partition.log.Sequencer;
 import io.skep.partition.resources.DiskWatch;
 import io.skep.partition.resources.HeapRoom;
+import io.skep.partition.state.EngineTurns;
 import io.skep.partition.state.ResidentBytes;
 import io.skep.port.in.PartitionCommands;
 import io.skep.port.in.backup.Backups;
@@ -49,6 +53,7 @@ import io.skep.port.out.Reply;
 import jakarta.inject.Provider;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Takes in what clients and other brokers ask of a partition: answers what needs no turn of the
 /// engine, keeps requests for jobs that wait, refuses what there is no room for, and hands the rest
@@ -72,6 +77,7 @@ final class Intake {
   private final HistoryCopyServer offers;
   private final DirectoryServer directory;
   private final ResidentBytes large;
+  private final EngineTurns turns;
   private volatile boolean isClosing;
 
   Intake(
@@ -92,7 +98,7 @@ final class Intake {
       ChangeFeed changes,
       HistoryCopyServer offers,
       DirectoryServer directory,
-      ResidentBytes large) {
+      EngineTurns turns) {
     this.partitionId = partitionId;
     this.codec = codec;
     this.clock = clock;
@@ -110,7 +116,8 @@ final class Intake {
     this.changes = changes;
     this.offers = offers;
     this.directory = directory;
-    this.large = large;
+    this.large = turns.large();
+    this.turns = turns;
   }
 
   /// @param isClosing whether the partition is about to be deleted, and takes no new work
@@ -193,6 +200,10 @@ final class Intake {
       // A broker that leads the first partition has answered by itself.
       case ReadLayout _, PartitionQuery.ReportPollers _ -> listener.onReply(sequencer.notLeader());
       case PartitionQuery.FetchDirectory query -> directory.answer(query, listener);
+      case PartitionQuery.ReadDefinition query ->
+          look(state -> WorkerQueries.answer(query, state), listener);
+      case PartitionQuery.FindJobTenants query ->
+          look(state -> WorkerQueries.answer(query, state), listener);
       case QueryHistory query -> queries.answer(query, listener);
       case AwaitChanges wanted -> {
         if (sequencer.isLeading()) changes.answer(wanted, listener);
@@ -221,6 +232,13 @@ final class Intake {
                       "Expected a request that partition %d serves, but it is a %s"
                           .formatted(partitionId, request.getClass().getSimpleName()))));
     }
+  }
+
+  private void look(Function<State, PartitionResponse> answer, Reply.Listener listener) {
+    listener.onReply(
+        sequencer.isLeading()
+            ? new Reply.Answered(turns.read(engine -> answer.apply(engine.state())))
+            : sequencer.notLeader());
   }
 
   /// What is wrong with a request is for the engine to say, even if there are no jobs.

@@ -293,7 +293,7 @@ public final class PartitionReplica implements Replica {
             changes,
             offers,
             directory,
-            turns.large());
+            turns);
     this.answers =
         new Answers(
             partitionId,

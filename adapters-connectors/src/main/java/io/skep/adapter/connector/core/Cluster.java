@@ -2,6 +2,8 @@ package io.skep.adapter.connector.core;
 
 import io.skep.domain.access.Grants;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
@@ -11,6 +13,7 @@ import io.skep.port.out.Reply;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 
 /// The cluster as connectors use it: as a client that may do everything, in one tenant at a time.
 public final class Cluster {
@@ -50,9 +53,31 @@ public final class Cluster {
   }
 
   /// The same for a worker's routine, which is nothing for the audit log.
-  public CompletableFuture<Reply> sendUnnamed(Command command, long timeoutMs) {
+  public CompletableFuture<Reply> sendUnnamed(PartitionRequest command, long timeoutMs) {
     var reply = new CompletableFuture<Reply>();
     commands.send(command, timeoutMs, reply::complete);
     return reply;
+  }
+
+  /// Waits for a reply.
+  ///
+  /// @throws StoppedException if the thread is interrupted
+  public static Reply await(CompletableFuture<Reply> reply) {
+    try {
+      return reply.get();
+    } catch (InterruptedException _) {
+      throw StoppedException.ofInterrupt();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("Expected a reply, which never fails", e);
+    }
+  }
+
+  /// Why a request did not have the answer that was wanted.
+  public static String reasonOf(Reply reply) {
+    return switch (reply) {
+      case Reply.Refused refused -> refused.message();
+      case Reply.Answered(Rejection rejection) -> rejection.message();
+      case Reply.Answered(var other) -> "the answer is a " + other.getClass().getSimpleName();
+    };
   }
 }

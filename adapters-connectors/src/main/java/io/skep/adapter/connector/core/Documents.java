@@ -31,7 +31,7 @@ public final class Documents {
   ///
   /// @param contentType one that no header could have counts as unknown, as does an empty one
   /// @param fileName empty for the document's id
-  /// @return the reference, as the REST API gives it
+  /// @return the reference, as Camunda's connectors give it
   /// @throws DocumentException if it was not kept
   public ObjectNode keep(
       InputStream content, String contentType, String fileName, String tenantId) {
@@ -65,11 +65,7 @@ public final class Documents {
         .putObject("metadata")
         .put("contentType", metadata.contentType())
         .put("fileName", metadata.fileName())
-        .putNull("expiresAt")
-        .put("size", document.content().size())
-        .putNull("processDefinitionId")
-        .putNull("processInstanceKey")
-        .putObject("customProperties");
+        .put("size", document.content().size());
     return reference;
   }
 }

@@ -45,7 +45,7 @@ public record SecretText(SecretStore store, String tenantId, Redaction redaction
               if (!isNamed.test(name)) return Matcher.quoteReplacement(reference.group());
               Optional<String> value = find(name);
               boolean isMeant = reference.group(1) != null || reference.group().equals(text);
-              if (value.isEmpty() && isMeant) throw new ConnectorException(store.whyMissing(name));
+              if (value.isEmpty() && isMeant) throw new InputException(store.whyMissing(name));
               value.ifPresent(redaction::add);
               return Matcher.quoteReplacement(value.orElse(reference.group()));
             });

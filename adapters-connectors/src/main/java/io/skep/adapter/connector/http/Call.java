@@ -25,6 +25,11 @@ public record Call(
     boolean followsRedirects,
     @Nullable SSLContext tls) {
 
+  /// The same with other headers.
+  public Call with(List<Header> others) {
+    return new Call(method, uri, others, body, connectTimeout, readTimeout, followsRedirects, tls);
+  }
+
   /// Without the address and the headers, which may have secrets.
   @Override
   public String toString() {

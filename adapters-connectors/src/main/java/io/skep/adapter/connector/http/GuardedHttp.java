@@ -5,7 +5,6 @@ import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.http.HttpSettings.Proxy;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,11 +42,9 @@ import org.jspecify.annotations.Nullable;
 /// The one way by which connectors reach other hosts. It connects only to addresses that the
 /// [HostGuard] gave for this very connection, and keeps no cookies. Thread-safe; calls wait.
 public final class GuardedHttp implements AutoCloseable {
-  /// The code of the error for a host that was too slow.
-  public static final String TIMEOUT = "TIMEOUT";
-
-  /// The code of the error for a host that is unknown, refuses the connection or breaks it.
-  public static final String UNREACHABLE = "CONNECTION_FAILED";
+  /// The code of the error for a host that is unknown, too slow, or refuses or breaks the
+  /// connection. Models know it from Camunda's REST connector.
+  public static final String NO_ANSWER = "408";
 
   /// The code of the error for a body over the limit.
   public static final String TOO_LARGE = "BODY_TOO_LARGE";
@@ -115,8 +112,8 @@ public final class GuardedHttp implements AutoCloseable {
 
   /// Makes a call, and sends nothing a second time by itself.
   ///
-  /// @throws ConnectorException with [HostGuard#REFUSED], [#TIMEOUT] or [#UNREACHABLE], or from the
-  ///   reader; its message has the host, and no other part of the address
+  /// @throws ConnectorException with [HostGuard#REFUSED] or [#NO_ANSWER], or from the reader; its
+  ///   message has the host, and no other part of the address
   public <T> T send(Call first, Reader<T> reader) {
     long endNanos = System.nanoTime() + settings.maxDuration().toNanos();
     Call call = first;
@@ -201,7 +198,7 @@ public final class GuardedHttp implements AutoCloseable {
     String host = target.toHostString();
     if (System.nanoTime() - endNanos >= 0) {
       return new ConnectorException(
-          TIMEOUT,
+          NO_ANSWER,
           "Expected the call to '%s' to end within %d ms (%s), but it did not"
               .formatted(host, settings.maxDuration().toMillis(), HttpSettings.MAX_DURATION_KEY));
     }
@@ -210,8 +207,7 @@ public final class GuardedHttp implements AutoCloseable {
             ? "its name has no address"
             : e == null || e.getMessage() == null ? "the connection broke" : e.getMessage();
     return new ConnectorException(
-        e instanceof InterruptedIOException ? TIMEOUT : UNREACHABLE,
-        "Expected an answer from '%s', but: %s".formatted(host, reason));
+        NO_ANSWER, "Expected an answer from '%s', but: %s".formatted(host, reason));
   }
 
   private CloseableHttpClient client(@Nullable SSLContext tls) {

@@ -1,6 +1,7 @@
 package io.skep.bootstrap.config.value;
 
 import io.skep.port.out.security.Identity;
+import io.skep.port.out.security.Pkcs8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

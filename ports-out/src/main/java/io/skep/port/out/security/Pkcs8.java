@@ -1,4 +1,4 @@
-package io.skep.bootstrap.config.value;
+package io.skep.port.out.security;
 
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
@@ -7,7 +7,7 @@ import java.util.Arrays;
 
 /// Makes PKCS #8, which the JDK reads, of a private key in PKCS #1 or SEC 1, which cert-manager and
 /// older OpenSSL write. PKCS #8 is such a key behind a version and an algorithm (RFC 5208, 5).
-final class Pkcs8 {
+public final class Pkcs8 {
   private static final int INTEGER = 0x02;
   private static final int OCTET_STRING = 0x04;
   private static final int SEQUENCE = 0x30;
@@ -15,7 +15,7 @@ final class Pkcs8 {
   private Pkcs8() {}
 
   /// @param publicKey of the certificate; its encoding begins with the algorithm, curve included
-  static byte[] of(byte[] privateKey, PublicKey publicKey) {
+  public static byte[] of(byte[] privateKey, PublicKey publicKey) {
     byte[] info = publicKey.getEncoded();
     int start = 2 + lengthBytes(info, 0);
     int header = 2 + lengthBytes(info, start);

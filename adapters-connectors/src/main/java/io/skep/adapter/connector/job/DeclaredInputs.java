@@ -1,0 +1,97 @@
+package io.skep.adapter.connector.job;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.adapter.connector.core.InputException;
+import io.skep.adapter.connector.core.SecretText;
+import io.skep.adapter.connector.core.Trees;
+import io.skep.domain.json.JsonObject;
+import java.io.ByteArrayInputStream;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+
+/// The local variables that a deployed model gives an element, and the secrets that it names in
+/// them. A job also has the variables of the scopes around it, of which one called `body` or
+/// `headers` must not get into a request.
+///
+/// @param places has a member for each of the variables
+record DeclaredInputs(SecretPlaces places) {
+  static final DeclaredInputs NONE = new DeclaredInputs(SecretPlaces.NONE);
+
+  private static final String BPMN = "http://www.omg.org/spec/BPMN/20100524/MODEL";
+  private static final String ZEEBE = "http://camunda.org/schema/zeebe/1.0";
+
+  /// By the ids of the elements that have any.
+  ///
+  /// @param file BPMN that was deployed, and so is well-formed and within the limits
+  static Map<String, DeclaredInputs> allOf(byte[] file) {
+    XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+    var all = new HashMap<String, DeclaredInputs>();
+    try {
+      XMLStreamReader xml = factory.createXMLStreamReader(new ByteArrayInputStream(file));
+      // For each open XML element, the id of the BPMN element that it belongs to.
+      var owners = new ArrayDeque<String>();
+      while (xml.hasNext()) {
+        int event = xml.next();
+        if (event == XMLStreamConstants.END_ELEMENT) owners.pop();
+        if (event != XMLStreamConstants.START_ELEMENT) continue;
+        String outer = owners.isEmpty() ? "" : owners.element();
+        owners.push(isOwner(xml) ? attribute(xml, "id") : outer);
+        if (ZEEBE.equals(xml.getNamespaceURI()))
+          all.put(outer, all.getOrDefault(outer, NONE).with(xml));
+      }
+    } catch (XMLStreamException e) {
+      throw new InputException("Expected to read the job's model, but: " + e.getMessage());
+    }
+    all.values().removeIf(inputs -> inputs.places.members().isEmpty());
+    return all;
+  }
+
+  /// Loops and the definitions of events may have ids and extensions, but no jobs of their own.
+  private static boolean isOwner(XMLStreamReader xml) {
+    String name = xml.getLocalName();
+    return BPMN.equals(xml.getNamespaceURI())
+        && !name.equals("extensionElements")
+        && !name.endsWith("LoopCharacteristics")
+        && !name.endsWith("EventDefinition");
+  }
+
+  private DeclaredInputs with(XMLStreamReader xml) {
+    if (xml.getLocalName().equals("input"))
+      return new DeclaredInputs(places.with(attribute(xml, "target"), attribute(xml, "source")));
+    String item =
+        xml.getLocalName().equals("loopCharacteristics") ? attribute(xml, "inputElement") : "";
+    return item.isEmpty() || places.members().containsKey(item)
+        ? this
+        : new DeclaredInputs(places.with(item, ""));
+  }
+
+  private static String attribute(XMLStreamReader xml, String name) {
+    for (int i = 0; i < xml.getAttributeCount(); i++) {
+      boolean isPlain = Objects.toString(xml.getAttributeNamespace(i), "").isEmpty();
+      if (isPlain && xml.getAttributeLocalName(i).equals(name)) return xml.getAttributeValue(i);
+    }
+    return "";
+  }
+
+  /// Those of a job's variables that are declared.
+  JsonObject among(JsonObject variables) {
+    var declared = new JsonObject.Builder();
+    for (int i = 0; i < variables.size(); i++) {
+      if (places.members().containsKey(variables.name(i)))
+        declared.append(variables.name(i), variables.value(i));
+    }
+    return declared.build();
+  }
+
+  /// The input that they make.
+  Input fill(JsonObject declared, SecretText secrets) {
+    return new Input("", (ObjectNode) places.fill(Trees.of(declared), secrets));
+  }
+}

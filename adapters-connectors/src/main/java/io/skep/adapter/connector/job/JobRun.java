@@ -1,0 +1,201 @@
+package io.skep.adapter.connector.job;
+
+import io.skep.adapter.connector.ConnectorCore;
+import io.skep.adapter.connector.core.Cluster;
+import io.skep.adapter.connector.core.ConnectorException;
+import io.skep.adapter.connector.core.ConnectorFunctions;
+import io.skep.adapter.connector.core.InputException;
+import io.skep.adapter.connector.core.Redaction;
+import io.skep.adapter.connector.core.SecretText;
+import io.skep.adapter.connector.core.StoppedException;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.job.JobCommand;
+import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.job.JobCommand.FailJob;
+import io.skep.domain.engine.job.JobCommand.ThrowError;
+import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
+import io.skep.domain.json.JsonObject;
+import io.skep.port.out.ConnectorMetrics;
+import io.skep.port.out.Reply;
+import io.skep.port.out.Scheduler;
+import java.util.Arrays;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// One job, from its activation until the engine knows what came of it.
+final class JobRun {
+  /// For how long a job is taken. It is renewed while the job runs, so this is how soon another
+  /// gateway gets the jobs of one that died, whatever time a call may take.
+  static final long HOLD_MS = 30_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger(JobRun.class);
+  private static final int RENEWALS_PER_HOLD = 3;
+  private static final long MODEL_BACKOFF_MS = 2_000;
+  private static final long RESEND_MS = 500;
+  private static final int MOST_SENDS = 60;
+
+  /// What all jobs share.
+  ///
+  /// @param large places for jobs with large values
+  record Shared(
+      ConnectorCore core,
+      Models models,
+      Semaphore large,
+      Scheduler scheduler,
+      ConnectorMetrics metrics) {}
+
+  private final ActivatedJob job;
+  private final Outbound connector;
+  private final Shared shared;
+  private final Cluster cluster;
+  private final Redaction redaction = new Redaction();
+
+  private volatile long holdMs = HOLD_MS;
+  private volatile boolean isOver;
+  private volatile Scheduler.@Nullable Cancellable renewal;
+
+  JobRun(ActivatedJob job, Outbound connector, Shared shared) {
+    this.job = job;
+    this.connector = connector;
+    this.shared = shared;
+    this.cluster = shared.core().cluster();
+  }
+
+  /// Waits until it is done. An interrupt gives the job back, unless its call has succeeded.
+  void run() {
+    long startNanos = System.nanoTime();
+    shared.metrics().jobBegan(job.type());
+    ConnectorMetrics.Outcome outcome = ConnectorMetrics.Outcome.DROPPED;
+    renewLater();
+    try (var room = new Room(shared.large())) {
+      ConnectorCore core = shared.core();
+      var functions = new ConnectorFunctions(core.documents(), job.tenantId());
+      var outcomes =
+          new Outcomes(job, core.feel(), functions, redaction, core.settings().maxMessageBytes());
+      outcome = tell(decide(outcomes, room), outcomes);
+    } finally {
+      isOver = true;
+      Scheduler.Cancellable due = renewal;
+      if (due != null) due.cancel();
+      shared.metrics().jobEnded(job.type(), outcome, System.nanoTime() - startNanos);
+    }
+  }
+
+  /// @param isGivenBack whether the job is left to another try that does not count as a retry
+  private record Decision(JobCommand command, boolean isGivenBack) {}
+
+  private Decision decide(Outcomes outcomes, Room room) {
+    try {
+      return new Decision(work(outcomes, room), false);
+    } catch (StoppedException _) {
+      return givenBack(0, "The gateway that worked on the job has stopped");
+    } catch (Models.UnavailableException e) {
+      return givenBack(MODEL_BACKOFF_MS, String.valueOf(e.getMessage()));
+    } catch (ConnectorException e) {
+      return new Decision(outcomes.failure(e), false);
+    } catch (RuntimeException | StackOverflowError e) {
+      // Not the exception itself: its causes' messages may have secrets as well.
+      String what = redaction.of(e.toString());
+      LOG.warn("Job {} of {} met a fault: {} at {}", job.key(), job.type(), what, trace(e));
+      var fault = new ConnectorException("Expected the connector to work, but: " + what);
+      return new Decision(outcomes.failure(fault), false);
+    }
+  }
+
+  private static String trace(Throwable e) {
+    return Arrays.stream(e.getStackTrace()).limit(12).toList().toString();
+  }
+
+  private Decision givenBack(long backoffMs, String message) {
+    return new Decision(
+        new FailJob(job.key(), job.retries(), backoffMs, message, JsonObject.empty()), true);
+  }
+
+  private JobCommand work(Outcomes outcomes, Room room) {
+    long wantedMs = outcomes.checkHeaders().toMillis();
+    if (wantedMs > HOLD_MS) {
+      holdMs = wantedMs;
+      renew();
+    }
+    DeclaredInputs declared = shared.models().of(job);
+    return outcomes.of(
+        () -> {
+          JsonObject variables = declared.among(job.variables());
+          room.claim(variables.text().length);
+          var secrets = new SecretText(shared.core().secrets(), job.tenantId(), redaction);
+          Input input = declared.fill(variables, secrets);
+          try {
+            return connector.run(new Work(job.key(), job.tenantId(), input, redaction, room));
+          } catch (RuntimeException e) {
+            // What a stop has broken is nothing for the model's error expression.
+            if (Thread.currentThread().isInterrupted()) throw StoppedException.ofInterrupt();
+            throw e;
+          }
+        });
+  }
+
+  private void renewLater() {
+    renewal =
+        shared
+            .scheduler()
+            .schedule(
+                holdMs / RENEWALS_PER_HOLD,
+                () -> {
+                  if (isOver) return;
+                  renew();
+                  renewLater();
+                });
+  }
+
+  private void renew() {
+    var _ = cluster.sendUnnamed(new UpdateJobTimeout(job.key(), holdMs), 0);
+  }
+
+  private ConnectorMetrics.Outcome tell(Decision decision, Outcomes outcomes) {
+    JobCommand command = decision.command();
+    Reply reply = send(command);
+    if (reply instanceof Reply.Answered(Rejection rejection)
+        && rejection.reason() != Rejection.Reason.NOT_FOUND
+        && isStillOurs()) {
+      // Such as variables that the instance has no room for. Left alone, the job would time out
+      // and make its call again for ever.
+      command = outcomes.failure(new InputException(rejection.message()));
+      reply = send(command);
+    }
+    if (!(reply instanceof Reply.Answered answered) || answered.response() instanceof Rejection) {
+      LOG.debug("Job {} was not ended: {}", job.key(), redaction.of(Cluster.reasonOf(reply)));
+      return ConnectorMetrics.Outcome.DROPPED;
+    }
+    if (decision.isGivenBack()) return ConnectorMetrics.Outcome.GIVEN_BACK;
+    return switch (command) {
+      case CompleteJob _ -> ConnectorMetrics.Outcome.COMPLETED;
+      case ThrowError _ -> ConnectorMetrics.Outcome.BPMN_ERROR;
+      default -> ConnectorMetrics.Outcome.FAILED;
+    };
+  }
+
+  /// Not if the rejection was for the job's state: its instance is suspended, or its time was over.
+  private boolean isStillOurs() {
+    return send(new UpdateJobTimeout(job.key(), holdMs)) instanceof Reply.Answered answered
+        && !(answered.response() instanceof Rejection);
+  }
+
+  /// Keeps trying through a change of leaders, since the call would have to be made again.
+  private Reply send(JobCommand command) {
+    for (int sent = 1; ; sent++) {
+      Reply reply = cluster.sendUnnamed(command, 0).join();
+      if (!(reply instanceof Reply.Refused refused) || sent == MOST_SENDS) return reply;
+      // A second failure could hit the next try of the job.
+      if (command instanceof FailJob && !refused.reason().isCertainlyNotRun()) return reply;
+      try {
+        Thread.sleep(RESEND_MS);
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        return reply;
+      }
+    }
+  }
+}

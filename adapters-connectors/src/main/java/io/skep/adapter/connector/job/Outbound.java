@@ -1,0 +1,19 @@
+package io.skep.adapter.connector.job;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.connector.core.ConnectorException;
+import java.util.List;
+
+/// A connector that does the jobs of one type.
+public interface Outbound {
+  String type();
+
+  /// The names of the variables that it reads.
+  List<String> inputs();
+
+  /// Does one job, on a thread that may wait and is interrupted when the gateway stops.
+  ///
+  /// @return the result
+  /// @throws ConnectorException if it failed
+  JsonNode run(Work work);
+}

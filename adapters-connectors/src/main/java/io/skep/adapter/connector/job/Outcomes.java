@@ -1,0 +1,193 @@
+package io.skep.adapter.connector.job;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.adapter.connector.core.ConnectorException;
+import io.skep.adapter.connector.core.ConnectorFunctions;
+import io.skep.adapter.connector.core.InputException;
+import io.skep.adapter.connector.core.JsonFeel;
+import io.skep.adapter.connector.core.Redaction;
+import io.skep.adapter.connector.core.ResultMapping;
+import io.skep.adapter.connector.core.Trees;
+import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.job.JobCommand;
+import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.job.JobCommand.FailJob;
+import io.skep.domain.engine.job.JobCommand.ThrowError;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.JsonLimits;
+import io.skep.domain.limit.Limit;
+import io.skep.domain.limit.LimitExceededException;
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/// Decides by a job's task headers what the engine is told of its result or its failure. No value
+/// of a secret gets past it but in the variables of a job that completes.
+final class Outcomes {
+  /// Models compare `error.type` with the names of Camunda's classes.
+  private static final String TYPES = "io.camunda.connector.api.error.";
+
+  /// In characters; the engine keeps no more.
+  private static final int MAX_MESSAGE = 10_000;
+
+  private static final int ROOM_FOR_THE_REST = 4 << 10;
+
+  private final ActivatedJob job;
+  private final Input headers;
+  private final JsonFeel feel;
+  private final ConnectorFunctions functions;
+  private final Redaction redaction;
+  private final int maxBytes;
+
+  /// @param maxBytes of a command
+  Outcomes(
+      ActivatedJob job,
+      JsonFeel feel,
+      ConnectorFunctions functions,
+      Redaction redaction,
+      int maxBytes) {
+    this.job = job;
+    this.headers = new Input("", Trees.of(job.customHeaders()));
+    this.feel = feel;
+    this.functions = functions;
+    this.redaction = redaction;
+    this.maxBytes = maxBytes - ROOM_FOR_THE_REST;
+  }
+
+  /// For how long the model wants the job held; zero if it does not say.
+  ///
+  /// @throws InputException if any header is wrong, so that nothing is called whose result would be
+  ///   lost
+  Duration checkHeaders() {
+    for (String name : new String[] {"resultExpression", "errorExpression"})
+      if (!headers.text(name).isBlank()) feel.check(headers.text(name));
+    var _ = headers.duration("retryBackoff", Duration.ZERO);
+    return headers.duration("jobTimeout", Duration.ZERO);
+  }
+
+  /// Runs the connector, and tells what comes of it.
+  ///
+  /// @throws ConnectorException if the error expression fails, or its outcome is too large
+  JobCommand of(Supplier<JsonNode> connector) {
+    var mapping =
+        new ResultMapping(headers.text("resultVariable"), headers.text("resultExpression"));
+    JsonNode result;
+    ObjectNode variables;
+    try {
+      result = connector.get();
+      variables = mapping.variables(result, feel, functions);
+    } catch (ConnectorException e) {
+      return decide(Trees.object().set("error", error(e)), () -> failure(e));
+    }
+    ObjectNode seen = Trees.object();
+    if (result instanceof ObjectNode members) seen.setAll(members);
+    return decide(seen.setAll(variables), () -> new CompleteJob(job.key(), checked(variables)));
+  }
+
+  private JobCommand decide(ObjectNode seen, Supplier<JobCommand> otherwise) {
+    String expression = headers.text("errorExpression");
+    if (expression.isBlank()) return otherwise.get();
+    ObjectNode scope = ResultMapping.scopeOf(seen);
+    scope
+        .putObject("job")
+        .put("retries", job.retries())
+        .put("key", job.key())
+        .put("type", job.type())
+        .put("processInstanceKey", job.processInstanceKey())
+        .put("elementId", job.elementId())
+        .put("tenantId", job.tenantId());
+    JsonNode value = feel.evaluate(expression, scope, functions);
+    if (value.isNull() || (value.isObject() && value.isEmpty())) return otherwise.get();
+    var decision = new Input("", value instanceof ObjectNode fields ? fields : Trees.object());
+    return switch (decision.text("errorType")) {
+      case "bpmnError" -> bpmnError(decision);
+      case "jobError" -> jobError(decision);
+      case "ignoreError" ->
+          new CompleteJob(job.key(), checked(decision.context("variables").fields()));
+      default ->
+          throw new InputException(
+              "Expected the error expression to give null, bpmnError(..), jobError(..) or"
+                  + " ignoreError(..), but it gives something else");
+    };
+  }
+
+  /// Up to 8.7 the entries were `code` and `message`.
+  private static String either(Input decision, String name, String former) {
+    return decision.has(former) && !decision.has(name) ? former : name;
+  }
+
+  private JobCommand bpmnError(Input decision) {
+    return new ThrowError(
+        job.key(),
+        shown(decision.required(either(decision, "errorCode", "code"))),
+        shown(decision.text(either(decision, "errorMessage", "message"))),
+        checked(redaction.of(decision.context("variables").fields(), 1)));
+  }
+
+  private JobCommand jobError(Input decision) {
+    String message = shown(decision.text(either(decision, "errorMessage", "message")));
+    JsonNode retries = decision.value("retries");
+    if (decision.has("retries")
+        && !(retries.canConvertToExactIntegral() && retries.canConvertToInt()))
+      throw decision.wrong("retries", "a whole number");
+    ObjectNode variables = Trees.object().put("error", message);
+    return new FailJob(
+        job.key(),
+        Math.max(0, retries.asInt()),
+        decision.duration("retryBackoff", Duration.ZERO).toMillis(),
+        message,
+        checked(variables.setAll(redaction.of(decision.context("variables").fields(), 1))));
+  }
+
+  /// Fails the job with one retry less, or with none if another try would end the same way.
+  FailJob failure(ConnectorException e) {
+    int retries = e instanceof InputException ? 0 : Math.max(0, job.retries() - 1);
+    ObjectNode error = error(e);
+    JsonObject variables;
+    try {
+      variables = checked(Trees.object().set("error", error));
+    } catch (ConnectorException _) {
+      variables = Trees.variables(Trees.object().set("error", error.without("variables")));
+    }
+    long backoffMs = retries == 0 ? 0 : headers.duration("retryBackoff", Duration.ZERO).toMillis();
+    return new FailJob(job.key(), retries, backoffMs, error.path("message").asText(), variables);
+  }
+
+  private ObjectNode error(ConnectorException e) {
+    ObjectNode error = Trees.object();
+    if (e.code() != null) error.put("code", e.code());
+    error.put(
+        "type",
+        TYPES + (e instanceof InputException ? "ConnectorInput" : "Connector") + "Exception");
+    error.put("message", shown(String.valueOf(e.getMessage())));
+    if (e.variables() != null) error.set("variables", redaction.of(e.variables(), 2));
+    return error;
+  }
+
+  /// Cut after the secrets are out: the first half of one would not be found.
+  private String shown(String text) {
+    String shown = redaction.of(text);
+    int most = Math.min(MAX_MESSAGE, maxBytes / 16);
+    if (shown.length() <= most) return shown;
+    return shown.substring(0, Character.isHighSurrogate(shown.charAt(most - 1)) ? most - 1 : most);
+  }
+
+  /// Within what the APIs take of any worker.
+  private JsonObject checked(ObjectNode tree) {
+    JsonObject variables = Trees.variables(tree);
+    if (variables.text().length > maxBytes) {
+      throw new InputException(
+          ("Expected variables of at most %d bytes, but they have %d: map less of the result, or"
+                  + " keep it as a document")
+              .formatted(maxBytes, variables.text().length));
+    }
+    try {
+      Limit.VARIABLES.check(variables.size());
+      JsonLimits.check(variables.text());
+      JsonLimits.checkNames(variables);
+    } catch (LimitExceededException e) {
+      throw new InputException(String.valueOf(e.getMessage()));
+    }
+    return variables;
+  }
+}

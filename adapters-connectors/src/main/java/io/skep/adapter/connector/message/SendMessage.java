@@ -1,0 +1,94 @@
+package io.skep.adapter.connector.message;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.adapter.connector.ConnectorSettings;
+import io.skep.adapter.connector.core.Cluster;
+import io.skep.adapter.connector.core.ConnectorException;
+import io.skep.adapter.connector.core.InputException;
+import io.skep.adapter.connector.core.Trees;
+import io.skep.adapter.connector.job.Input;
+import io.skep.adapter.connector.job.Outbound;
+import io.skep.adapter.connector.job.Work;
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Tenants;
+import io.skep.domain.engine.message.CorrelationCommand.CorrelateAtOnce;
+import io.skep.domain.engine.message.MessageCommand.PublishMessage;
+import io.skep.domain.json.JsonObject;
+import io.skep.port.out.Reply;
+import java.time.Duration;
+import java.util.List;
+
+/// Publishes or correlates a message, for message throw events and send tasks.
+public final class SendMessage implements Outbound {
+  /// That of Camunda's clients.
+  private static final Duration TIME_TO_LIVE = Duration.ofHours(1);
+
+  private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
+
+  private final Cluster cluster;
+
+  public SendMessage(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  @Override
+  public String type() {
+    return ConnectorSettings.SEND_MESSAGE;
+  }
+
+  @Override
+  public List<String> inputs() {
+    return List.of(
+        "messageName",
+        "correlationKey",
+        "variables",
+        "tenantId",
+        "requestTimeout",
+        "correlationType");
+  }
+
+  @Override
+  public JsonNode run(Work work) {
+    Input input = work.input();
+    // Who may deploy for one tenant has no rights in another.
+    if (input.has("tenantId") && !Tenants.same(input.text("tenantId"), work.tenantId()))
+      throw input.wrong("tenantId", "the tenant of the process, '%s'".formatted(work.tenantId()));
+    long timeoutMs =
+        Math.min(
+            input.duration("requestTimeout", Duration.ZERO).toMillis(), LONGEST_WAIT.toMillis());
+    Reply reply = Cluster.await(cluster.send(command(work), work.tenantId(), timeoutMs));
+    ObjectNode result = Trees.object().putNull("messageKey").put("tenantId", work.tenantId());
+    return switch (reply) {
+      case Reply.Answered(Answer.Done(long key)) -> result.put("messageKey", key);
+      case Reply.Answered(Answer.MessageTaken taken) ->
+          result
+              .put("messageKey", taken.messageKey())
+              .put("processInstanceKey", taken.processInstanceKey());
+      case Reply.Answered(Rejection(var reason, String message)) ->
+          switch (reason) {
+            // It is there, which is all that the job is for.
+            case ALREADY_EXISTS -> result;
+            case INVALID_ARGUMENT -> throw new InputException(message);
+            default -> throw new ConnectorException(reason.name(), message);
+          };
+      default -> throw new ConnectorException("UNAVAILABLE", Cluster.reasonOf(reply));
+    };
+  }
+
+  private static Command command(Work work) {
+    Input input = work.input();
+    String name = input.required("messageName");
+    String key = input.text("correlationKey");
+    JsonObject variables = Trees.variables(input.context("variables").fields());
+    Input how = input.context("correlationType");
+    if (how.choice("type", "publish", "publish", "correlate").equals("correlate"))
+      return new CorrelateAtOnce(name, key, variables, work.tenantId());
+    // With an id a job that runs a second time, as after a crash, publishes nothing new.
+    String id = how.has("messageId") ? how.text("messageId") : "job-" + work.jobKey();
+    long timeToLiveMs = how.duration("timeToLive", TIME_TO_LIVE).toMillis();
+    return new PublishMessage(name, key, timeToLiveMs, id, variables, work.tenantId());
+  }
+}

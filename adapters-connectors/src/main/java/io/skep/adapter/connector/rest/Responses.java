@@ -1,0 +1,207 @@
+package io.skep.adapter.connector.rest;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.skep.adapter.connector.core.ConnectorException;
+import io.skep.adapter.connector.core.Documents;
+import io.skep.adapter.connector.core.Trees;
+import io.skep.adapter.connector.http.GuardedHttp;
+import io.skep.adapter.connector.http.HttpSettings;
+import io.skep.adapter.connector.job.Input;
+import io.skep.adapter.connector.job.Room;
+import io.skep.adapter.connector.job.Work;
+import io.skep.domain.limit.JsonLimits;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Objects;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.impl.EnglishReasonPhraseCatalog;
+import org.jspecify.annotations.Nullable;
+
+/// Makes the result of a job, or its failure, of a response.
+final class Responses {
+  /// The code of the error for a response that is not what the model asks for.
+  static final String UNREADABLE = "UNREADABLE_RESPONSE";
+
+  /// A value takes some hundred bytes as a tree, and again in FEEL.
+  private static final long MOST_VALUES = Runtime.getRuntime().maxMemory() / 1_000;
+
+  private enum Format {
+    /// JSON if it is an object or a list, else text.
+    GUESSED,
+    JSON,
+    TEXT,
+    DOCUMENT
+  }
+
+  private final Work work;
+  private final Documents documents;
+  private final int maxBytes;
+  private final Format format;
+  private final @Nullable Charset encoding;
+
+  Responses(Work work, Documents documents, int maxBytes) {
+    this.work = work;
+    this.documents = documents;
+    this.maxBytes = maxBytes;
+    Input wanted = work.input().context("documentReturnFormat");
+    String absent = work.input().flag("storeResponse") ? "DOCUMENT" : "GUESSED";
+    format = Format.valueOf(wanted.choice("choice", absent, "JSON", "TEXT", "DOCUMENT"));
+    try {
+      encoding = wanted.has("encoding") ? Charset.forName(wanted.text("encoding").strip()) : null;
+    } catch (IllegalArgumentException _) {
+      throw wanted.wrong("encoding", "a character set such as UTF-8");
+    }
+  }
+
+  /// @throws ConnectorException from status 400 on
+  ObjectNode result(ClassicHttpResponse response) throws IOException {
+    failIfError(response);
+    ObjectNode result = Trees.object().put("status", response.getCode());
+    result.set("headers", headers(response));
+    result.set("body", format == Format.DOCUMENT ? null : body(response, format));
+    result.put("reason", reason(response));
+    return result.set("document", format == Format.DOCUMENT ? keep(response) : null);
+  }
+
+  /// The body of a token endpoint's response.
+  JsonNode token(ClassicHttpResponse response) throws IOException {
+    failIfError(response);
+    return body(response, Format.GUESSED);
+  }
+
+  private void failIfError(ClassicHttpResponse response) throws IOException {
+    if (response.getCode() < 400) return;
+    ObjectNode variables = Trees.object();
+    ObjectNode seen = variables.putObject("response").set("headers", headers(response));
+    try {
+      seen.set("body", body(response, Format.GUESSED));
+    } catch (ConnectorException _) {
+      // The status says more than that its page is too long.
+      seen.putNull("body");
+    }
+    throw new ConnectorException(String.valueOf(response.getCode()), reason(response), variables);
+  }
+
+  /// Many servers send none.
+  private static String reason(ClassicHttpResponse response) {
+    String given = response.getReasonPhrase();
+    if (given != null && !given.isBlank()) return given;
+    int status = response.getCode();
+    String usual =
+        status < 600 ? EnglishReasonPhraseCatalog.INSTANCE.getReason(status, Locale.ROOT) : null;
+    return usual == null ? "Status " + status : usual;
+  }
+
+  /// Of a header that is repeated the first value, but all cookies as a list.
+  private static ObjectNode headers(ClassicHttpResponse response) {
+    ObjectNode headers = Trees.object();
+    for (Header header : response.getHeaders()) {
+      String name = header.getName();
+      if (name.equalsIgnoreCase("Set-Cookie"))
+        headers.withArrayProperty(name).add(header.getValue());
+      else if (!headers.has(name)) headers.put(name, header.getValue());
+    }
+    return headers;
+  }
+
+  private JsonNode body(ClassicHttpResponse response, Format as) throws IOException {
+    String text = new String(bytes(response), charset(response));
+    if (text.startsWith("\uFEFF")) text = text.substring(1);
+    if (as == Format.TEXT) return TextNode.valueOf(text);
+    String content = text.strip();
+    if (content.isEmpty()) return NullNode.instance;
+    JsonNode json =
+        as == Format.JSON || "{[".indexOf(content.charAt(0)) >= 0 ? parse(content) : null;
+    if (json != null) return json;
+    if (as != Format.JSON) return TextNode.valueOf(text);
+    throw new ConnectorException(
+        UNREADABLE,
+        "Expected a response in JSON, but it is none: choose the format TEXT or DOCUMENT");
+  }
+
+  private Charset charset(ClassicHttpResponse response) {
+    if (encoding != null) return encoding;
+    ContentType type = RequestBodies.typeOf(typeOf(response), ContentType.DEFAULT_BINARY);
+    return Objects.requireNonNullElse(type.getCharset(), UTF_8);
+  }
+
+  private static String typeOf(ClassicHttpResponse response) {
+    Header type = response.getFirstHeader("Content-Type");
+    return type == null ? "" : type.getValue();
+  }
+
+  private byte[] bytes(ClassicHttpResponse response) throws IOException {
+    InputStream content = GuardedHttp.content(response);
+    byte[] bytes = content.readNBytes(Math.min(maxBytes, Room.SMALL_BYTES) + 1);
+    if (bytes.length > Room.SMALL_BYTES && bytes.length <= maxBytes) {
+      work.room().claim(bytes.length);
+      byte[] rest = content.readNBytes(maxBytes + 1 - bytes.length);
+      bytes = Arrays.copyOf(bytes, bytes.length + rest.length);
+      System.arraycopy(rest, 0, bytes, bytes.length - rest.length, rest.length);
+    }
+    if (bytes.length <= maxBytes) return bytes;
+    throw tooLarge("%d bytes (%s)".formatted(maxBytes, HttpSettings.MAX_BODY_KEY));
+  }
+
+  private static ConnectorException tooLarge(String limit) {
+    return new ConnectorException(
+        GuardedHttp.TOO_LARGE,
+        "Expected a response of at most %s, but it has more: keep it as a document"
+            .formatted(limit));
+  }
+
+  private static @Nullable JsonNode parse(String text) {
+    byte[] bytes = text.getBytes(UTF_8);
+    if (bytes.length > MOST_VALUES && JsonLimits.values(bytes) > MOST_VALUES)
+      throw tooLarge("%d JSON values, one for each kB of the heap".formatted(MOST_VALUES));
+    JsonNode json = Trees.parse(bytes);
+    return json == null ? null : withinRange(json);
+  }
+
+  /// Variables hold no integer beyond 64 bits. As a text such an id keeps its digits.
+  private static JsonNode withinRange(JsonNode value) {
+    if (value.isBigInteger()) {
+      var number = value.bigIntegerValue();
+      return number.signum() > 0 && number.bitLength() <= Long.SIZE
+          ? value
+          : TextNode.valueOf(value.asText());
+    }
+    if (value instanceof ObjectNode object)
+      object.properties().forEach(member -> member.setValue(withinRange(member.getValue())));
+    if (value instanceof ArrayNode items)
+      for (int i = 0; i < items.size(); i++) items.set(i, withinRange(items.get(i)));
+    return value;
+  }
+
+  private ObjectNode keep(ClassicHttpResponse response) throws IOException {
+    // The store lets unchecked exceptions through, and would blame its caller for others.
+    var content =
+        new FilterInputStream(GuardedHttp.content(response)) {
+          @Override
+          public int read(byte[] to, int at, int most) {
+            try {
+              return in.read(to, at, most);
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          }
+
+          @Override
+          public void close() {}
+        };
+    return documents.keep(content, typeOf(response), "", work.tenantId());
+  }
+}

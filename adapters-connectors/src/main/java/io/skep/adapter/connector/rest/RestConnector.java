@@ -1,0 +1,60 @@
+package io.skep.adapter.connector.rest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.connector.ConnectorSettings;
+import io.skep.adapter.connector.core.ConnectorException;
+import io.skep.adapter.connector.core.Documents;
+import io.skep.adapter.connector.http.GuardedHttp;
+import io.skep.adapter.connector.job.Outbound;
+import io.skep.adapter.connector.job.Work;
+import io.skep.port.in.document.DocumentException;
+import java.time.InstantSource;
+import java.util.List;
+
+/// Calls an address over HTTP. Its result is `{status, headers, body, reason, document}`.
+public final class RestConnector implements Outbound {
+  private final GuardedHttp http;
+  private final Documents documents;
+  private final Tokens tokens;
+
+  /// @param time by which tokens expire
+  public RestConnector(GuardedHttp http, Documents documents, InstantSource time) {
+    this.http = http;
+    this.documents = documents;
+    this.tokens = new Tokens(time);
+  }
+
+  @Override
+  public String type() {
+    return ConnectorSettings.REST;
+  }
+
+  @Override
+  public List<String> inputs() {
+    return List.of(
+        "method",
+        "url",
+        "skipEncoding",
+        "queryParameters",
+        "headers",
+        "body",
+        "ignoreNullValues",
+        "connectionTimeoutInSeconds",
+        "readTimeoutInSeconds",
+        "followRedirects",
+        "storeResponse",
+        "documentReturnFormat",
+        "clientTls",
+        "authentication",
+        "authenticationConfiguration");
+  }
+
+  @Override
+  public JsonNode run(Work work) {
+    try {
+      return new RestCall(work, http, documents).run(tokens);
+    } catch (DocumentException e) {
+      throw new ConnectorException("DOCUMENT_" + e.reason(), String.valueOf(e.getMessage()));
+    }
+  }
+}
