@@ -34,8 +34,12 @@ final class Api implements AutoCloseable {
   Api(Path directory, Map<String, String> more) {
     var settings = new HashMap<>(more);
     settings.put("zeebe.broker.network.host", "127.0.0.1");
-    for (String api : List.of("gateway.network", "network.internalApi", "network.commandApi", "network.monitoringApi"))
-      settings.put("zeebe.broker." + api + ".port", "0");
+    for (String api :
+        List.of(
+            "gateway.network",
+            "network.internalApi",
+            "network.commandApi",
+            "network.monitoringApi")) settings.put("zeebe.broker." + api + ".port", "0");
     settings.put("server.port", "0");
     settings.put("skep.broker.data.inMemory", "true");
     broker = EmbeddedBroker.start(directory, settings);

@@ -30,7 +30,7 @@ public final class UserTasks {
     UserTask task = turn.sender().visible(turn.state().userTasks().get(command.userTaskKey()));
     Job job = task == null ? jobOf(command, turn) : null;
     if (job != null) {
-      process(job, command, turn);
+      changeJob(job, command, turn);
       return;
     }
     if (task == null) {
@@ -60,7 +60,7 @@ public final class UserTasks {
     return job != null && job.type().equals(UserJobTask.JOB_TYPE) ? job : null;
   }
 
-  private static void process(Job job, UserTaskCommand command, Turn turn) {
+  private static void changeJob(Job job, UserTaskCommand command, Turn turn) {
     boolean isDone =
         command instanceof SaveTaskDraft save
             ? TaskDrafts.save(job, save.variables(), turn)
