@@ -29,3 +29,18 @@ export interface Workers {
   isComplete: boolean;
   items: JobType[];
 }
+
+export interface Webhook {
+  context: string;
+  url: string;
+  state: 'LISTENING' | 'BROKEN' | 'CONTEXT_TAKEN';
+  problem: string | null;
+  methods: string[];
+  authentication: 'NONE' | 'BASIC' | 'APIKEY' | 'JWT' | null;
+  isSigned: boolean;
+  processDefinitionId: string;
+  processDefinitionVersion: number;
+  processDefinitionKey: string;
+  elementId: string;
+  tenantId: string;
+}

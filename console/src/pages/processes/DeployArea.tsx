@@ -5,24 +5,35 @@ import { DEPLOY } from '../../app/needs';
 import { lacks } from '../../app/user';
 import { chosenTenant, TenantChoice } from '../../ui/TenantChoice';
 
-async function deploy(files: File[]) {
+interface Warning {
+  processDefinitionId: string;
+  elementId: string;
+  message: string;
+}
+
+async function deploy(files: File[], warn: (warnings: Warning[]) => void) {
   if (!files.length) return;
   const body = new FormData();
   for (const file of files) body.append('resources', file, file.name);
   body.append('tenantId', chosenTenant());
-  await act(`${files.map((file) => file.name).join(', ')} deployed`, () => call('POST', 'deployments', { body }));
+  warn([]);
+  await act(`${files.map((file) => file.name).join(', ')} deployed`, async () => {
+    const { warnings } = await call<{ warnings?: Warning[] }>('POST', 'deployments', { body });
+    warn(warnings ?? []);
+  });
 }
 
 /** Takes files that are dropped on it or chosen, as one deployment. */
 export function DeployArea() {
   const [isOver, setIsOver] = useState(false);
+  const [warnings, setWarnings] = useState<Warning[]>([]);
   const reason = lacks(DEPLOY, '*');
   if (reason) return <p class="quiet">You cannot deploy files. {reason}</p>;
 
   const drag = (over: boolean) => (event: DragEvent) => {
     event.preventDefault();
     setIsOver(over);
-    if (event.type === 'drop') void deploy([...(event.dataTransfer?.files ?? [])]);
+    if (event.type === 'drop') void deploy([...(event.dataTransfer?.files ?? [])], setWarnings);
   };
   return (
     <>
@@ -36,13 +47,20 @@ export function DeployArea() {
         <input
           type="file"
           multiple
-          onChange={({ currentTarget: input }) => deploy([...(input.files ?? [])]).finally(() => (input.value = ''))}
+          onChange={({ currentTarget: input }) =>
+            deploy([...(input.files ?? [])], setWarnings).finally(() => (input.value = ''))
+          }
         />
         <strong>Deploy files</strong>
         <span>
           Drop BPMN, DMN and form files here, or click to choose them. Those that belong together go together.
         </span>
       </label>
+      {warnings.map(({ processDefinitionId, elementId, message }) => (
+        <p key={`${processDefinitionId} ${elementId}`} class="problem user-text" role="status">
+          Element {elementId} of {processDefinitionId} is deployed, and may not run. {message}
+        </p>
+      ))}
     </>
   );
 }

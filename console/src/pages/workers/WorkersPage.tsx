@@ -11,6 +11,7 @@ import { Tabs } from '../../ui/Tabs';
 import { Served, Unasked } from './Served';
 import { TypeDetails } from './TypeDetails';
 import { isUnserved } from './unserved';
+import { WebhookList } from './WebhookList';
 import './workers.css';
 
 const WINDOWS = { 5: '5 min', 15: '15 min', 60: '1 hour', 1440: '1 day' };
@@ -47,6 +48,7 @@ export default function WorkersPage() {
       </div>
       {!data && !error && <Loading />}
       {data && <Answer workers={data} isOne={!!type} />}
+      {!type && <WebhookList />}
     </>
   );
 }

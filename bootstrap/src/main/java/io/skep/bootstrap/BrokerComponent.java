@@ -63,6 +63,7 @@ import jakarta.inject.Singleton;
       DirectoryCopyModule.class,
       GrpcModule.class,
       RestModule.class,
+      InboundModule.class,
       SbeModule.class,
       BackupStoreModule.class,
       RaftModule.class,

@@ -8,7 +8,9 @@ import io.skep.port.in.JobActivation;
 import io.skep.port.in.TopologyQuery;
 import io.skep.port.in.document.DocumentStore;
 import io.skep.port.in.query.Queries;
+import io.skep.port.out.Clock;
 import io.skep.port.out.ConnectorMetrics;
+import io.skep.port.out.WebhookMetrics;
 import io.skep.port.out.secret.SecretStore;
 
 /// What connectors need of a broker or a gateway. They are no part of the components, whose
@@ -34,4 +36,11 @@ interface ConnectorPorts {
 
   /// A new one with each call.
   ConnectorMetrics connectorMetrics();
+
+  /// Likewise.
+  WebhookMetrics webhookMetrics();
+
+  InboundConnectors inbound();
+
+  Clock time();
 }

@@ -11,6 +11,7 @@ import io.skep.adapter.connector.http.Resolver;
 import io.skep.adapter.connector.job.ConnectorWorker;
 import io.skep.adapter.connector.message.SendMessage;
 import io.skep.adapter.connector.rest.RestConnector;
+import io.skep.adapter.connector.webhook.WebhookConnector;
 import io.skep.bootstrap.config.BrokerConfig;
 import io.skep.bootstrap.config.GatewayConfig;
 import io.skep.domain.cluster.Address;
@@ -64,6 +65,9 @@ final class ConnectorSteps {
             new GuardedHttp(settings.http(), members, Resolver.SYSTEM),
             new Documents(ports.documents(), cluster),
             ports.secretStore());
+    ports
+        .inbound()
+        .use(settings, settings.serves(ConnectorSettings.WEBHOOK) ? webhooks(core, ports) : null);
     steps.then("connectorCalls", () -> {}, core.http()::close);
     var worker =
         new ConnectorWorker(
@@ -76,5 +80,15 @@ final class ConnectorSteps {
             ports.scheduler(),
             ports.connectorMetrics());
     steps.then("connectorJobs", worker::start, () -> worker.stop(STOP_GRACE));
+  }
+
+  private static WebhookConnector webhooks(ConnectorCore core, ConnectorPorts ports) {
+    return new WebhookConnector(
+        core,
+        ports.gateway(),
+        ports.topology(),
+        ports.webhookMetrics(),
+        ports.scheduler(),
+        ports.time());
   }
 }

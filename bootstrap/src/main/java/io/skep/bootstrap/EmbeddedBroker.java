@@ -57,6 +57,7 @@ public final class EmbeddedBroker implements AutoCloseable {
     BrokerComponent broker = DaggerBrokerComponent.factory().create(config);
     broker.watch().open();
     var process = new EmbeddedProcess(broker);
+    process.withConnectors(config);
     process.start();
     // Tests begin with a model, and the first one is read slowly. The memory is theirs to care for.
     new WarmUp(broker.reader(), false).start();

@@ -1,5 +1,6 @@
 package io.skep.bootstrap;
 
+import io.skep.bootstrap.config.BrokerConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,11 @@ final class EmbeddedProcess {
             .then("exporters", () -> {}, broker.records()::stopExporters)
             .then("directory", () -> broker.directory().start(), () -> broker.directory().stop())
             .then("listeners", () -> {}, this::stopListening);
+  }
+
+  /// Before the start.
+  void withConnectors(BrokerConfig config) {
+    if (config.connectors() != null) ConnectorSteps.add(steps, config, broker);
   }
 
   void start() {

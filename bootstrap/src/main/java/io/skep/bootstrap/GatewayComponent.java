@@ -48,6 +48,7 @@ import jakarta.inject.Singleton;
       DirectoryCopyModule.class,
       GrpcModule.class,
       RestModule.class,
+      InboundModule.class,
       SbeModule.class,
       GatewayMemberModule.class,
       BpmnModule.class,

@@ -59,6 +59,7 @@ class PermissionTableTest {
       settings.put("zeebe.broker." + api + ".port", "0");
     settings.put("server.port", "0");
     settings.put("skep.broker.data.inMemory", "true");
+    settings.put("skep.connectors.enabled", "true");
     settings.put("zeebe.clock.controlled", "true");
     settings.put(SECURITY + "authentication.method", "oidc");
     settings.put(SECURITY + "authentication.oidc.issuer-uri", provider.issuer());

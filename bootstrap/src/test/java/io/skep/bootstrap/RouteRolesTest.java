@@ -125,6 +125,7 @@ class RouteRolesTest {
       LOOK GET /v2/tenants/{}
       LOOK GET /v2/variable-values/{}
       LOOK GET /v2/variables/{}
+      LOOK GET /v2/webhooks
       LOOK GET /v2/workers
       LOOK POST /v2/audit-logs/search
       LOOK POST /v2/batch-operation-items/search

@@ -64,6 +64,13 @@ final class Deploy implements Runnable {
                 made.path(kind + "Key").asText());
           });
     output.table(table);
+    for (JsonNode warning : answer.path("warnings"))
+      output.warn(
+          "Warning: element %s of %s: %s"
+              .formatted(
+                  Output.text(warning, "elementId"),
+                  Output.text(warning, "processDefinitionId"),
+                  Output.text(warning, "message")));
   }
 
   private List<Path> all() {

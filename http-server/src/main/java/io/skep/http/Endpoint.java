@@ -24,4 +24,12 @@ public interface Endpoint {
   default boolean compresses() {
     return false;
   }
+
+  /// The size limit of its body, `null` for that of the server.
+  default @Nullable BodyLimit bodyLimit() {
+    return null;
+  }
+
+  /// The server has refused the request's body, so [#handle] is not called. On an event loop.
+  default void refused(Problem problem) {}
 }

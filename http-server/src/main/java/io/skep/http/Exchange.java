@@ -1,11 +1,13 @@
 package io.skep.http;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
@@ -13,6 +15,8 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +43,18 @@ final class Exchange implements Admission {
       String contextPath,
       BodyLimit limit,
       RequestRoom room) {}
+
+  private record ReceivedHeaders(HttpHeaders all) implements Headers {
+    @Override
+    public @Nullable String get(String name) {
+      return all.get(name);
+    }
+
+    @Override
+    public List<String> names() {
+      return all.names().stream().map(name -> name.toLowerCase(Locale.ROOT)).distinct().toList();
+    }
+  }
 
   private enum Phase {
     ADMITTING,
@@ -70,7 +86,7 @@ final class Exchange implements Admission {
         new RequestHead(
             request.method().name(),
             Target.parse(request.uri(), setting.contextPath()),
-            request.headers()::get,
+            new ReceivedHeaders(request.headers()),
             request.protocolVersion().equals(HttpVersion.HTTP_1_0),
             setting.peers());
     answer = new PendingAnswer(setting.channel(), head, setting.service(), this::sent);
@@ -103,16 +119,17 @@ final class Exchange implements Admission {
       String detail =
           "Expected a body that is not compressed, but Content-Encoding is '%s'"
               .formatted(encoding);
-      reject(Problem.of(415, detail).with("accept-encoding", "identity"));
+      refuseBody(admitted, Problem.of(415, detail).with("accept-encoding", "identity"));
       return;
     }
     long announced = HttpUtil.getContentLength(request, 0L);
-    if (!admitted.isUpload() && announced > setting.limit().bytes()) {
-      reject(setting.limit().exceeded());
+    BodyLimit limit = requireNonNullElse(admitted.bodyLimit(), setting.limit());
+    if (!admitted.isUpload() && announced > limit.bytes()) {
+      refuseBody(admitted, limit.exceeded());
       return;
     }
     endpoint = admitted;
-    incoming = new IncomingBody(announced, setting.limit(), setting.room(), admitted.isUpload());
+    incoming = new IncomingBody(announced, limit, setting.room(), admitted.isUpload());
     if (admitted.compresses()) answer.compressing();
     if (HttpUtil.is100ContinueExpected(request)) {
       var goOn = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE);
@@ -127,6 +144,11 @@ final class Exchange implements Admission {
   public void refuse(Problem problem) {
     if (setting.channel().eventLoop().inEventLoop()) reject(problem);
     else setting.channel().eventLoop().execute(() -> reject(problem));
+  }
+
+  private void refuseBody(Endpoint admitted, Problem problem) {
+    admitted.refused(problem);
+    reject(problem);
   }
 
   private void reject(RuntimeException failure) {
@@ -173,6 +195,7 @@ final class Exchange implements Admission {
         return;
       }
     } catch (Problem tooMuch) {
+      requireNonNull(endpoint).refused(tooMuch);
       drop(tooMuch);
       return;
     }

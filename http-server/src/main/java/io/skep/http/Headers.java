@@ -1,5 +1,6 @@
 package io.skep.http;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The headers of a request.
@@ -9,4 +10,10 @@ public interface Headers {
   ///
   /// @param name in lower case
   @Nullable String get(String name);
+
+  /// The names of all headers in lower case, each once. Empty for a request that came over no
+  /// connection.
+  default List<String> names() {
+    return List.of();
+  }
 }

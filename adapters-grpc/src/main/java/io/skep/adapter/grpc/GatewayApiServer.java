@@ -19,6 +19,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.skep.port.in.Access;
 import io.skep.port.in.CommandGateway;
+import io.skep.port.in.DeploymentWarnings;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.JobStreaming;
 import io.skep.port.in.TopologyQuery;
@@ -53,6 +54,7 @@ public final class GatewayApiServer {
   private final JobStreaming streaming;
   private final TopologyQuery topology;
   private final ResourceHistory history;
+  private final DeploymentWarnings warnings;
   private final GatewayMetrics metrics;
   private final Access access;
   private final Duration ping;
@@ -74,6 +76,7 @@ public final class GatewayApiServer {
       JobStreaming streaming,
       TopologyQuery topology,
       ResourceHistory history,
+      DeploymentWarnings warnings,
       GatewayMetrics metrics,
       Access access) {
     this(
@@ -85,6 +88,7 @@ public final class GatewayApiServer {
         streaming,
         topology,
         history,
+        warnings,
         metrics,
         access,
         PING,
@@ -100,6 +104,7 @@ public final class GatewayApiServer {
       JobStreaming streaming,
       TopologyQuery topology,
       ResourceHistory history,
+      DeploymentWarnings warnings,
       GatewayMetrics metrics,
       Access access,
       Duration ping,
@@ -112,6 +117,7 @@ public final class GatewayApiServer {
     this.streaming = streaming;
     this.topology = topology;
     this.history = history;
+    this.warnings = warnings;
     this.metrics = metrics;
     this.access = access;
     this.ping = ping;
@@ -130,7 +136,14 @@ public final class GatewayApiServer {
     var open = new OpenCalls(settings.limits(), settings.maxMessageBytes());
     var service =
         new GatewayService(
-            commands, jobs, streaming, topology, history, settings, open::isRoomForAnswers);
+            commands,
+            jobs,
+            streaming,
+            topology,
+            history,
+            warnings,
+            settings,
+            open::isRoomForAnswers);
     var streams = new StreamCallers(access);
     try {
       Server server = build(address, health, service, open, streams).start();

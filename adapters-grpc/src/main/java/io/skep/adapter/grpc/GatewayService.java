@@ -62,6 +62,7 @@ import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.job.JobChanges;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import io.skep.port.in.CommandGateway;
+import io.skep.port.in.DeploymentWarnings;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.JobStreaming;
 import io.skep.port.in.TopologyQuery;
@@ -89,6 +90,7 @@ final class GatewayService extends GatewayImplBase {
   private final JobStreaming streaming;
   private final TopologyQuery topology;
   private final ResourceHistory history;
+  private final DeploymentWarnings warnings;
   private final GatewayApiSettings settings;
   private final BooleanSupplier roomForAnswers;
   private final Set<WorkerCall<?>> workerCalls = ConcurrentHashMap.newKeySet();
@@ -101,6 +103,7 @@ final class GatewayService extends GatewayImplBase {
       JobStreaming streaming,
       TopologyQuery topology,
       ResourceHistory history,
+      DeploymentWarnings warnings,
       GatewayApiSettings settings,
       BooleanSupplier roomForAnswers) {
     this.commands = commands;
@@ -108,6 +111,7 @@ final class GatewayService extends GatewayImplBase {
     this.streaming = streaming;
     this.topology = topology;
     this.history = history;
+    this.warnings = warnings;
     this.settings = settings;
     this.roomForAnswers = roomForAnswers;
   }
@@ -128,7 +132,7 @@ final class GatewayService extends GatewayImplBase {
   public void deployResource(
       DeployResourceRequest request, StreamObserver<DeployResourceResponse> client) {
     UnaryCall.run(
-        commands,
+        loggingWarnings(),
         client,
         () -> Requests.deploy(request),
         CONFIGURED_TIMEOUT,
@@ -141,7 +145,7 @@ final class GatewayService extends GatewayImplBase {
   public void deployProcess(
       DeployProcessRequest request, StreamObserver<DeployProcessResponse> client) {
     UnaryCall.run(
-        commands,
+        loggingWarnings(),
         client,
         () -> Requests.deploy(request),
         CONFIGURED_TIMEOUT,
@@ -402,5 +406,16 @@ final class GatewayService extends GatewayImplBase {
   /// For what is answered with nothing but that it is done.
   <R> void run(StreamObserver<R> client, Supplier<Command> command, R response) {
     UnaryCall.run(commands, client, command, CONFIGURED_TIMEOUT, Done.class, _ -> response);
+  }
+
+  /// The protocol has no field for the warnings of a deployment, so its answer does not wait for
+  /// them.
+  private CommandGateway loggingWarnings() {
+    DeploymentWarnings unawaited =
+        (files, deployed) -> {
+          var _ = warnings.of(files, deployed);
+          return DeploymentWarnings.NONE.of(files, deployed);
+        };
+    return unawaited.around(commands, _ -> {});
   }
 }

@@ -25,6 +25,7 @@ import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.Rejection;
 import io.skep.port.in.Access;
+import io.skep.port.in.DeploymentWarnings;
 import io.skep.port.out.Reply.Answered;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -242,6 +243,7 @@ class GatewayApiServerTest {
             gateway,
             gateway,
             gateway,
+            DeploymentWarnings.NONE,
             gateway,
             Access.OPEN,
             Duration.ofSeconds(10),

@@ -13,6 +13,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.skep.port.in.Access;
+import io.skep.port.in.DeploymentWarnings;
 import java.time.Duration;
 import org.junit.jupiter.api.function.Executable;
 
@@ -77,6 +78,7 @@ final class ServerFixture implements AutoCloseable {
         gateway,
         gateway,
         gateway,
+        DeploymentWarnings.NONE,
         gateway,
         access);
   }

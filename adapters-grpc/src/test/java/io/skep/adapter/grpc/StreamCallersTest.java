@@ -11,6 +11,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
+import io.skep.port.in.DeploymentWarnings;
 import io.skep.port.in.Role;
 import java.time.Duration;
 import java.util.List;
@@ -64,6 +65,7 @@ class StreamCallersTest {
             gateway,
             gateway,
             gateway,
+            DeploymentWarnings.NONE,
             gateway,
             access,
             Duration.ofMillis(20),

@@ -17,6 +17,7 @@ import io.skep.port.in.query.HistoryMoves;
 import io.skep.port.out.ConnectorMetrics;
 import io.skep.port.out.GatewayMetrics;
 import io.skep.port.out.PartitionMetrics;
+import io.skep.port.out.WebhookMetrics;
 import io.skep.port.out.secret.SecretMetrics;
 import jakarta.inject.Singleton;
 
@@ -37,6 +38,9 @@ public interface HttpModule {
 
   @Binds
   ConnectorMetrics connectorMetrics(ConnectorMeters meters);
+
+  @Binds
+  WebhookMetrics webhookMetrics(WebhookMeters meters);
 
   @Binds
   MeterRegistry meterRegistry(PrometheusMeterRegistry registry);

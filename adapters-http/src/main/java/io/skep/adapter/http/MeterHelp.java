@@ -30,6 +30,8 @@ final class MeterHelp implements MeterFilter {
       case "skep_connector_running_jobs" -> "Jobs that connectors are working on";
       case "skep_disk_watermark" ->
           "Free space below which the broker stops processing or replication";
+      case "skep_webhook_request_seconds" -> "Seconds from a request to a webhook to its answer";
+      case "skep_webhook_requests" -> "Requests to webhooks, by process and status";
       case "zeebe_backpressure_inflight_requests_count" ->
           "Commands that have arrived and are not answered";
       case "zeebe_backpressure_requests_limit" -> "How many commands may be unanswered at once";

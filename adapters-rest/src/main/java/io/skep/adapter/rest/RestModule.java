@@ -4,6 +4,7 @@ import dagger.Binds;
 import dagger.Module;
 import dagger.Provides;
 import dagger.multibindings.IntoSet;
+import dagger.multibindings.Multibinds;
 import io.skep.adapter.rest.command.ClockRoutes;
 import io.skep.adapter.rest.command.ClusterVariableRoutes;
 import io.skep.adapter.rest.command.DecisionRoutes;
@@ -20,6 +21,7 @@ import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.SearchModule;
 import io.skep.adapter.rest.session.SessionRoutes;
 import io.skep.adapter.rest.v1.V1Routes;
+import io.skep.http.Mount;
 import jakarta.inject.Singleton;
 import java.util.Set;
 
@@ -29,6 +31,10 @@ import java.util.Set;
 /// Who adds calls writes a [RouteTable.Source] and puts it into the set below.
 @Module(includes = SearchModule.class)
 public interface RestModule {
+  /// What other adapters serve on this port.
+  @Multibinds
+  Set<Mount> mounts();
+
   @Binds
   @IntoSet
   RouteTable.Source description(ApiDescription description);

@@ -8,6 +8,7 @@ import io.skep.adapter.rest.http.RouteTable;
 import io.skep.http.BodyLimit;
 import io.skep.http.BrowserGuard;
 import io.skep.http.HttpServer;
+import io.skep.http.Mount;
 import io.skep.http.ServerLimits;
 import io.skep.port.in.Access;
 import io.skep.port.in.CommandGateway;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.time.Duration;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +42,7 @@ public final class RestServer {
   private final CommandGateway commands;
   private final Access access;
   private final Lazy<Sessions> sessions;
+  private final Set<Mount> mounts;
 
   /// What runs between [#start] and [#stop], else `null`.
   private @Nullable HttpServer running;
@@ -52,7 +55,9 @@ public final class RestServer {
       Lazy<RouteTable> routes,
       CommandGateway commands,
       Access access,
-      Lazy<Sessions> sessions) {
+      Lazy<Sessions> sessions,
+      Set<Mount> mounts) {
+    this.mounts = mounts;
     this.sessions = sessions;
     this.settings = settings;
     this.loops = loops;
@@ -75,7 +80,9 @@ public final class RestServer {
         new HttpServer(
             loops,
             reads,
-            new Dispatcher(routes::get, access, sessions::get, browsers, commands.room()),
+            Mount.over(
+                new Dispatcher(routes::get, access, sessions::get, browsers, commands.room()),
+                mounts),
             limits(),
             settings.contextPath(),
             settings.credentials() == null ? null : settings.credentials().keyManager());

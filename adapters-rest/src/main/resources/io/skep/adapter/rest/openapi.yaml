@@ -236,6 +236,15 @@ paths:
                   deploymentKey: {$ref: '#/components/schemas/Key'}
                   tenantId: {type: string}
                   deployments: {type: array, items: {$ref: '#/components/schemas/Deployed'}}
+                  warnings:
+                    type: array
+                    description: Connectors that nothing serves, and webhooks that cannot work. Missing if there are none.
+                    items:
+                      type: object
+                      properties:
+                        processDefinitionId: {type: string}
+                        elementId: {type: string}
+                        message: {type: string}
         '400': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
@@ -2905,6 +2914,39 @@ paths:
                               kind: {type: string, enum: [POLL, STREAM]}
                               open: {type: integer, description: Requests or streams that wait just now.}
                               lastSeen: {type: string, format: date-time}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/webhooks:
+    get:
+      tags: [search]
+      operationId: getWebhooks
+      summary: Which webhooks listen, and why others do not
+      responses:
+        '200':
+          description: The webhooks of newest versions, and of older ones that listen. Those that do not listen come first.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [isEnabled, items]
+                properties:
+                  isEnabled: {type: boolean, description: 'Whether this gateway serves webhooks. If not, there are no items.'}
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        context: {type: string}
+                        url: {type: string}
+                        state: {type: string, enum: [LISTENING, BROKEN, CONTEXT_TAKEN]}
+                        problem: {type: [string, 'null'], description: Why it does not listen.}
+                        methods: {type: array, items: {type: string}}
+                        authentication: {type: [string, 'null'], description: 'NONE, BASIC, APIKEY or JWT; null if the properties cannot be read.'}
+                        isSigned: {type: boolean, description: Whether requests need an HMAC.}
+                        processDefinitionId: {type: string}
+                        processDefinitionVersion: {type: integer}
+                        processDefinitionKey: {$ref: '#/components/schemas/Key'}
+                        elementId: {type: string}
+                        tenantId: {type: string}
         default: {$ref: '#/components/responses/Problem'}
   /v2/messages/{key}/diagnosis:
     parameters:

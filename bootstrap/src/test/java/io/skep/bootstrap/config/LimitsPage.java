@@ -88,6 +88,7 @@ final class LimitsPage {
     page.searches();
     page.models();
     page.instances();
+    page.webhooks();
     page.storage();
     String example = Limit.VARIABLES.refusal(300_000);
     return HEAD.replace("EXAMPLE", example)
@@ -174,7 +175,14 @@ final class LimitsPage {
       case XML_ATTRIBUTES, DECISION_RULES -> GROWS;
       case EXPRESSION_TERMS ->
           "of all files of a deployment, words within strings included; " + GROWS;
-      case VARIABLE_NAME, SEARCH_VALUES, FILTER_VALUES, SORT_FIELDS, FORM_PARTS, DEPLOYMENT_FILES ->
+      case VARIABLE_NAME,
+          SEARCH_VALUES,
+          FILTER_VALUES,
+          SORT_FIELDS,
+          FORM_PARTS,
+          WEBHOOK_FIELDS,
+          WEBHOOK_PARTS,
+          DEPLOYMENT_FILES ->
           "";
     };
   }
@@ -249,6 +257,24 @@ final class LimitsPage {
         "domain",
         "SignalChains.MAX_STARTS",
         INCIDENT);
+  }
+
+  private void webhooks() {
+    group("webhooks");
+    setting("size of a request", "skep.connectors.webhooks.maxBodySize", "413");
+    setting(
+        "requests a second, for a context at a gateway", "skep.connectors.webhooks.maxRate", "429");
+    fixed(
+        "characters of a context",
+        "adapters-connectors",
+        "WebhookReader.MAX_CONTEXT_LENGTH",
+        "a warning");
+    fixed("bytes of a JWK set", "adapters-connectors", "JwkSets.MAX_BYTES", "503");
+    fixed(
+        "requests that wait for partition 1",
+        "adapters-connectors",
+        "CatalogCopy.MOST_WAITING",
+        "503");
   }
 
   private void storage() {

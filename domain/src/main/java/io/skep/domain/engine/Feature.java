@@ -232,6 +232,8 @@ public enum Feature {
 
   /// The job of a user task can be assigned, and tasks of both kinds keep a draft.
   TASK_DRAFTS_AND_JOB_ASSIGNEES(7),
+  /// A process keeps the age of its claim to a webhook's context when old versions are deleted.
+  KEPT_CLAIMS(7),
   ;
 
   private final int sinceLogic;

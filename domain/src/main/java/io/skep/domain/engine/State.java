@@ -252,6 +252,7 @@ public final class State {
       case InstanceEvent e -> awaitedResults.apply(e);
       case DeploymentEvent e -> {
         processes.apply(e);
+        processes.inbound().apply(e, logicVersion == 0 || Feature.KEPT_CLAIMS.isIn(logicVersion));
         resources.apply(e);
         startSubscriptions.apply(e);
         distributions.apply(e);

@@ -84,6 +84,7 @@ final class StateHead {
   /// `null` if it was never changed.
   private final StoredDirectory directory;
 
+  private final byte[] contextClaims;
   private final long backupId;
   private final long restoredId;
   private final Scale scale;
@@ -98,6 +99,7 @@ final class StateHead {
     listeners = state.globalListeners().all();
     documents = state.documents().listing();
     directory = state.directory().stored();
+    contextClaims = state.processes().inbound().stored();
     backupId = state.backupMark().backupId();
     restoredId = state.backupMark().restoredId();
     scale = state.scale().get();
@@ -152,6 +154,7 @@ final class StateHead {
     if (format >= WITH_LOGIC_7) out.writeBoolean(directory != null);
     if (directory != null) directory.write(out);
     if (format >= WITH_LOGIC_7) uniqueness.write(out);
+    if (format >= WITH_LOGIC_7) out.writeBytes(contextClaims);
     return out.toBytes();
   }
 
@@ -192,6 +195,7 @@ final class StateHead {
     boolean hasDirectory = format >= WITH_LOGIC_7 ? in.readBoolean() : format == WITH_DIRECTORY;
     if (hasDirectory) state.directory().read(in);
     if (format >= WITH_LOGIC_7) state.claims().restore(Uniqueness.read(in));
+    if (format >= WITH_LOGIC_7) state.processes().inbound().read(in.readBytes());
     if (!in.atEnd())
       throw new CorruptStateException("Expected the end of a state's head, but there is more");
   }

@@ -18,6 +18,8 @@ public enum Limit {
   FILTER_VALUES(100_000, "values of $in and $notIn in a filter"),
   SORT_FIELDS(32, "fields to sort by"),
   FORM_PARTS(1_000, "files and fields in a multipart form"),
+  WEBHOOK_FIELDS(10_000, "fields in a form that is sent to a webhook"),
+  WEBHOOK_PARTS(100, "parts in a multipart request to a webhook"),
   DEPLOYMENT_FILES(500, "files in a deployment"),
   XML_ELEMENTS(10_000, "XML elements in a deployment"),
   XML_ATTRIBUTES(25_000, "XML attributes in a deployment"),

@@ -86,4 +86,21 @@ public sealed interface PartitionQuery extends PartitionRequest {
       return Routing.DEPLOYMENT_PARTITION;
     }
   }
+
+  /// Asks for the versions of processes that have inbound connectors, with every deployment and
+  /// deletion that was acknowledged before. Answered with [QueryResult.InboundFetched]. A broker
+  /// that is too old for it refuses it as malformed.
+  ///
+  /// @param knownFingerprint of the asker's copy; 0 if it has none
+  /// @param afterKey behind which the page begins; 0 for the first page
+  record FetchInbound(long knownFingerprint, long afterKey) implements PartitionQuery {
+    @Override
+    public int partitionId() {
+      return Routing.DEPLOYMENT_PARTITION;
+    }
+  }
+
+  /// Asks which of some process definitions have running instances on a partition. Answered with
+  /// [QueryResult.RunningFound].
+  record FindRunning(int partitionId, List<Long> definitionKeys) implements PartitionQuery {}
 }

@@ -3,6 +3,7 @@ package io.skep.domain.protocol;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.DirectoryContent;
+import io.skep.domain.engine.deployment.InboundVersion;
 import io.skep.domain.engine.document.Document;
 import io.skep.domain.search.HistoryGap;
 import io.skep.domain.search.HistoryState;
@@ -107,4 +108,16 @@ public sealed interface QueryResult extends PartitionResponse {
   /// @param bytes empty at its end alone
   @SuppressWarnings("ArrayRecordComponent") // nobody compares them
   record ContentRead(byte[] bytes) implements QueryResult {}
+
+  /// A page of the versions that have inbound connectors.
+  ///
+  /// @param fingerprint of all pages together; never 0
+  /// @param versions by ascending key; none if the asker knows the fingerprint
+  /// @param distributing keys of deployments that have not reached all partitions yet
+  record InboundFetched(
+      long fingerprint, List<InboundVersion> versions, boolean isMore, List<Long> distributing)
+      implements QueryResult {}
+
+  /// The process definitions that have running instances, of those that were asked for.
+  record RunningFound(List<Long> definitionKeys) implements QueryResult {}
 }

@@ -89,6 +89,18 @@ final class WorkersUseCase implements Workers {
                     }));
   }
 
+  @Override
+  public CompletionStage<Set<String>> askedFor(String tenantId) {
+    return pollers
+        .all(new TenantScope(true, List.of(tenantId)))
+        .thenApply(
+            all ->
+                all.pollers().stream()
+                    .filter(poller -> asks(poller, clock.nowMs()))
+                    .map(Poller::jobType)
+                    .collect(Collectors.toSet()));
+  }
+
   private CompletionStage<Map<Name, Jobs>> jobs(
       TenantScope scope, Condition wanted, long nowMs, long fromMs) {
     var backlog = count(scope, wanted, backlog(nowMs));

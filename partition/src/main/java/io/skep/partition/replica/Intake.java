@@ -31,6 +31,7 @@ import io.skep.partition.directory.DirectoryServer;
 import io.skep.partition.history.ChangeFeed;
 import io.skep.partition.history.HistoryCopyServer;
 import io.skep.partition.history.HistoryQueries;
+import io.skep.partition.inbound.InboundServer;
 import io.skep.partition.jobs.JobRequests;
 import io.skep.partition.jobs.WorkerQueries;
 import io.skep.partition.leader.DeferredRequests;
@@ -76,6 +77,7 @@ final class Intake {
   private final ChangeFeed changes;
   private final HistoryCopyServer offers;
   private final DirectoryServer directory;
+  private final InboundServer inbound;
   private final ResidentBytes large;
   private final EngineTurns turns;
   private volatile boolean isClosing;
@@ -98,6 +100,7 @@ final class Intake {
       ChangeFeed changes,
       HistoryCopyServer offers,
       DirectoryServer directory,
+      InboundServer inbound,
       EngineTurns turns) {
     this.partitionId = partitionId;
     this.codec = codec;
@@ -118,6 +121,7 @@ final class Intake {
     this.directory = directory;
     this.large = turns.large();
     this.turns = turns;
+    this.inbound = inbound;
   }
 
   /// @param isClosing whether the partition is about to be deleted, and takes no new work
@@ -204,6 +208,8 @@ final class Intake {
           look(state -> WorkerQueries.answer(query, state), listener);
       case PartitionQuery.FindJobTenants query ->
           look(state -> WorkerQueries.answer(query, state), listener);
+      case PartitionQuery.FetchInbound query -> inbound.answer(query, listener);
+      case PartitionQuery.FindRunning query -> inbound.answer(query, listener);
       case QueryHistory query -> queries.answer(query, listener);
       case AwaitChanges wanted -> {
         if (sequencer.isLeading()) changes.answer(wanted, listener);

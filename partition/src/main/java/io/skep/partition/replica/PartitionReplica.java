@@ -18,6 +18,7 @@ import io.skep.partition.history.HistoryExpiryTrigger;
 import io.skep.partition.history.HistoryPublisher;
 import io.skep.partition.history.HistoryQueries;
 import io.skep.partition.history.ReplicaHistory;
+import io.skep.partition.inbound.InboundServer;
 import io.skep.partition.jobs.JobNews;
 import io.skep.partition.jobs.JobRequests;
 import io.skep.partition.jobs.JobStreams;
@@ -84,6 +85,7 @@ public final class PartitionReplica implements Replica {
   private final ReplicaStatus standing;
   private final ChangeFeed changes;
   private final DirectoryServer directory;
+  private final InboundServer inbound;
 
   /// `null` on a partition without documents.
   private final ReplicaDocuments documents;
@@ -266,6 +268,7 @@ public final class PartitionReplica implements Replica {
             mailSender,
             List.of(backups, dueTrigger, expiries, deferred, jobs, changes));
     this.directory = new DirectoryServer(sequencer);
+    this.inbound = new InboundServer(partitionId, sequencer, turns);
     this.intake =
         new Intake(
             partitionId,
@@ -293,6 +296,7 @@ public final class PartitionReplica implements Replica {
             changes,
             offers,
             directory,
+            inbound,
             turns);
     this.answers =
         new Answers(
@@ -465,6 +469,7 @@ public final class PartitionReplica implements Replica {
     turns.large().turn(command, outcome.events());
     changes.turn(outcome);
     directory.ran(turns.engine().state().directory(), withheld);
+    inbound.ran(turns.engine().state(), withheld);
     // Sums over all brokers are what happened, not that times the replicas.
     if (sequencer.isLeading()) {
       observer.observe(outcome);
@@ -491,6 +496,7 @@ public final class PartitionReplica implements Replica {
 
   private void leadInTurn(long term) {
     directory.lead(turns.engine().state().directory());
+    inbound.lead(turns.engine().state());
     leadership.start(turns.engine(), term, () -> standing.become(PartitionRole.LEADER, term));
     operatorLog.info("Partition %d is led by this broker, term %d".formatted(partitionId, term));
   }

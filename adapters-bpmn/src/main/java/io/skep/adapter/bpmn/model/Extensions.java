@@ -144,7 +144,7 @@ final class Extensions {
   }
 
   /// Those of Zeebe's namespace: others may have the same names, and mean nothing here.
-  private static List<DomElement> of(BaseElement element) {
+  static List<DomElement> of(BaseElement element) {
     ModelElementInstance extensions = element.getExtensionElements();
     if (extensions == null) return List.of();
     return extensions.getDomElement().getChildElements().stream()

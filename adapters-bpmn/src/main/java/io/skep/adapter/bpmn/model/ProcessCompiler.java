@@ -5,6 +5,7 @@ import io.skep.adapter.bpmn.model.ProcessOutline.Placed;
 import io.skep.adapter.bpmn.model.ProcessOutline.Role;
 import io.skep.domain.engine.element.adhoc.AdHocActivation;
 import io.skep.domain.engine.element.container.ProcessRoot;
+import io.skep.domain.engine.element.model.ConnectorElement;
 import io.skep.domain.engine.element.model.Element;
 import io.skep.domain.engine.element.model.ElementType;
 import io.skep.domain.engine.element.model.Flow;
@@ -56,7 +57,9 @@ final class ProcessCompiler {
             listeners.of(outline.process(), Role.ITSELF));
     compiled.add(new ProcessRoot(process, outline.startOf(0), outline.handlersIn(0)));
     for (var placed : outline.nodes()) problems.check(() -> compiled.add(compile(placed)));
-    var model = new ProcessModel(id, versionTag(), List.copyOf(compiled), allFlows);
+    List<ConnectorElement> connectors =
+        problems.isEmpty() ? ConnectorReader.read(outline) : List.of();
+    var model = new ProcessModel(id, versionTag(), List.copyOf(compiled), allFlows, connectors);
     if (problems.isEmpty()) StraightThroughLoops.refuse(model, outline.process(), problems);
     return model;
   }

@@ -53,6 +53,13 @@ public final class Documents {
         cluster.scopeOf(tenantId).tenantIds());
   }
 
+  /// Deletes what a reference names.
+  ///
+  /// @throws DocumentException also if it is another tenant's
+  public void delete(JsonNode reference, String tenantId) {
+    store.delete(reference.path("documentId").asText(), cluster.scopeOf(tenantId).tenantIds());
+  }
+
   private static ObjectNode reference(Document document) {
     DocumentMetadata metadata = document.metadata();
     ObjectNode reference =

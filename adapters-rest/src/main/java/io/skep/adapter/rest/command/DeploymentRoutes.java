@@ -12,10 +12,13 @@ import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.deployment.Resource;
 import io.skep.domain.engine.deployment.ResourceNames;
 import io.skep.domain.limit.DeploymentLimits;
+import io.skep.http.Client;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.port.in.CommandGateway;
+import io.skep.port.in.DeploymentWarnings;
+import io.skep.port.in.DeploymentWarnings.Warning;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.ResourceHistory;
 import jakarta.inject.Inject;
@@ -30,9 +33,11 @@ public final class DeploymentRoutes implements RouteTable.Source {
 
   private final CommandGateway commands;
   private final ResourceHistory history;
+  private final DeploymentWarnings warnings;
 
   @Inject
-  DeploymentRoutes(CommandGateway commands, ResourceHistory history) {
+  DeploymentRoutes(CommandGateway commands, ResourceHistory history, DeploymentWarnings warnings) {
+    this.warnings = warnings;
     this.commands = commands;
     this.history = history;
   }
@@ -41,15 +46,19 @@ public final class DeploymentRoutes implements RouteTable.Source {
   public void addTo(RouteTable table) {
     table
         .requiring(Operation.DEPLOY)
-        .post(
-            "/v2/deployments",
-            CommandCall.of(
-                commands,
-                DeploymentRoutes::deploy,
-                ResourcesDeployed.class,
-                DeploymentRoutes::deployed))
+        .post("/v2/deployments", this::handleDeployment)
         .requiring(Operation.DELETE_RESOURCE)
         .post("/v2/resources/{resourceKey}/deletion", new ResourceDeletion(commands, history));
+  }
+
+  private void handleDeployment(Request request, Client client) {
+    var found = new ArrayList<Warning>();
+    CommandCall.of(
+            warnings.around(commands, found::addAll),
+            DeploymentRoutes::deploy,
+            ResourcesDeployed.class,
+            answer -> deployed(answer, found))
+        .handle(request, client);
   }
 
   private static Command deploy(Request request) {
@@ -68,7 +77,7 @@ public final class DeploymentRoutes implements RouteTable.Source {
     return new DeployResources(resources, Tenants.of(request, tenantId));
   }
 
-  private static Response deployed(ResourcesDeployed answer) {
+  private static Response deployed(ResourcesDeployed answer, List<Warning> warnings) {
     var body =
         new JsonWriter()
             .open()
@@ -82,7 +91,21 @@ public final class DeploymentRoutes implements RouteTable.Source {
         entry(body, "decisionDefinition", () -> write(decision, resource, body));
     }
     for (DeployedResource resource : answer.resources()) write(resource, body);
-    return Response.json(body.closeArray().close());
+    body.closeArray();
+    // Camunda's API has no such field, so clients meet it only where it has something to say.
+    if (!warnings.isEmpty()) write(warnings, body);
+    return Response.json(body.close());
+  }
+
+  private static void write(List<Warning> warnings, JsonWriter body) {
+    body.openArray("warnings");
+    for (Warning warning : warnings)
+      body.open()
+          .text("processDefinitionId", warning.bpmnProcessId())
+          .text("elementId", warning.elementId())
+          .text("message", warning.message())
+          .close();
+    body.closeArray();
   }
 
   /// An entry has a field for each kind of thing, one of which has a value.

@@ -62,6 +62,10 @@ public interface SearchModule {
 
   @Binds
   @IntoSet
+  RouteTable.Source webhooks(WebhookRoutes routes);
+
+  @Binds
+  @IntoSet
   RouteTable.Source messageDiagnoses(MessageDiagnosisRoutes routes);
 
   @Binds

@@ -10,6 +10,7 @@ import io.skep.domain.engine.job.JobCommand.ActivateJobs;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.in.Access;
 import io.skep.port.in.CommandGateway;
+import io.skep.port.in.DeploymentWarnings;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.query.ResourceHistory;
 import io.skep.port.out.Reply;
@@ -54,7 +55,8 @@ final class FakeEngine implements CommandGateway, JobActivation {
             (key, _, _, _) ->
                 CompletableFuture.completedFuture(
                     Optional.of(
-                        new ResourceHistory.Deletion(key + 1, BatchType.DELETE_PROCESS_INSTANCE))))
+                        new ResourceHistory.Deletion(key + 1, BatchType.DELETE_PROCESS_INSTANCE))),
+            DeploymentWarnings.NONE)
         .addTo(table);
     new InstanceRoutes(this).addTo(table);
     new JobRoutes(this, this, settings, Access.OPEN).addTo(table);

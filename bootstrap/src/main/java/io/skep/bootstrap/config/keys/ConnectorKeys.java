@@ -12,6 +12,7 @@ import static io.skep.bootstrap.config.value.ValueType.texts;
 import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.http.AllowedHost;
 import io.skep.adapter.connector.http.HttpSettings;
+import io.skep.adapter.connector.webhook.WebhookSettings;
 import io.skep.bootstrap.config.Configuration;
 import io.skep.bootstrap.config.Key;
 import io.skep.bootstrap.config.Lists;
@@ -75,12 +76,31 @@ public final class ConnectorKeys {
           "none",
           "Hosts that are called without a proxy; `*` stands for any characters");
 
+  static final Key<Integer> WEBHOOK_BODY =
+      Key.of(
+          WebhookSettings.MAX_BODY_KEY,
+          size(1 << 10, 64 << 20),
+          "4MB",
+          "The largest body of a request to a [webhook](webhooks.md); a larger one gets 413");
+  static final Key<Integer> WEBHOOK_RATE =
+      Key.of(
+          WebhookSettings.MAX_RATE_KEY,
+          number(1, 1_000_000),
+          "1000",
+          "How many requests a second this gateway takes for one webhook's context; more get 429");
+  static final Key<Duration> MESSAGE_TTL =
+      Key.of(
+          "camunda.connector.inbound.message.ttl",
+          duration(Duration.ZERO),
+          "1h",
+          "How long a webhook's message is kept if its element has no `messageTtl`");
+
   public static final List<Key<?>> ALL =
       Lists.concat(
           List.of(ENABLED, DISABLED_TYPES, MAX_CALLS, ALLOWED_HOSTS, MAX_BODY, MAX_DURATION),
           HTTP_PROXY.all(),
           HTTPS_PROXY.all(),
-          List.of(NON_PROXY_HOSTS));
+          List.of(NON_PROXY_HOSTS, WEBHOOK_BODY, WEBHOOK_RATE, MESSAGE_TTL));
 
   private ConnectorKeys() {}
 
@@ -158,6 +178,10 @@ public final class ConnectorKeys {
                 // Java's own setting and Camunda's have bars between them.
                 .flatMap(hosts -> List.of(hosts.split("\\|", -1)).stream())
                 .map(String::strip)
-                .toList()));
+                .toList()),
+        new WebhookSettings(
+            configuration.of(WEBHOOK_BODY),
+            configuration.of(WEBHOOK_RATE),
+            configuration.of(MESSAGE_TTL)));
   }
 }

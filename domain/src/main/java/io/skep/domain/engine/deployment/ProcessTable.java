@@ -32,6 +32,7 @@ public final class ProcessTable implements Journal.Undoable {
   /// How many instances have not ended of versions that were deleted while instances of them ran.
   private final Map<Long, Integer> retired = new TreeMap<>();
 
+  private final InboundTable inbound;
   private final Aggregates aggregates;
   private final Journal journal;
   private ProcessReader reader;
@@ -41,6 +42,12 @@ public final class ProcessTable implements Journal.Undoable {
     this.aggregates = aggregates;
     rows = new Table<>(journal, aggregates);
     versions = new Versions(journal);
+    inbound = new InboundTable(journal, versions);
+  }
+
+  /// Those versions that have inbound connectors.
+  public InboundTable inbound() {
+    return inbound;
   }
 
   /// Never changes.
@@ -207,7 +214,10 @@ public final class ProcessTable implements Journal.Undoable {
 
   /// Makes one that was loaded known.
   public void index(long key) {
-    if (!retired.containsKey(key)) versions.load(versionOf(rows.get(key).definition));
+    if (retired.containsKey(key)) return;
+    ProcessDefinition definition = rows.get(key).definition;
+    versions.load(versionOf(definition));
+    inbound.load(definition);
   }
 
   public void forget(long key) {

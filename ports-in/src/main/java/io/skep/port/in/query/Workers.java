@@ -4,6 +4,7 @@ import io.skep.domain.protocol.Poller;
 import io.skep.domain.search.Likeness;
 import io.skep.port.in.TenantScope;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,9 @@ public interface Workers {
   /// @param windowMs how far back from now jobs are counted, 1 or more
   /// @param jobType the only one that is wanted, `null` for all
   CompletionStage<Overview> overview(TenantScope scope, long windowMs, @Nullable String jobType);
+
+  /// The job types of a tenant that a worker asks for at any gateway. Needs no history.
+  CompletionStage<Set<String>> askedFor(String tenantId);
 
   /// All types.
   ///

@@ -17,12 +17,24 @@ public final class ProcessModel {
   private final List<Element> elements;
   private final List<Flow> flows;
   private final List<InclusiveJoin> inclusiveJoins;
+  private final List<ConnectorElement> connectors;
+
+  /// A process without connectors.
+  public ProcessModel(
+      String bpmnProcessId, String versionTag, List<Element> elements, List<Flow> flows) {
+    this(bpmnProcessId, versionTag, elements, flows, List.of());
+  }
 
   /// @param versionTag empty if it has none
   /// @param elements by index
   /// @param flows by index
   public ProcessModel(
-      String bpmnProcessId, String versionTag, List<Element> elements, List<Flow> flows) {
+      String bpmnProcessId,
+      String versionTag,
+      List<Element> elements,
+      List<Flow> flows,
+      List<ConnectorElement> connectors) {
+    this.connectors = connectors;
     this.bpmnProcessId = bpmnProcessId;
     this.versionTag = versionTag;
     this.elements = elements;
@@ -44,6 +56,11 @@ public final class ProcessModel {
 
   public List<Flow> flows() {
     return flows;
+  }
+
+  /// The elements that connectors are meant to serve, in document order.
+  public List<ConnectorElement> connectors() {
+    return connectors;
   }
 
   public Element element(int index) {

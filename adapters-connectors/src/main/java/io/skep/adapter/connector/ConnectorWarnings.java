@@ -1,0 +1,160 @@
+package io.skep.adapter.connector;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.skep.domain.engine.Answer.ResourcesDeployed;
+import io.skep.domain.engine.deployment.DeployedProcess;
+import io.skep.domain.engine.deployment.Resource;
+import io.skep.domain.engine.element.model.ConnectorElement;
+import io.skep.domain.engine.element.model.ProcessModel;
+import io.skep.domain.expression.ProcessReader;
+import io.skep.port.in.DeploymentWarnings;
+import io.skep.port.in.query.Webhooks;
+import io.skep.port.in.query.Workers;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Warns of connectors that nothing serves, and of webhooks that cannot work. Also for a gateway
+/// whose connectors are off.
+public final class ConnectorWarnings implements DeploymentWarnings {
+  private static final Logger LOG = LoggerFactory.getLogger(ConnectorWarnings.class);
+
+  /// The answer to a deployment waits no longer, since clients give up after ten seconds. The log
+  /// still gets the warnings.
+  private static final int PATIENCE_SECONDS = 9;
+
+  private static final int MOST_WARNINGS = 100;
+  private static final Set<String> BUILT_IN =
+      Set.of(ConnectorSettings.REST, ConnectorSettings.SEND_MESSAGE, ConnectorSettings.WEBHOOK);
+
+  private final @Nullable ConnectorSettings settings;
+  private final ProcessReader reader;
+  private final Workers workers;
+  private final Function<Collection<Long>, List<Webhooks.Item>> webhooks;
+
+  /// @param settings `null` if connectors are off
+  /// @param webhooks gives those of some process definitions, and may wait
+  public ConnectorWarnings(
+      @Nullable ConnectorSettings settings,
+      ProcessReader reader,
+      Workers workers,
+      Function<Collection<Long>, List<Webhooks.Item>> webhooks) {
+    this.settings = settings;
+    this.reader = reader;
+    this.workers = workers;
+    this.webhooks = webhooks;
+  }
+
+  @Override
+  public CompletionStage<List<Warning>> of(List<Resource> files, ResourcesDeployed deployed) {
+    List<Resource> concerned = files.stream().filter(ConnectorWarnings::mayHaveConnectors).toList();
+    if (concerned.isEmpty() || deployed.processes().isEmpty()) return completedFuture(List.of());
+    return CompletableFuture.supplyAsync(
+            () -> logged(find(concerned, deployed)),
+            task -> Thread.ofVirtual().name("deployment-warnings").start(task))
+        .exceptionally(
+            failure -> {
+              LOG.warn(
+                  "Expected to check the connectors of a deployment, but: {}", failure.toString());
+              return List.of();
+            })
+        .completeOnTimeout(List.of(), PATIENCE_SECONDS, SECONDS);
+  }
+
+  /// Spares most deployments a second reading of their models.
+  private static boolean mayHaveConnectors(Resource file) {
+    String name = file.name().toLowerCase(Locale.ROOT);
+    if (!name.endsWith(".bpmn") && !name.endsWith(".xml")) return false;
+    String text = new String(file.content(), ISO_8859_1);
+    return text.contains("io.camunda") || text.contains("inbound.type");
+  }
+
+  private List<Warning> find(List<Resource> files, ResourcesDeployed deployed) {
+    var warnings = new ArrayList<Warning>();
+    Set<String> askedFor = null;
+    boolean hasWebhooks = false;
+    for (ProcessModel model : modelsOf(files)) {
+      for (ConnectorElement element : model.connectors()) {
+        if (isServed(element)) {
+          hasWebhooks |= element.isInbound();
+          continue;
+        }
+        if (!element.isInbound()) {
+          if (askedFor == null)
+            askedFor = workers.askedFor(deployed.tenantId()).toCompletableFuture().join();
+          if (askedFor.contains(element.type())) continue;
+        }
+        warnings.add(new Warning(model.bpmnProcessId(), element.elementId(), unserved(element)));
+      }
+    }
+    if (!hasWebhooks) return warnings;
+    for (var item :
+        webhooks.apply(deployed.processes().stream().map(DeployedProcess::key).toList()))
+      if (item.state() != Webhooks.State.LISTENING)
+        warnings.add(new Warning(item.bpmnProcessId(), item.elementId(), item.problem()));
+    return warnings;
+  }
+
+  private List<ProcessModel> modelsOf(List<Resource> files) {
+    var models = new ArrayList<ProcessModel>();
+    for (Resource file : files)
+      if (reader.read(file.name(), file.content()) instanceof ProcessReader.Readable readable)
+        models.addAll(readable.processes());
+    return models;
+  }
+
+  private static boolean isBuiltIn(ConnectorElement element) {
+    return BUILT_IN.contains(element.type())
+        && element.isInbound() == element.type().equals(ConnectorSettings.WEBHOOK);
+  }
+
+  private boolean isServed(ConnectorElement element) {
+    return settings != null && isBuiltIn(element) && settings.serves(element.type());
+  }
+
+  private String unserved(ConnectorElement element) {
+    String found =
+        element.isInbound()
+            ? "Expected a connector of type '%s' to trigger it, but this gateway runs none"
+            : "Expected a worker for jobs of type '%s', but none has asked for them";
+    String advice;
+    if (!isBuiltIn(element)) {
+      advice =
+          element.isInbound()
+              ? "run a connector runtime that has it, or publish the message by the API"
+              : "run a connector runtime that has it, or a worker of your own";
+    } else {
+      advice =
+          (settings == null
+                  ? "set skep.connectors.enabled=true"
+                  : "take it out of skep.connectors.disabledTypes")
+              + ", unless another gateway or a connector runtime serves it";
+    }
+    return found.formatted(element.type()) + ": " + advice;
+  }
+
+  private static List<Warning> logged(List<Warning> all) {
+    List<Warning> told = all.subList(0, Math.min(all.size(), MOST_WARNINGS));
+    for (Warning warning : told) {
+      // A property may have line breaks.
+      String message = warning.message().replaceAll("\\p{Cc}", " ");
+      LOG.warn(
+          "Element '{}' of the deployed process '{}': {}",
+          warning.elementId(),
+          warning.bpmnProcessId(),
+          message);
+    }
+    return told;
+  }
+}

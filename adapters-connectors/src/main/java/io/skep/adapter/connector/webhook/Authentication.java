@@ -1,0 +1,28 @@
+package io.skep.adapter.connector.webhook;
+
+import io.skep.adapter.connector.webhook.Webhook.Formula;
+import java.util.List;
+
+/// How the sender of a request has to prove who it is. Texts may name secrets.
+sealed interface Authentication {
+
+  /// The value of `inbound.auth.type`.
+  default String type() {
+    return switch (this) {
+      case None _ -> "NONE";
+      case Basic _ -> "BASIC";
+      case ApiKey _ -> "APIKEY";
+      case Jwt _ -> "JWT";
+    };
+  }
+
+  record None() implements Authentication {}
+
+  record Basic(String username, String password) implements Authentication {}
+
+  /// @param locator finds the key in the request
+  record ApiKey(String key, Formula locator) implements Authentication {}
+
+  /// @param permissions makes a list of the token's claims; set if any are required
+  record Jwt(String jwkUrl, Formula permissions, List<String> required) implements Authentication {}
+}

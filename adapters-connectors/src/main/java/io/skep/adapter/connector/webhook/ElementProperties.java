@@ -1,0 +1,152 @@
+package io.skep.adapter.connector.webhook;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.connector.core.InputException;
+import io.skep.adapter.connector.core.JsonFeel;
+import io.skep.adapter.connector.core.SecretText;
+import io.skep.adapter.connector.core.Trees;
+import io.skep.adapter.connector.webhook.Webhook.Formula;
+import io.skep.domain.engine.element.model.ConnectorElement;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Reads the properties of an element by their types. What is wrong with one is thrown as an
+/// [InputException], which never quotes a credential.
+final class ElementProperties {
+  private static final Pattern SECRET_IN_FEEL =
+      Pattern.compile("=\\s*camunda\\.secrets\\.`?([\\w-]+)`?\\s*");
+
+  private final ConnectorElement element;
+  private final JsonFeel feel;
+  private final Set<String> withSecrets = new TreeSet<>();
+
+  ElementProperties(ConnectorElement element, JsonFeel feel) {
+    this.element = element;
+    this.feel = feel;
+  }
+
+  /// The texts that name secrets, of the properties read so far.
+  List<String> withSecrets() {
+    return List.copyOf(withSecrets);
+  }
+
+  boolean has(String name) {
+    String value = element.property(name).strip();
+    return !value.isEmpty() && !value.equals("=");
+  }
+
+  /// The first of these names that has a value, else the first one. Older templates have others.
+  String either(String name, String formerName) {
+    return has(name) || !has(formerName) ? name : formerName;
+  }
+
+  /// A text, or FEEL without variables that gives one; empty if there is none.
+  String text(String name) {
+    return has(name) ? textOf(name, element.property(name)) : "";
+  }
+
+  String textOf(String name, String value) {
+    if (!value.startsWith("=")) return value;
+    JsonNode constant = constant(name, value);
+    if (constant.isNull() || constant.isContainerNode())
+      throw wrong(name, "to give a text without any variables", "it does not");
+    return constant.asText();
+  }
+
+  String required(String name) {
+    String text = text(name);
+    if (text.isBlank()) throw wrong(name, "to have a value", "it has none");
+    return text;
+  }
+
+  /// A text that has to be there, and may name secrets.
+  String credential(String name) {
+    Matcher reference = SECRET_IN_FEEL.matcher(element.property(name));
+    String text = reference.matches() ? Formulas.reference(reference.group(1)) : required(name);
+    if (!SecretText.names(text).isEmpty()) withSecrets.add(text);
+    return text;
+  }
+
+  /// One of some words, whatever its case.
+  ///
+  /// @param words in lower case; the first is the default
+  String choice(String name, String... words) {
+    String said = text(name).strip();
+    if (said.isEmpty()) return words[0];
+    String word = said.toLowerCase(Locale.ROOT);
+    if (List.of(words).contains(word)) return word;
+    throw wrong(name, "to be one of " + String.join(", ", words), "it is '%s'".formatted(said));
+  }
+
+  boolean flag(String name) {
+    return choice(name, "false", "true").equals("true");
+  }
+
+  /// A FEEL list of texts, or texts with commas between them; empty if there is none.
+  List<String> texts(String name) {
+    if (!has(name)) return List.of();
+    String value = element.property(name).strip();
+    if (!value.startsWith("=") && !value.startsWith("[")) return List.of(value.split("\\s*,\\s*"));
+    JsonNode list = constant(name, value);
+    var texts = new ArrayList<String>();
+    for (JsonNode item : list) if (item.isTextual()) texts.add(item.textValue());
+    if (!list.isArray() || texts.size() < list.size())
+      throw wrong(name, "to give a list of texts", "it does not");
+    return texts;
+  }
+
+  Duration duration(String name, Duration usual) {
+    String said = text(name).strip();
+    if (said.isEmpty()) return usual;
+    try {
+      Duration duration = Duration.parse(said.matches("\\d+") ? "PT" + said + "S" : said);
+      if (duration.toMillis() >= 0) return duration;
+    } catch (DateTimeParseException | ArithmeticException _) {
+      // Refused below, like a negative one.
+    }
+    throw wrong(name, "to be a duration such as PT1H", "it is '%s'".formatted(said));
+  }
+
+  /// FEEL whose value stays in the gateway or goes to the sender, so its strings may name secrets.
+  Formula formula(String name) {
+    if (!has(name)) return new Formula(name, "");
+    String text = element.property(name);
+    for (String secret : Formulas.secretNames(text)) withSecrets.add(Formulas.reference(secret));
+    check(name, Formulas.withVariables(text));
+    return new Formula(name, text);
+  }
+
+  /// FEEL whose value goes into the log.
+  Formula loggedFormula(String name) {
+    if (!Formulas.secretNames(element.property(name)).isEmpty())
+      throw wrong(name, "to name no secret, since its value is stored", "it names one");
+    return formula(name);
+  }
+
+  private void check(String name, String text) {
+    try {
+      feel.check(text);
+    } catch (InputException e) {
+      throw wrong(name, "to be FEEL", "it is not: " + e.getMessage());
+    }
+  }
+
+  private JsonNode constant(String name, String text) {
+    try {
+      return feel.evaluate(text, Trees.object());
+    } catch (InputException _) {
+      throw wrong(name, "to be FEEL that needs no variables", "it cannot be evaluated");
+    }
+  }
+
+  static InputException wrong(String name, String expected, String found) {
+    return new InputException("Expected '%s' %s, but %s".formatted(name, expected, found));
+  }
+}

@@ -1,0 +1,146 @@
+package io.skep.adapter.connector.webhook;
+
+import io.skep.adapter.connector.ConnectorCore;
+import io.skep.adapter.connector.core.InputException;
+import io.skep.domain.access.PermissionType;
+import io.skep.domain.access.Reach;
+import io.skep.domain.access.ResourceType;
+import io.skep.domain.engine.deployment.InboundVersion;
+import io.skep.domain.engine.element.model.ConnectorElement;
+import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.Webhooks.Item;
+import io.skep.port.in.query.Webhooks.State;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Tells people which webhooks listen, and why others do not. Waits for the cluster, and throws a
+/// [io.skep.http.Problem] if it does not answer.
+record Inspection(ConnectorCore core, Registry registry, WebhookReader reader) {
+  private static final Comparator<Item> TROUBLE_FIRST =
+      Comparator.comparing((Item item) -> item.state() == State.LISTENING)
+          .thenComparing(Item::context)
+          .thenComparing(Item::processDefinitionKey, Comparator.reverseOrder());
+
+  /// Those of newest versions, and of older ones that listen, as far as the caller may read them.
+  List<Item> list(TenantScope scope) {
+    Reach readable =
+        scope
+            .grants()
+            .reach(ResourceType.PROCESS_DEFINITION, PermissionType.READ_PROCESS_DEFINITION);
+    Predicate<InboundVersion> isSeen =
+        version -> scope.sees(version.tenantId()) && readable.has(version.bpmnProcessId());
+    Catalog catalog = registry.catalog();
+    List<Item> items = items(catalog, version -> version.isLatest() && isSeen.test(version));
+    List<Context> seen =
+        catalog.contexts().stream().filter(context -> isSeen.test(context.holder())).toList();
+    Set<Long> running =
+        registry.running(
+            seen.stream().flatMap(context -> context.olderKeys().stream()).distinct().toList());
+    for (Context context : seen) {
+      for (Listener listener : context.listeners(running::contains))
+        if (!listener.version().isLatest())
+          addItems(catalog, listener.version(), listener.elements(), items);
+    }
+    items.sort(TROUBLE_FIRST);
+    return items;
+  }
+
+  /// The webhooks of some process definitions.
+  List<Item> of(Collection<Long> definitionKeys) {
+    return items(registry.catalog(), version -> definitionKeys.contains(version.key()));
+  }
+
+  private List<Item> items(Catalog catalog, Predicate<InboundVersion> isWanted) {
+    var items = new ArrayList<Item>();
+    for (InboundVersion version : catalog.versions())
+      if (isWanted.test(version)) addItems(catalog, version, Catalog.webhooksOf(version), items);
+    return items;
+  }
+
+  /// @param webhook `null` if the properties cannot be read
+  /// @param problem empty if there is none
+  private record Reading(ConnectorElement element, @Nullable Webhook webhook, String problem) {}
+
+  private void addItems(
+      Catalog catalog, InboundVersion version, List<ConnectorElement> elements, List<Item> items) {
+    List<Reading> readings = elements.stream().map(element -> read(version, element)).toList();
+    for (Reading reading : readings) {
+      String taken = takenBy(catalog.context(reading.element().context()), version);
+      String problem =
+          reading.problem().isEmpty() ? amongOthers(reading, readings) : reading.problem();
+      State state =
+          !taken.isEmpty()
+              ? State.CONTEXT_TAKEN
+              : problem.isEmpty() ? State.LISTENING : State.BROKEN;
+      Webhook webhook = reading.webhook();
+      items.add(
+          new Item(
+              reading.element().context(),
+              version.tenantId(),
+              version.bpmnProcessId(),
+              version.version(),
+              version.key(),
+              reading.element().elementId(),
+              webhook == null ? List.of() : webhook.methods(),
+              webhook == null ? "" : webhook.authentication().type(),
+              webhook != null && webhook.signature() != null,
+              state,
+              taken.isEmpty() ? problem : taken));
+    }
+  }
+
+  private Reading read(InboundVersion version, ConnectorElement element) {
+    Webhook webhook = null;
+    try {
+      webhook = reader.read(element);
+      var formulas = new Formulas(core.feel(), core.secrets(), version.tenantId());
+      webhook.withSecrets().forEach(formulas::fill);
+      return new Reading(element, webhook, "");
+    } catch (InputException | Unusable e) {
+      return new Reading(element, webhook, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /// Why an element cannot work beside the others of its context; empty if it can.
+  private static String amongOthers(Reading own, List<Reading> all) {
+    Webhook webhook = own.webhook();
+    for (Reading each : all) {
+      if (webhook == null || each.element().elementId().equals(webhook.elementId())) continue;
+      if (!each.element().context().equals(own.element().context())) continue;
+      Webhook other = each.webhook();
+      if (other == null) {
+        return "Expected all elements of the context to work, but '%s' does not"
+            .formatted(each.element().elementId());
+      }
+      if (takeTheSameRequests(webhook, other) && !Selection.doTheSame(webhook, other)) {
+        return "Expected an 'activationCondition' that tells its requests from those of '%s', but both take the same"
+            .formatted(other.elementId());
+      }
+    }
+    return "";
+  }
+
+  private static boolean takeTheSameRequests(Webhook one, Webhook other) {
+    return one.condition().text().equals(other.condition().text())
+        && one.methods().equals(other.methods())
+        && one.authentication().equals(other.authentication())
+        && Objects.equals(one.signature(), other.signature());
+  }
+
+  /// Empty unless another process holds the context. Names nothing of another tenant.
+  private static String takenBy(@Nullable Context context, InboundVersion version) {
+    if (context == null || context.isHeldBy(version)) return "";
+    InboundVersion holder = context.holder();
+    return holder.tenantId().equals(version.tenantId())
+        ? "Expected the context '%s' to be free, but process '%s' holds it: choose another, or delete all versions of that process that name it"
+            .formatted(context.name(), holder.bpmnProcessId())
+        : "Expected the context '%s' to be free, but a process of another tenant holds it: choose another"
+            .formatted(context.name());
+  }
+}

@@ -1,0 +1,69 @@
+package io.skep.adapter.connector.webhook;
+
+import io.skep.domain.engine.Rejection;
+import io.skep.http.Problem;
+import io.skep.port.in.document.DocumentException;
+import io.skep.port.out.Reply;
+
+/// What a sender is told when the cluster does not take its request. 503 is for what was certainly
+/// not taken, 504 for what may have been.
+final class Replies {
+  private Replies() {}
+
+  static boolean isInterrupted(Reply reply) {
+    return reply instanceof Reply.Refused refused && refused.reason() == Reply.Reason.INTERRUPTED;
+  }
+
+  static Problem tooMany(int limit) {
+    return Problem.of(
+        503,
+        "Expected at most %d requests to wait for the cluster, but there are as many: try again later"
+            .formatted(limit));
+  }
+
+  /// For a question about webhooks that got no answer.
+  static Problem ofQuery(Reply reply) {
+    boolean isOld =
+        reply instanceof Reply.Refused refused && refused.reason() == Reply.Reason.MALFORMED;
+    return unavailable(
+        isOld ? "a broker is of a version without webhooks" : "a partition does not answer");
+  }
+
+  static Problem unavailable(String why) {
+    return Problem.of(
+        503, "Expected to learn which webhooks listen, but %s: try again later".formatted(why));
+  }
+
+  static Problem ofRefusal(boolean mayBeTaken) {
+    return mayBeTaken
+        ? Problem.of(
+            504,
+            "Expected an answer of the cluster, but none came: the request may have been taken")
+        : Problem.of(
+            503, "Expected the cluster to take the request, but it cannot now: try again later");
+  }
+
+  static Problem of(Rejection rejection) {
+    return switch (rejection.reason()) {
+      case EXCEEDED_BATCH_RECORD_SIZE -> Problem.of(413, rejection.message());
+      case INVALID_ARGUMENT -> Problem.of(422, rejection.message());
+      case ALREADY_EXISTS, INVALID_STATE -> Problem.of(409, rejection.message());
+      // The version was deleted just now, or has not reached a partition that was away.
+      case NOT_FOUND ->
+          Problem.of(503, "Expected the webhook's process, but it is not there: try again later");
+      case FORBIDDEN, PROCESSING_ERROR -> Problem.of(500, rejection.message());
+    };
+  }
+
+  static Problem of(DocumentException failure) {
+    int status =
+        switch (failure.reason()) {
+          case TOO_LARGE -> 413;
+          case INVALID_ARGUMENT -> 400;
+          case NO_ROOM -> 507;
+          default -> 503;
+        };
+    return Problem.of(
+        status, "Expected to keep the parts as documents, but: " + failure.getMessage());
+  }
+}

@@ -1,0 +1,36 @@
+package io.skep.adapter.connector.webhook;
+
+import io.skep.http.Problem;
+
+/// A webhook cannot take a request, and the fault is not the sender's. The message is for
+/// operators.
+final class Unusable extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final boolean isTransient;
+
+  /// For what stays until the model or the configuration is changed.
+  Unusable(String message) {
+    this(message, false);
+  }
+
+  private Unusable(String message, boolean isTransient) {
+    super(message, null, false, false);
+    this.isTransient = isTransient;
+  }
+
+  /// For what may pass by itself.
+  static Unusable forNow(String message) {
+    return new Unusable(message, true);
+  }
+
+  /// What the sender is told, who has not proved anything yet.
+  Problem problem() {
+    return isTransient
+        ? Problem.of(
+            503, "Expected to check the request, but that is not possible now: try again later")
+        : Problem.of(
+            500,
+            "Expected a webhook that works, but this one is set up wrongly: the gateway's log says how");
+  }
+}

@@ -1,0 +1,174 @@
+package io.skep.adapter.connector.webhook;
+
+import static io.skep.adapter.connector.webhook.ElementProperties.wrong;
+
+import io.skep.adapter.connector.core.InputException;
+import io.skep.adapter.connector.core.JsonFeel;
+import io.skep.adapter.connector.core.ResultMapping;
+import io.skep.adapter.connector.webhook.Signature.Scope;
+import io.skep.adapter.connector.webhook.Webhook.Formula;
+import io.skep.domain.engine.element.model.ConnectorElement;
+import io.skep.domain.engine.element.model.ConnectorElement.Trigger;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Makes a [Webhook] of an element's properties. A guard that is named and cannot be understood
+/// makes the webhook unusable; it is never left out.
+final class WebhookReader {
+  static final int MAX_CONTEXT_LENGTH = 256;
+
+  private static final Pattern CONTEXT = Pattern.compile("[A-Za-z0-9]++(?:[-_][A-Za-z0-9]++)*+");
+  private static final List<String> ANY_METHOD = List.of("GET", "POST", "PUT", "PATCH", "DELETE");
+  private static final Duration USUAL_TOLERANCE = Duration.ofMinutes(5);
+  private static final String AUTH = "inbound.auth.";
+  private static final String SECOND_WORD = "=split(request.headers.authorization, \" \")[2]";
+
+  private final JsonFeel feel;
+  private final Duration usualTtl;
+
+  WebhookReader(JsonFeel feel, Duration usualTtl) {
+    this.feel = feel;
+    this.usualTtl = usualTtl;
+  }
+
+  /// Whether a text can be the last part of a webhook's address.
+  static boolean isContext(String text) {
+    return text.length() <= MAX_CONTEXT_LENGTH && CONTEXT.matcher(text).matches();
+  }
+
+  /// @throws InputException if the properties cannot work; the message says which and why
+  Webhook read(ConnectorElement element) {
+    checkPlace(element);
+    var properties = new ElementProperties(element, feel);
+    String method =
+        properties.choice("inbound.method", "any", "get", "post", "put", "patch", "delete", "head");
+    Formula result =
+        properties.loggedFormula(properties.either("resultExpression", "inbound.variableMapping"));
+    return new Webhook(
+        element.elementId(),
+        element.trigger(),
+        properties.textOf("name of the message", element.messageName()),
+        method.equals("any") ? ANY_METHOD : List.of(method.toUpperCase(Locale.ROOT)),
+        authentication(element, properties),
+        signature(properties),
+        properties.formula("inbound.verificationExpression"),
+        properties.formula(properties.either("activationCondition", "inbound.activationCondition")),
+        properties.flag("consumeUnmatchedEvents"),
+        correlationKey(element.trigger(), properties),
+        properties.loggedFormula("messageIdExpression"),
+        properties.duration("messageTtl", usualTtl).toMillis(),
+        new ResultMapping(properties.text("resultVariable").strip(), result.text()),
+        properties.flag(properties.either("synchronousResponse", "inbound.synchronousResponse")),
+        properties.formula("inbound.responseExpression"),
+        properties.formula(
+            properties.either("inbound.responseBodyExpression", "responseBodyExpression")),
+        properties.withSecrets());
+  }
+
+  private static void checkPlace(ConnectorElement element) {
+    if (element.trigger() == Trigger.UNSUPPORTED) {
+      throw new InputException(
+          "Expected a webhook on the none start event of a process or on an element that waits for a message, but this is neither");
+    }
+    if (isContext(element.context())) return;
+    throw wrong(
+        ConnectorElement.CONTEXT,
+        "to be up to %d letters and digits, with single '-' or '_' between them"
+            .formatted(MAX_CONTEXT_LENGTH),
+        "it is '%s'".formatted(element.context()));
+  }
+
+  private static Formula correlationKey(Trigger trigger, ElementProperties properties) {
+    String name = "correlationKeyExpression";
+    String need = properties.text("correlationRequired");
+    boolean isNeeded =
+        trigger == Trigger.MESSAGE_CATCH
+            || (trigger == Trigger.MESSAGE_START && need.equals("required"));
+    if (isNeeded && !properties.has(name))
+      throw wrong(name, "to find the correlation key in a request", "there is none");
+    if (!isNeeded && (trigger == Trigger.NONE_START || need.equals("notRequired")))
+      return new Formula(name, "");
+    return properties.loggedFormula(name);
+  }
+
+  private static Authentication authentication(
+      ConnectorElement element, ElementProperties properties) {
+    if (!properties.has(AUTH + "type")) refuseStrayCredentials(element);
+    return switch (properties.choice(AUTH + "type", "none", "basic", "apikey", "jwt")) {
+      case "basic" ->
+          new Authentication.Basic(
+              properties.credential(AUTH + "username"), properties.credential(AUTH + "password"));
+      case "apikey" -> {
+        Formula locator = properties.formula(AUTH + "apiKeyLocator");
+        yield new Authentication.ApiKey(
+            properties.credential(AUTH + "apiKey"),
+            locator.isSet() ? locator : new Formula(locator.property(), SECOND_WORD));
+      }
+      case "jwt" -> jwt(properties);
+      default -> new Authentication.None();
+    };
+  }
+
+  private static void refuseStrayCredentials(ConnectorElement element) {
+    for (var property : element.properties()) {
+      String name = property.name();
+      if (!name.startsWith("inbound.auth") && !name.startsWith("inbound.jwt")) continue;
+      if (property.value().isBlank() || property.value().equalsIgnoreCase("none")) continue;
+      throw wrong(AUTH + "type", "beside '%s'".formatted(name), "there is none");
+    }
+  }
+
+  private static Authentication jwt(ElementProperties properties) {
+    List<String> required = properties.texts(AUTH + "jwt.requiredPermissions");
+    Formula permissions = properties.formula(AUTH + "jwt.permissionsExpression");
+    if (!required.isEmpty() && !permissions.isSet())
+      throw wrong(permissions.property(), "to find the required permissions", "there is none");
+    return new Authentication.Jwt(
+        properties.credential(AUTH + "jwt.jwkUrl"), permissions, required);
+  }
+
+  private static @Nullable Signature signature(ElementProperties properties) {
+    String toggle = "inbound.shouldValidateHmac";
+    boolean isOn =
+        properties.has(toggle)
+            ? properties.choice(toggle, "disabled", "enabled").equals("enabled")
+            : properties.has("inbound.hmacSecret");
+    if (!isOn) return null;
+    String bits = properties.choice("inbound.hmacAlgorithm", "sha_256", "sha_1", "sha_512");
+    var scopes = new TreeSet<String>();
+    for (String scope : properties.texts("inbound.hmacScopes"))
+      scopes.add(scope.toUpperCase(Locale.ROOT));
+    boolean isTimed = scopes.remove("TIMESTAMP");
+    String tolerance = properties.either("inbound.hmacTolerance", "inbound.hmacToleranceSeconds");
+    return new Signature(
+        properties.credential("inbound.hmacSecret"),
+        headerName(properties, "inbound.hmacHeader"),
+        "HmacSHA" + bits.substring("sha_".length()),
+        scopeOf(String.join(" ", scopes)),
+        isTimed ? headerName(properties, "inbound.hmacTimestampHeader") : "",
+        properties.duration(tolerance, USUAL_TOLERANCE).toSeconds());
+  }
+
+  private static String headerName(ElementProperties properties, String name) {
+    return properties.required(name).strip().toLowerCase(Locale.ROOT);
+  }
+
+  /// @param sorted the names in alphabetical order, with blanks between them
+  private static Scope scopeOf(String sorted) {
+    return switch (sorted) {
+      case "", "BODY" -> Scope.BODY;
+      case "PARAMETERS URL" -> Scope.URL_AND_PARAMETERS;
+      case "BODY URL" -> Scope.URL_AND_BODY;
+      case "BODY PARAMETERS URL" -> Scope.ALL;
+      default ->
+          throw wrong(
+              "inbound.hmacScopes",
+              "to be BODY, or URL with BODY, PARAMETERS or both, and perhaps TIMESTAMP",
+              "it has " + sorted);
+    };
+  }
+}

@@ -1,0 +1,72 @@
+package io.skep.adapter.connector.webhook;
+
+import static io.skep.adapter.connector.webhook.Requests.webhook;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.adapter.connector.core.InputException;
+import io.skep.domain.engine.element.model.ConnectorElement.Trigger;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WebhookReaderTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          NONE_START    | inbound.context a/b                                        | inbound.context
+          NONE_START    | inbound.context a--b                                       | inbound.context
+          NONE_START    | inbound.method trace                                       | inbound.method
+          NONE_START    | inbound.auth.type OAUTH                                    | inbound.auth.type
+          NONE_START    | inbound.auth.password hunter2                              | inbound.auth.type
+          NONE_START    | inbound.authorizationType JWT                              | inbound.auth.type
+          NONE_START    | inbound.auth.type BASIC;inbound.auth.username ada          | inbound.auth.password
+          NONE_START    | inbound.auth.type APIKEY;inbound.auth.apiKey =hunter2      | inbound.auth.apiKey
+          NONE_START    | inbound.auth.type JWT                                      | inbound.auth.jwt.jwkUrl
+          NONE_START    | inbound.auth.type JWT;inbound.auth.jwt.requiredPermissions a | permissionsExpression
+          NONE_START    | inbound.shouldValidateHmac yes                             | shouldValidateHmac
+          NONE_START    | inbound.shouldValidateHmac enabled                         | inbound.hmacSecret
+          NONE_START    | inbound.hmacSecret hunter2                                 | inbound.hmacHeader
+          NONE_START    | inbound.hmacSecret k;inbound.hmacHeader h;inbound.hmacScopes URL       | hmacScopes
+          NONE_START    | inbound.hmacSecret k;inbound.hmacHeader h;inbound.hmacScopes TIMESTAMP | hmacTimestampHeader
+          NONE_START    | activationCondition =request.body.a ==                     | activationCondition
+          NONE_START    | resultExpression ={a: "{{secrets.A}}"}                     | resultExpression
+          MESSAGE_START | messageTtl -PT1S                                           | messageTtl
+          MESSAGE_START | correlationRequired required                               | correlationKeyExpression
+          MESSAGE_CATCH | resultVariable r                                           | correlationKeyExpression
+          UNSUPPORTED   | resultVariable r                                           | waits for a message
+          """)
+  void shouldNameThePropertyThatCannotWork(Trigger trigger, String properties, String named) {
+    var e = assertThrows(InputException.class, () -> webhook(trigger, properties.split(";", -1)));
+
+    assertTrue(e.getMessage().contains(named), e::getMessage);
+    assertFalse(e.getMessage().contains("hunter2"), e::getMessage);
+  }
+
+  @Test
+  void shouldFindSecretsInEachSpelling() {
+    // when
+    Webhook webhook =
+        webhook(
+            Trigger.NONE_START,
+            "inbound.auth.type BASIC",
+            "inbound.auth.username =\"{{secrets.A}}\"",
+            "inbound.auth.password =camunda.secrets.B",
+            "inbound.hmacSecret secrets.C",
+            "inbound.hmacHeader h",
+            "activationCondition =request.body.secrets.E = \"{{ secrets.D }}\"");
+
+    // then
+    assertNotNull(webhook.signature());
+    assertEquals(
+        List.of("secrets.C", "{{secrets.A}}", "{{secrets.B}}", "{{secrets.D}}"),
+        webhook.withSecrets());
+  }
+}

@@ -1,0 +1,153 @@
+package io.skep.bootstrap.webhook;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.skep.bootstrap.EmbeddedBroker;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// A broker in this JVM that keeps no history, and its client. Bodies have ' for ".
+final class WebhookBroker implements AutoCloseable {
+  static final String PARTS = "content-type: multipart/form-data; boundary=b";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  private final EmbeddedBroker broker;
+  private final HttpClient http =
+      HttpClient.newBuilder()
+          .version(HttpClient.Version.HTTP_1_1)
+          .proxy(HttpClient.Builder.NO_PROXY)
+          .build();
+
+  /// @param more settings, as `key=value`
+  WebhookBroker(Path directory, String... more) {
+    var settings = new HashMap<String, String>();
+    settings.put("zeebe.broker.network.host", "127.0.0.1");
+    for (String api : List.of("commandApi", "internalApi", "monitoringApi"))
+      settings.put("zeebe.broker.network.%s.port".formatted(api), "0");
+    settings.put("server.port", "0");
+    settings.put("skep.broker.history.enabled", "false");
+    settings.put("zeebe.broker.gateway.cluster.requestTimeout", PATIENCE.toSeconds() + "s");
+    for (String each : more) settings.put(each.split("=", 2)[0], each.split("=", 2)[1]);
+    broker = EmbeddedBroker.start(directory, settings);
+  }
+
+  EmbeddedBroker embedded() {
+    return broker;
+  }
+
+  /// @param call such as `POST /inbound/orders`
+  /// @param headers each as `name: value`
+  HttpResponse<String> send(String call, String body, String... headers) {
+    return send(broker.restPort(), call, body.replace('\'', '"'), headers);
+  }
+
+  int status(String context, String body, String... headers) {
+    return send("POST /inbound/" + context, body, headers).statusCode();
+  }
+
+  String metrics() {
+    return send(broker.monitoringPort(), "GET /metrics", "").body();
+  }
+
+  private HttpResponse<String> send(int port, String call, String body, String... headers) {
+    String[] words = call.split(" ", 2);
+    var request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + words[1]))
+            .timeout(PATIENCE)
+            .header("content-type", "application/json")
+            .method(words[0], BodyPublishers.ofString(body));
+    for (String header : headers)
+      request.setHeader(header.split(": ", 2)[0], header.split(": ", 2)[1]);
+    try {
+      return http.send(request.build(), BodyHandlers.ofString());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /// The answer to a call that has to succeed.
+  JsonNode json(String call, String body, String... headers) {
+    HttpResponse<String> response = send(call, body, headers);
+    assertEquals(200, response.statusCode(), response::body);
+    return parse(response.body());
+  }
+
+  static JsonNode parse(String json) {
+    try {
+      return JSON.readTree(json);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /// @param fileName empty for a field
+  static String part(String name, String fileName, String content) {
+    return "--b\r\ncontent-disposition: form-data; name=\"%s\"%s\r\n\r\n%s\r\n"
+        .formatted(name, fileName.isEmpty() ? "" : "; filename=\"" + fileName + "\"", content);
+  }
+
+  record Deployed(String key, List<String> warnings) {}
+
+  Deployed deploy(String model) {
+    return deploy(model, "<default>");
+  }
+
+  Deployed deploy(String model, String tenantId) {
+    String form = part("resources", "a.bpmn", model) + part("tenantId", "", tenantId) + "--b--\r\n";
+    HttpResponse<String> response = send(broker.restPort(), "POST /v2/deployments", form, PARTS);
+    assertEquals(200, response.statusCode(), response::body);
+    JsonNode answer = parse(response.body());
+    var warnings = new ArrayList<String>();
+    for (JsonNode warning : answer.path("warnings"))
+      warnings.add(warning.path("elementId").asText() + ": " + warning.path("message").asText());
+    return new Deployed(answer.findPath("processDefinitionKey").asText(), warnings);
+  }
+
+  void delete(Deployed version) {
+    json("POST /v2/resources/%s/deletion".formatted(version.key()), "{}");
+  }
+
+  /// Waits for a job.
+  JsonNode job(String type) {
+    JsonNode jobs = jobs(type, 60_000);
+    assertFalse(jobs.isEmpty(), "a job " + type);
+    return jobs.get(0);
+  }
+
+  /// @param waitMs -1 for not at all
+  JsonNode jobs(String type, int waitMs) {
+    Map<String, Object> request =
+        Map.of("type", type, "timeout", 600_000, "maxJobsToActivate", 1, "requestTimeout", waitMs);
+    return json("POST /v2/jobs/activation", JSON.valueToTree(request).toString()).path("jobs");
+  }
+
+  /// Waits for a job, and gives its variables with ' for ".
+  String variables(String type) {
+    return job(type).path("variables").toString().replace('"', '\'');
+  }
+
+  @Override
+  public void close() {
+    http.shutdownNow();
+    broker.close();
+  }
+}

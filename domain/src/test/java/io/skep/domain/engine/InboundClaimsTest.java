@@ -1,0 +1,116 @@
+package io.skep.domain.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.skep.domain.engine.deployment.DeploymentCommand.DeleteResource;
+import io.skep.domain.engine.deployment.InboundTable.Listing;
+import io.skep.domain.engine.deployment.InboundVersion;
+import io.skep.domain.engine.element.model.ConnectorElement;
+import io.skep.domain.engine.element.model.ConnectorElement.Property;
+import io.skep.domain.engine.element.model.ConnectorElement.Trigger;
+import io.skep.domain.engine.element.model.ProcessModel;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Since when a process has named the context of a webhook.
+class InboundClaimsTest {
+  private final EngineFixture engine = new EngineFixture();
+
+  @Test
+  void shouldKeepTheAgeOfAClaimWhenItsFirstVersionIsDeletedAlsoOverARestart() {
+    // given
+    long first = deploy("shop", "orders");
+    long rival = deploy("rival", "orders");
+    deploy("shop", "orders");
+
+    // when
+    delete(first);
+    Listing before = listing();
+    engine.restart();
+
+    // then
+    assertEquals(List.of(rival, first), ages());
+    assertEquals(before, listing());
+  }
+
+  @Test
+  void shouldForgetAClaimWithTheLastVersionThatNamesIt() {
+    // given
+    long first = deploy("shop", "orders");
+    long second = deploy("shop", "orders");
+    deploy("shop");
+
+    // when
+    delete(first);
+    delete(second);
+    long again = deploy("shop", "orders");
+
+    // then
+    assertEquals(List.of(again), ages());
+    assertEquals(
+        new EngineFixture().state().processes().inbound().stored().length,
+        engine.state().processes().inbound().stored().length);
+  }
+
+  @Test
+  void shouldKeepNothingThatTheStateOfAnOlderLogicVersionCannotStore() {
+    // given
+    engine.follow(6);
+    long first = deploy("shop", "orders");
+    long second = deploy("shop", "orders");
+
+    // when
+    delete(first);
+
+    // then
+    assertEquals(List.of(second), ages());
+  }
+
+  @Test
+  void shouldTellThatAVersionWithoutWebhooksIsTheNewest() {
+    // given
+    deploy("shop", "orders");
+    long fingerprint = listing().fingerprint();
+
+    // when
+    deploy("other");
+    long unrelated = listing().fingerprint();
+    long plain = deploy("shop");
+    Listing replaced = listing();
+    delete(plain);
+
+    // then
+    assertEquals(fingerprint, unrelated);
+    assertNotEquals(fingerprint, replaced.fingerprint());
+    assertEquals(
+        List.of(false), replaced.versions().stream().map(InboundVersion::isLatest).toList());
+    assertEquals(fingerprint, listing().fingerprint());
+  }
+
+  private Listing listing() {
+    return engine.state().processes().inbound().listing();
+  }
+
+  private List<Long> ages() {
+    return listing().versions().stream().map(each -> each.claims().getFirst().sinceKey()).toList();
+  }
+
+  private void delete(long key) {
+    assertInstanceOf(Answer.Done.class, engine.process(new DeleteResource(key)).answer());
+  }
+
+  private long deploy(String id, String... contexts) {
+    ProcessModel plain = ModelBuilder.process(id).start("start").end("end").build();
+    List<ConnectorElement> webhooks =
+        Stream.of(contexts)
+            .map(context -> List.of(new Property(ConnectorElement.CONTEXT, context)))
+            .map(its -> new ConnectorElement("start", "webhook", Trigger.NONE_START, "", its))
+            .toList();
+    var model = new ProcessModel(id, "", plain.elements(), plain.flows(), webhooks);
+    Answer answer = engine.deploy(engine.file(id + ".bpmn", model));
+    return assertInstanceOf(Answer.ResourcesDeployed.class, answer).processes().getFirst().key();
+  }
+}

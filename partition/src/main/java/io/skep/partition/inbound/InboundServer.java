@@ -1,0 +1,129 @@
+package io.skep.partition.inbound;
+
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.State;
+import io.skep.domain.engine.deployment.InboundTable;
+import io.skep.domain.engine.deployment.InboundTable.Listing;
+import io.skep.domain.engine.deployment.InboundVersion;
+import io.skep.domain.engine.element.model.ConnectorElement;
+import io.skep.domain.protocol.PartitionQuery.FetchInbound;
+import io.skep.domain.protocol.PartitionQuery.FindRunning;
+import io.skep.domain.protocol.QueryResult.InboundFetched;
+import io.skep.domain.protocol.QueryResult.RunningFound;
+import io.skep.partition.log.Sequencer;
+import io.skep.partition.log.Withheld;
+import io.skep.partition.state.EngineTurns;
+import io.skep.port.out.Reply;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Answers [FetchInbound] with what is committed, and [FindRunning]. Neither needs a log entry or
+/// the history.
+public final class InboundServer {
+  /// A page ends with the version that brings it to so many characters.
+  static final int PAGE_CHARACTERS = 128 * 1024;
+
+  private static final int CHARACTERS_OF_A_RECORD = 64;
+
+  private final boolean takesDeployments;
+  private final Sequencer sequencer;
+  private final EngineTurns turns;
+
+  // Of the thread that applies entries. A purge replaces the table.
+  private @Nullable InboundTable appliedTable;
+  private long appliedChanges;
+  private View applied = new View(new Listing(1, List.of()), List.of());
+
+  private volatile View committed = applied;
+
+  /// @param distributing keys of deployments that other partitions have yet to acknowledge
+  private record View(Listing listing, List<Long> distributing) {}
+
+  public InboundServer(int partitionId, Sequencer sequencer, EngineTurns turns) {
+    this.takesDeployments = partitionId == Routing.DEPLOYMENT_PARTITION;
+    this.sequencer = sequencer;
+    this.turns = turns;
+  }
+
+  /// A command has run. To be called before its answer is withheld, so that a client with the
+  /// answer to a deployment finds its webhooks.
+  public void ran(State state, Withheld withheld) {
+    if (!takesDeployments) return;
+    if (isCurrent(state.processes().inbound()) && applied.distributing().isEmpty()) return;
+    if (!sequencer.isLeading()) return;
+    View changed = take(state);
+    withheld.add(() -> committed = changed);
+  }
+
+  /// This replica is about to lead. In turn.
+  public void lead(State state) {
+    if (takesDeployments) committed = take(state);
+  }
+
+  @SuppressWarnings("ReferenceEquality")
+  private boolean isCurrent(InboundTable table) {
+    return table == appliedTable && table.changes() == appliedChanges;
+  }
+
+  private View take(State state) {
+    InboundTable table = state.processes().inbound();
+    Listing listing = isCurrent(table) ? applied.listing() : table.listing();
+    appliedTable = table;
+    appliedChanges = table.changes();
+    applied = new View(listing, Arrays.stream(state.distributions().sortedKeys()).boxed().toList());
+    return applied;
+  }
+
+  public void answer(FetchInbound query, Reply.Listener listener) {
+    asLeader(() -> new Reply.Answered(page(query, committed)), listener);
+  }
+
+  public void answer(FindRunning query, Reply.Listener listener) {
+    asLeader(() -> new Reply.Answered(turns.read(engine -> running(query, engine))), listener);
+  }
+
+  /// Asks a quorum first: a leader that is cut off lacks what another has acknowledged since.
+  private void asLeader(Supplier<Reply> reply, Reply.Listener listener) {
+    var _ =
+        sequencer
+            .confirmLead()
+            .whenComplete(
+                (isLeading, _) ->
+                    listener.onReply(
+                        Boolean.TRUE.equals(isLeading) ? reply.get() : sequencer.notLeader()));
+  }
+
+  private static RunningFound running(FindRunning query, Engine engine) {
+    return new RunningFound(
+        query.definitionKeys().stream()
+            .filter(key -> engine.state().elements().countInstances(key) > 0)
+            .toList());
+  }
+
+  private static InboundFetched page(FetchInbound query, View view) {
+    long fingerprint = view.listing().fingerprint();
+    var page = new ArrayList<InboundVersion>();
+    if (fingerprint == query.knownFingerprint())
+      return new InboundFetched(fingerprint, page, false, view.distributing());
+    long characters = 0;
+    for (InboundVersion version : view.listing().versions()) {
+      if (version.key() <= query.afterKey()) continue;
+      if (characters >= PAGE_CHARACTERS)
+        return new InboundFetched(fingerprint, page, true, view.distributing());
+      page.add(version);
+      for (ConnectorElement element : version.elements()) characters += charactersOf(element);
+    }
+    return new InboundFetched(fingerprint, page, false, view.distributing());
+  }
+
+  private static long charactersOf(ConnectorElement element) {
+    long count = CHARACTERS_OF_A_RECORD + element.elementId().length();
+    for (var property : element.properties())
+      count += property.name().length() + property.value().length() + 4;
+    return count + element.messageName().length();
+  }
+}
