@@ -91,6 +91,7 @@ export function incidentType(type: string) {
     MESSAGE_SIZE_EXCEEDED: 'Too large',
     FORM_NOT_FOUND: 'Form not found',
     RESOURCE_NOT_FOUND: 'Resource not found',
+    SECRET_RESOLUTION_ERROR: 'Secret not resolved',
     EXECUTION_LISTENER_NO_RETRIES: 'Execution listener failed',
     TASK_LISTENER_NO_RETRIES: 'Task listener failed',
     AD_HOC_SUB_PROCESS_NO_RETRIES: 'Ad-hoc sub-process job failed',

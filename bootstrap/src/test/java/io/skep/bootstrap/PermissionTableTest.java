@@ -67,6 +67,9 @@ class PermissionTableTest {
     settings.put(SECURITY + "initialization.defaultRoles.admin.users", "root");
     // With a provider alone there would be no calls of users.
     settings.put("skep.access.users", Files.createFile(directory.resolve("users")).toString());
+    Path secrets = Files.createDirectory(directory.resolve("secrets"));
+    Files.writeString(secrets.resolve("TOKEN"), "hidden");
+    settings.put("camunda.secrets.stores.file.default.path", secrets.toString());
     broker = EmbeddedBroker.start(directory, settings);
     client =
         new Client(

@@ -228,6 +228,8 @@ class RouteRolesTest {
       WORK POST /v2/documents/{}/links
       WORK POST /v2/element-instances/ad-hoc-activities/{}/activation
       WORK POST /v2/expression/evaluation
+      LOOK POST /v2/secrets/list
+      ADMINISTER POST /v2/secrets/resolve
       WORK POST /v2/jobs/activation
       WORK POST /v2/jobs/{}/completion
       WORK POST /v2/jobs/{}/error

@@ -7,6 +7,7 @@ import io.skep.gateway.batch.BatchesModule;
 import io.skep.gateway.commands.CommandsModule;
 import io.skep.gateway.jobs.JobsModule;
 import io.skep.gateway.query.QueryModule;
+import io.skep.gateway.secret.SecretUseCasesModule;
 import io.skep.gateway.workers.WorkersModule;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.admin.ProcessTestSettings;
@@ -18,6 +19,7 @@ import io.skep.port.in.admin.ProcessTestSettings;
       CommandsModule.class,
       AuditModule.class,
       JobsModule.class,
+      SecretUseCasesModule.class,
       WorkersModule.class,
       BatchesModule.class,
       QueryModule.class,

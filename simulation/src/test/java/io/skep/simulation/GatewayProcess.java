@@ -13,6 +13,8 @@ import io.skep.port.out.GatewayMetrics;
 import io.skep.port.out.Membership;
 import io.skep.port.out.NoMetrics;
 import io.skep.port.out.Scheduler;
+import io.skep.port.out.secret.SecretMetrics;
+import io.skep.port.out.secret.SecretStore;
 import jakarta.inject.Singleton;
 
 /// A gateway from its start to its crash.
@@ -46,7 +48,9 @@ final class GatewayProcess {
       Scheduler scheduler,
       Membership membership,
       BrokerClient brokers,
-      GatewayMetrics metrics) {}
+      GatewayMetrics metrics,
+      SecretStore secrets,
+      SecretMetrics secretMetrics) {}
 
   GatewayProcess(int number, Machine machine, Member member, Cluster cluster) {
     this.number = number;
@@ -54,7 +58,14 @@ final class GatewayProcess {
     this.member = member;
     this.client = new SimulatedClient(machine, cluster);
     var ports =
-        new Ports(machine, machine, Plants.membership(member, cluster), client, NoMetrics.create());
+        new Ports(
+            machine,
+            machine,
+            Plants.membership(member, cluster),
+            client,
+            NoMetrics.create(),
+            SecretStore.NONE,
+            () -> {});
     Gateway gateway = DaggerGatewayProcess_Gateway.factory().create(ports, Cluster.GATEWAY);
     commands = gateway.commands();
     jobs = gateway.jobs();

@@ -161,7 +161,8 @@ class DeclaredFieldsTest {
   /// Returns the key of the instance, which still runs.
   private static long run(HistoryFixture fixture) {
     EngineFixture engine = fixture.engine;
-    engine.process(new CreateClusterVariable("region", "1".getBytes(UTF_8), TENANT));
+    engine.process(
+        new CreateClusterVariable("region", "1".getBytes(UTF_8), TENANT, true, json("{'a':1}")));
     var details = new InstanceDetails(List.of("vip"), "A1", List.of());
     engine.process(EngineFixture.createCommand("order", VARIABLES).with(List.of(), details));
     engine.process(new MessageCommand.PublishMessage("news", "a", 1_000, "m1", json("{}"), TENANT));

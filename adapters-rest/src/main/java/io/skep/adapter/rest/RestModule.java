@@ -14,6 +14,7 @@ import io.skep.adapter.rest.command.GlobalListenerRoutes;
 import io.skep.adapter.rest.command.InstanceRoutes;
 import io.skep.adapter.rest.command.JobRoutes;
 import io.skep.adapter.rest.command.MessageRoutes;
+import io.skep.adapter.rest.command.SecretRoutes;
 import io.skep.adapter.rest.command.UserTaskRoutes;
 import io.skep.adapter.rest.console.ConsoleRoutes;
 import io.skep.adapter.rest.document.DocumentRoutes;
@@ -94,6 +95,10 @@ public interface RestModule {
   @Binds
   @IntoSet
   RouteTable.Source clusterVariables(ClusterVariableRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source secrets(SecretRoutes routes);
 
   @Binds
   @IntoSet

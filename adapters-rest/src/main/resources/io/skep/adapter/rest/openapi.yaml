@@ -1750,6 +1750,7 @@ paths:
                 expression: {type: string, description: "With a leading =, as in a model; without one it is a text"}
                 variables: {type: object, additionalProperties: true}
                 tenantId: {type: string, description: "Whose cluster variables it sees"}
+                scopeKey: {type: string, description: "An active process instance or element instance whose variables it sees"}
       responses:
         '200':
           description: What came of it.
@@ -1757,10 +1758,11 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [expression, result, warnings]
+                required: [expression, result, warnings, referencedSecrets]
                 properties:
                   expression: {type: string}
                   result: {}
+                  referencedSecrets: {type: array, items: {type: object, properties: {storeId: {type: string}, secretName: {type: string}}}}
                   warnings: {type: array, items: {type: object, properties: {message: {type: string}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
@@ -1778,6 +1780,8 @@ paths:
               properties:
                 name: {type: string}
                 value: {description: "Any JSON"}
+                kind: {type: string, enum: [JSON, SECRET_REFERENCE], description: "With SECRET_REFERENCE, camunda.secrets.NAME in its texts is filled in for workers"}
+                metadata: {type: object, maxProperties: 100, additionalProperties: {type: [string, number]}, description: "To search it by"}
       responses:
         '200':
           description: What came of it.
@@ -1785,12 +1789,14 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [name, value, scope, tenantId]
+                required: [name, value, scope, tenantId, kind, metadata]
                 properties:
                   name: {type: string}
                   value: {type: string, description: "JSON as text"}
                   scope: {type: string, enum: [GLOBAL, TENANT]}
                   tenantId: {type: [string, 'null']}
+                  kind: {type: string, enum: [JSON, SECRET_REFERENCE]}
+                  metadata: {type: object, additionalProperties: {type: [string, number]}}
         '409': {description: There is one with this name., content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/cluster-variables/global/{name}:
@@ -1807,12 +1813,14 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [name, value, scope, tenantId]
+                required: [name, value, scope, tenantId, kind, metadata]
                 properties:
                   name: {type: string}
                   value: {type: string, description: "JSON as text"}
                   scope: {type: string, enum: [GLOBAL, TENANT]}
                   tenantId: {type: [string, 'null']}
+                  kind: {type: string, enum: [JSON, SECRET_REFERENCE]}
+                  metadata: {type: object, additionalProperties: {type: [string, number]}}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
     put:
@@ -1827,6 +1835,7 @@ paths:
               type: object
               properties:
                 value: {description: "Any JSON"}
+                metadata: {type: object, maxProperties: 100, additionalProperties: {type: [string, number]}, description: "Replaces all that it has; without it they stay"}
       responses:
         '200':
           description: What came of it.
@@ -1834,12 +1843,14 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [name, value, scope, tenantId]
+                required: [name, value, scope, tenantId, kind, metadata]
                 properties:
                   name: {type: string}
                   value: {type: string, description: "JSON as text"}
                   scope: {type: string, enum: [GLOBAL, TENANT]}
                   tenantId: {type: [string, 'null']}
+                  kind: {type: string, enum: [JSON, SECRET_REFERENCE]}
+                  metadata: {type: object, additionalProperties: {type: [string, number]}}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
     delete:
@@ -1866,6 +1877,8 @@ paths:
               properties:
                 name: {type: string}
                 value: {description: "Any JSON"}
+                kind: {type: string, enum: [JSON, SECRET_REFERENCE], description: "With SECRET_REFERENCE, camunda.secrets.NAME in its texts is filled in for workers"}
+                metadata: {type: object, maxProperties: 100, additionalProperties: {type: [string, number]}, description: "To search it by"}
       responses:
         '200':
           description: What came of it.
@@ -1873,12 +1886,14 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [name, value, scope, tenantId]
+                required: [name, value, scope, tenantId, kind, metadata]
                 properties:
                   name: {type: string}
                   value: {type: string, description: "JSON as text"}
                   scope: {type: string, enum: [GLOBAL, TENANT]}
                   tenantId: {type: [string, 'null']}
+                  kind: {type: string, enum: [JSON, SECRET_REFERENCE]}
+                  metadata: {type: object, additionalProperties: {type: [string, number]}}
         '409': {description: There is one with this name., content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/cluster-variables/tenants/{tenantId}/{name}:
@@ -1896,12 +1911,14 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [name, value, scope, tenantId]
+                required: [name, value, scope, tenantId, kind, metadata]
                 properties:
                   name: {type: string}
                   value: {type: string, description: "JSON as text"}
                   scope: {type: string, enum: [GLOBAL, TENANT]}
                   tenantId: {type: [string, 'null']}
+                  kind: {type: string, enum: [JSON, SECRET_REFERENCE]}
+                  metadata: {type: object, additionalProperties: {type: [string, number]}}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
     put:
@@ -1916,6 +1933,7 @@ paths:
               type: object
               properties:
                 value: {description: "Any JSON"}
+                metadata: {type: object, maxProperties: 100, additionalProperties: {type: [string, number]}, description: "Replaces all that it has; without it they stay"}
       responses:
         '200':
           description: What came of it.
@@ -1923,12 +1941,14 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [name, value, scope, tenantId]
+                required: [name, value, scope, tenantId, kind, metadata]
                 properties:
                   name: {type: string}
                   value: {type: string, description: "JSON as text"}
                   scope: {type: string, enum: [GLOBAL, TENANT]}
                   tenantId: {type: [string, 'null']}
+                  kind: {type: string, enum: [JSON, SECRET_REFERENCE]}
+                  metadata: {type: object, additionalProperties: {type: [string, number]}}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
     delete:
@@ -1938,6 +1958,64 @@ paths:
       responses:
         '204': {description: It is done.}
         '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/secrets/list:
+    post:
+      tags: [definitions]
+      operationId: listSecrets
+      summary: The references of the secrets that the caller may know of
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                tenantId: {type: string, description: "Whose secrets, if each tenant has its own"}
+      responses:
+        '200':
+          description: The references, sorted.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [references]
+                properties:
+                  references: {type: array, items: {type: string}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/secrets/resolve:
+    post:
+      tags: [definitions]
+      operationId: resolveSecrets
+      summary: The values of secrets
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [references]
+              properties:
+                references: {type: array, maxItems: 20, items: {type: string}, description: "Each as camunda.secrets.NAME"}
+                tenantId: {type: string, description: "Whose secrets, if each tenant has its own"}
+      responses:
+        '200':
+          description: Each reference is in one of the two lists.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [resolved, errors]
+                properties:
+                  resolved: {type: array, items: {type: object, properties: {reference: {type: string}, value: {type: string}}}}
+                  errors:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        reference: {type: string}
+                        code: {type: string, enum: [NOT_FOUND, ACCESS_DENIED, INVALID_REFERENCE, UNREADABLE]}
+                        message: {type: string}
+        '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/documents:
     post:

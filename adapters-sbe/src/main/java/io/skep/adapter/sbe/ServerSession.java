@@ -6,7 +6,9 @@ import io.netty.channel.EventLoop;
 import io.skep.adapter.sbe.codec.CommandCodec;
 import io.skep.adapter.sbe.codec.Message.Origin;
 import io.skep.adapter.sbe.schema.GoodbyeReason;
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.job.JobCommand.HandOutJobs;
+import io.skep.domain.engine.secret.SecretCommand.WithholdJobs;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.in.PartitionCommands;
 import io.skep.port.out.BrokerClient.JobsAvailable;
@@ -121,6 +123,12 @@ final class ServerSession implements FrameChannel.End, JobsAvailable {
     }
   }
 
+  /// If this fails the jobs come back when their time is over.
+  private void withhold(WithholdJobs command) {
+    int partitionId = Routing.ofKey(command.jobs().getFirst().jobKey());
+    partitions.submit(partitionId, command, CommandCodec.encode(command), this, _ -> {});
+  }
+
   /// A gateway may take larger messages than this broker sends. Jobs that do not fit into the
   /// answer would be handed out and never arrive.
   private PartitionRequest fit(PartitionRequest command) {
@@ -177,6 +185,8 @@ final class ServerSession implements FrameChannel.End, JobsAvailable {
 
     @Override
     public void onReply(Reply reply) {
+      WithholdJobs unfillable = FormerAnswers.unfillableBy(version, reply);
+      if (unfillable != null) withhold(unfillable);
       this.reply = reply;
       if (!closed) outgoing.offer(this);
     }

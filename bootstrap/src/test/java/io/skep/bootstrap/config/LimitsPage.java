@@ -146,6 +146,11 @@ final class LimitsPage {
     fixed("characters of a business id", "domain", "Creations.MAX_BUSINESS_ID", REFUSED);
     fixed("characters of a tenant id", "ports-in", "TenantScope.MAX_LENGTH", REFUSED);
     fixed("bytes of a cluster variable", "domain", "ClusterVariables.MAX_BYTES", REFUSED);
+    fixed(
+        "entries of a cluster variable's metadata",
+        "adapters-rest",
+        "ClusterVariableRoutes.MAX_METADATA",
+        REFUSED);
     fixed("bytes of a secret's file", "bootstrap", "DirectorySecrets.MAX_BYTES", "an incident");
     fixed(
         "references to secrets of an element",

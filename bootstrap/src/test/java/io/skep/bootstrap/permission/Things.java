@@ -74,6 +74,7 @@ public final class Things {
             default -> List.of("spare");
           };
       case MESSAGE -> List.of("paid");
+      case SECRET -> List.of("camunda.secrets.TOKEN");
       case CLUSTER_VARIABLE ->
           permit.permission() == PermissionType.READ ? manyNames() : List.of("spare");
       case USER, GROUP, ROLE, TENANT, MAPPING_RULE -> List.of("spare", "member");

@@ -25,6 +25,7 @@ public sealed interface Answer extends PartitionResponse
         Answer.ChangeTried,
         Answer.DecisionEvaluated,
         Answer.ExpressionEvaluated,
+        Answer.ClusterVariableDescribed,
         Answer.ConditionsEvaluated,
         Answer.JobsActivated,
         Answer.ResourcesNeeded,
@@ -110,7 +111,18 @@ public sealed interface Answer extends PartitionResponse
 
   /// @param result canonical JSON text
   /// @param warnings what was taken for null, for the person who asked
-  record ExpressionEvaluated(byte[] result, List<String> warnings) implements Answer {}
+  /// @param secretNames of the secrets whose references the result has, sorted
+  record ExpressionEvaluated(byte[] result, List<String> warnings, List<String> secretNames)
+      implements Answer {
+
+    /// A result without secrets.
+    public ExpressionEvaluated(byte[] result, List<String> warnings) {
+      this(result, warnings, List.of());
+    }
+  }
+
+  /// In place of [Done]: a cluster variable was set that holds secrets or has metadata.
+  record ClusterVariableDescribed(boolean holdsSecrets, JsonObject metadata) implements Answer {}
 
   /// @param key of the evaluation
   /// @param instances those that were started

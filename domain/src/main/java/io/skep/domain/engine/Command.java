@@ -30,6 +30,7 @@ import io.skep.domain.engine.message.MessageCommand;
 import io.skep.domain.engine.outbox.OutboxCommand;
 import io.skep.domain.engine.purge.PurgeCommand;
 import io.skep.domain.engine.scale.ScaleCommand;
+import io.skep.domain.engine.secret.SecretCommand;
 import io.skep.domain.engine.signal.SignalCommand;
 import io.skep.domain.engine.timer.TimerCommand;
 import io.skep.domain.engine.usertask.TaskListenerCommand;
@@ -48,6 +49,7 @@ public sealed interface Command extends PartitionRequest
         DecisionCommand,
         DryRun,
         EvaluationCommand,
+        SecretCommand,
         InstanceCommand,
         ConditionCommand,
         ElementCommand,

@@ -75,6 +75,8 @@ import io.skep.domain.engine.purge.PurgeCommand;
 import io.skep.domain.engine.purge.Purges;
 import io.skep.domain.engine.scale.ScaleCommand;
 import io.skep.domain.engine.scale.Scaling;
+import io.skep.domain.engine.secret.SecretCommand;
+import io.skep.domain.engine.secret.Secrets;
 import io.skep.domain.engine.signal.SignalChains;
 import io.skep.domain.engine.signal.SignalCommand;
 import io.skep.domain.engine.signal.Signals;
@@ -496,6 +498,7 @@ public final class Engine {
       case ElementCommand c -> Elements.process(c, turn);
       case AdHocCommand c -> AdHocSubProcesses.process(c, turn);
       case JobCommand c -> Jobs.process(c, turn);
+      case SecretCommand c -> Secrets.process(c, turn);
       case JobDecisionCommand c -> Jobs.process(c, turn);
       case TaskListenerCommand c -> UserTasks.process(c, turn);
       case UserTaskCommand c -> UserTasks.process(c, turn);

@@ -234,6 +234,10 @@ public enum Feature {
   TASK_DRAFTS_AND_JOB_ASSIGNEES(7),
   /// A process keeps the age of its claim to a webhook's context when old versions are deleted.
   KEPT_CLAIMS(7),
+
+  /// Input mappings name secrets, and the engine keeps their places. Cluster variables have a kind
+  /// and metadata, and a client's expression may have a scope.
+  SECRETS(7),
   ;
 
   private final int sinceLogic;

@@ -3,17 +3,24 @@ package io.skep.domain.engine;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.skep.domain.engine.element.ElementInstance;
+import io.skep.domain.engine.secret.SecretPlace;
+import io.skep.domain.engine.secret.SecretReferences;
+import io.skep.domain.engine.secret.SecretSight;
 import io.skep.domain.engine.variable.VariableScope;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// What expressions see in a scope: its variables and those of the scopes around it, the inner ones
 /// hiding the outer. Where none of them is called `camunda`, that tells about the process instance
 /// and the cluster.
 final class ScopeContext implements EvaluationContext {
+  private static final String ABOUT = "camunda";
+
   private final State state;
   private JsonObject more = JsonObject.empty();
   private Function<String, byte[]> targets;
@@ -24,6 +31,17 @@ final class ScopeContext implements EvaluationContext {
   private long steps;
   private int logicVersion = Engine.LOGIC_VERSION;
   private HeapLimits limits = HeapLimits.UNKNOWN;
+
+  /// Whether the expression may have secrets at all, and whether by `camunda.secrets`.
+  private boolean hasSecrets;
+
+  private boolean namesSecrets;
+  private List<SecretPlace> placed = List.of();
+
+  /// Whose cluster variables a client's expression sees, and which; `null` for those of a model.
+  private String clientTenantId;
+
+  private Predicate<String> isSeen;
 
   ScopeContext(State state) {
     this.state = state;
@@ -80,6 +98,54 @@ final class ScopeContext implements EvaluationContext {
     this.targets = targets;
   }
 
+  /// Lets an expression have secrets, until [#endSecrets].
+  ///
+  /// @param byName whether also by `camunda.secrets`, and not only by cluster variables
+  void beginSecrets(boolean byName) {
+    hasSecrets = has(Feature.SECRETS);
+    namesSecrets = byName;
+    placed = List.of();
+  }
+
+  void endSecrets() {
+    hasSecrets = false;
+  }
+
+  List<SecretPlace> placed() {
+    return placed;
+  }
+
+  /// Until it is called again, with `null` for both.
+  void showClusterVariables(String tenantId, Predicate<String> isSeen) {
+    clientTenantId = tenantId;
+    this.isSeen = isSeen;
+  }
+
+  @Override
+  public SecretSight sightOf(List<String> path) {
+    if (!hasSecrets || path.size() < 2 || own(ABOUT) != null) return SecretSight.NONE;
+    if (path.size() == 2) {
+      boolean isReference =
+          path.getFirst().equals("secrets") && SecretReferences.isName(path.get(1));
+      return namesSecrets && isReference ? SecretSight.REFERENCE : SecretSight.NONE;
+    }
+    if (!path.getFirst().equals("vars")) return SecretSight.NONE;
+    String tenantId = tenantOf(scopeKey == 0 ? null : state.elements().get(scopeKey));
+    return state.clusterVariables().holdsSecrets(path.get(1), path.get(2), tenantId)
+        ? SecretSight.HOLDS_REFERENCES
+        : SecretSight.NONE;
+  }
+
+  @Override
+  public void placed(List<SecretPlace> places) {
+    placed = places;
+  }
+
+  private String tenantOf(ElementInstance instance) {
+    if (clientTenantId != null) return clientTenantId;
+    return instance == null ? "" : instance.definition().tenantId();
+  }
+
   @Override
   public byte[] target(String name) {
     return targets == null ? variable(name) : targets.apply(name);
@@ -87,26 +153,39 @@ final class ScopeContext implements EvaluationContext {
 
   @Override
   public byte[] variable(String name) {
+    byte[] value = own(name);
+    return value == null && name.equals(ABOUT) ? about(processInstanceKey()) : value;
+  }
+
+  /// A variable that somebody has set, `null` if there is none.
+  private byte[] own(String name) {
     int known = more.indexOf(name);
     if (known >= 0) return more.value(known);
-    long processInstanceKey = 0;
     for (long key = scopeKey; key != 0; ) {
-      processInstanceKey = key;
       VariableScope variables = state.variables().get(key);
       int i = variables == null ? -1 : variables.indexOf(name);
       if (i >= 0) return variables.value(i);
       ElementInstance instance = state.elements().get(key);
       key = instance == null ? 0 : instance.scopeKey();
     }
-    return name.equals("camunda") ? about(processInstanceKey) : null;
+    return null;
+  }
+
+  /// The first variables of an instance come before it, so its scope may not be there yet.
+  private long processInstanceKey() {
+    ElementInstance scope = scopeKey == 0 ? null : state.elements().get(scopeKey);
+    return scope == null ? scopeKey : scope.processInstanceKey();
   }
 
   /// @param processInstanceKey 0 if there is none
   private byte[] about(long processInstanceKey) {
     ElementInstance instance =
         processInstanceKey == 0 ? null : state.elements().get(processInstanceKey);
-    String tenantId = instance == null ? "" : instance.definition().tenantId();
-    byte[] clusterVariables = state.clusterVariables().textFor(tenantId);
+    String tenantId = tenantOf(instance);
+    byte[] clusterVariables =
+        isSeen == null
+            ? state.clusterVariables().textFor(tenantId)
+            : state.clusterVariables().textFor(tenantId, isSeen);
     if (processInstanceKey == 0 && clusterVariables == null) return null;
     var about = new JsonObject.Builder();
     if (processInstanceKey != 0)

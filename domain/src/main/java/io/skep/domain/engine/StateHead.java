@@ -155,6 +155,7 @@ final class StateHead {
     if (directory != null) directory.write(out);
     if (format >= WITH_LOGIC_7) uniqueness.write(out);
     if (format >= WITH_LOGIC_7) out.writeBytes(contextClaims);
+    if (format >= WITH_LOGIC_7) ClusterVariableTable.writeDescriptions(clusterVariables, out);
     return out.toBytes();
   }
 
@@ -196,6 +197,7 @@ final class StateHead {
     if (hasDirectory) state.directory().read(in);
     if (format >= WITH_LOGIC_7) state.claims().restore(Uniqueness.read(in));
     if (format >= WITH_LOGIC_7) state.processes().inbound().read(in.readBytes());
+    if (format >= WITH_LOGIC_7) state.clusterVariables().readDescriptions(in);
     if (!in.atEnd())
       throw new CorruptStateException("Expected the end of a state's head, but there is more");
   }

@@ -5,6 +5,7 @@ import io.skep.domain.engine.condition.ConditionEvent.ConditionCreated;
 import io.skep.domain.engine.condition.ConditionWatch;
 import io.skep.domain.engine.deployment.DecisionDefinition;
 import io.skep.domain.engine.element.ElementEvent;
+import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.job.Job;
 import io.skep.domain.engine.job.JobEvent;
@@ -13,6 +14,7 @@ import io.skep.domain.engine.record.Record;
 import io.skep.domain.engine.record.RecordContext;
 import io.skep.domain.engine.record.RecordContexts;
 import io.skep.domain.engine.record.RecordOrigin;
+import io.skep.domain.engine.secret.SecretPlace;
 import io.skep.domain.engine.store.ArchiveException;
 import io.skep.domain.engine.variable.VariableEvent;
 import io.skep.domain.expression.DecisionOutcome;
@@ -439,6 +441,43 @@ public final class Turn {
     } finally {
       context.add(NOTHING);
     }
+  }
+
+  /// Evaluates the input mappings of an element, which may name secrets: see [#placedSecrets].
+  public Evaluation evaluateInputs(Expression mappings, ElementInstance self) {
+    context.beginSecrets(self.definition().deployed().namesSecrets());
+    try {
+      return evaluate(mappings, self.key());
+    } finally {
+      context.endSecrets();
+    }
+  }
+
+  /// Evaluates a client's expression, which may name secrets: see [#placedSecrets].
+  ///
+  /// @param scopeKey 0 for none
+  /// @param more hides the variables of the scope
+  /// @param tenantId whose cluster variables it sees
+  /// @param isSeen which of them, by name
+  public Evaluation evaluateForClient(
+      Expression expression,
+      long scopeKey,
+      JsonObject more,
+      String tenantId,
+      Predicate<String> isSeen) {
+    context.beginSecrets(true);
+    context.showClusterVariables(tenantId, isSeen);
+    try {
+      return evaluate(expression, scopeKey, more);
+    } finally {
+      context.showClusterVariables(null, null);
+      context.endSecrets();
+    }
+  }
+
+  /// The references to secrets in the value of the last inputs or client's expression.
+  public List<SecretPlace> placedSecrets() {
+    return context.placed();
   }
 
   /// Evaluates output mappings.

@@ -2,6 +2,8 @@ package io.skep.domain.expression;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.engine.secret.SecretPlace;
+import io.skep.domain.engine.secret.SecretSight;
 import java.util.List;
 
 /// What an expression can see. Valid only during one evaluation.
@@ -42,4 +44,14 @@ public interface EvaluationContext {
   default boolean has(Feature feature) {
     return true;
   }
+
+  /// What a path below the variable `camunda` has to do with secrets in this evaluation.
+  ///
+  /// @param path the names behind `camunda`
+  default SecretSight sightOf(List<String> path) {
+    return SecretSight.NONE;
+  }
+
+  /// The value has references to secrets at these places. The paths start within the value.
+  default void placed(List<SecretPlace> places) {}
 }

@@ -10,4 +10,9 @@ public interface Expression {
   /// Evaluates against the variables that are visible in a scope. Never throws for what a model or
   /// a variable can contain: what goes wrong comes back as [Evaluation.Failure].
   Evaluation evaluate(EvaluationContext context);
+
+  /// Whether these are input mappings with a `camunda.secrets.NAME`.
+  default boolean namesSecrets() {
+    return false;
+  }
 }

@@ -9,6 +9,7 @@ import io.skep.domain.view.field.ChoiceField;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
+import io.skep.domain.view.value.ClusterVariableKind;
 import io.skep.domain.view.value.ClusterVariableScope;
 import java.util.List;
 
@@ -24,6 +25,15 @@ public final class ClusterVariableFields {
   public static final ChoiceField<ClusterVariableScope> SCOPE =
       FIELDS.choice("scope", ClusterVariableScope.class, FILTER, SORT, SHOW);
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
+
+  /// Has no value for [ClusterVariableKind#JSON], like the rows from before there were kinds.
+  public static final ChoiceField<ClusterVariableKind> KIND =
+      FIELDS.choice("kind", ClusterVariableKind.class, FILTER, SHOW);
+
+  public static final TypedField<String> METADATA = FIELDS.json("metadata", FILTER, SHOW);
+
+  /// The names in [#METADATA], to find those that lack one.
+  public static final TypedField<List<String>> METADATA_KEYS = FIELDS.texts("metadataKeys", FILTER);
 
   private ClusterVariableFields() {}
 

@@ -3,6 +3,7 @@ package io.skep.gateway.jobs;
 import io.skep.domain.engine.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.job.JobOrigin;
 import io.skep.domain.engine.permission.OnlyProcesses;
+import io.skep.gateway.secret.JobSecrets;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.JobActivation;
@@ -44,10 +45,18 @@ final class JobActivationUseCase implements JobActivation {
       Clock clock,
       GatewaySettings settings,
       CommandGateway commands,
-      GatewayMetrics metrics) {
+      GatewayMetrics metrics,
+      JobSecrets secrets) {
     this.outside =
         new JobLine.Outside(
-            brokers, membership, scheduler, clock, settings, commands, new WaitingCounts(metrics));
+            brokers,
+            membership,
+            scheduler,
+            clock,
+            settings,
+            commands,
+            new WaitingCounts(metrics),
+            secrets);
     membership.onChange(_ -> forEach(JobLine::topologyChanged));
     brokers.onJobsAvailable(
         new BrokerClient.JobsAvailable() {

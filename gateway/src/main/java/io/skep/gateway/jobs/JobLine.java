@@ -3,6 +3,7 @@ package io.skep.gateway.jobs;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Tenants;
+import io.skep.gateway.secret.JobSecrets;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.out.BrokerClient;
@@ -36,7 +37,8 @@ final class JobLine {
       Clock clock,
       GatewaySettings settings,
       CommandGateway commands,
-      WaitingCounts counts) {}
+      WaitingCounts counts,
+      JobSecrets secrets) {}
 
   private final String type;
 

@@ -8,6 +8,7 @@ import io.skep.domain.engine.job.ActivatedJob;
 import io.skep.domain.engine.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.job.JobCommand.YieldJobs;
 import io.skep.domain.engine.permission.OnlyProcesses;
+import io.skep.gateway.secret.JobSecrets;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Answered;
 import io.skep.port.out.Reply.Reason;
@@ -100,12 +101,21 @@ final class JobPass {
             question.partitionId(),
             processes == null ? command : command.limitedTo(processes),
             line.outside().settings().requestTimeout().toMillis(),
-            reply ->
-                line.run(
-                    () -> {
-                      onReply(question, reply);
-                      line.wake();
-                    }));
+            reply -> {
+              if (JobSecrets.areIn(reply))
+                line.outside()
+                    .secrets()
+                    .fill(reply, request.command.maxBytes(), filled -> receive(question, filled));
+              else receive(question, reply);
+            });
+  }
+
+  private void receive(Question question, Reply reply) {
+    line.run(
+        () -> {
+          onReply(question, reply);
+          line.wake();
+        });
   }
 
   /// Does not wait for a leader that no longer leads: it may have stopped in the middle, and the

@@ -7,6 +7,7 @@ import io.skep.domain.engine.job.ActivatedJob;
 import io.skep.domain.engine.job.JobCommand.EndJobStream;
 import io.skep.domain.engine.job.JobCommand.StreamJobs;
 import io.skep.domain.engine.job.JobCommand.YieldJobs;
+import io.skep.gateway.secret.JobSecrets;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.JobStreaming.Receiver;
 import io.skep.port.in.JobStreaming.Terms;
@@ -36,7 +37,11 @@ final class JobStreamGroup {
   private static final long FOREVER_MS = 365L * 24 * 60 * 60 * 1000;
 
   record Outside(
-      BrokerClient brokers, Membership membership, Scheduler scheduler, CommandGateway commands) {}
+      BrokerClient brokers,
+      Membership membership,
+      Scheduler scheduler,
+      CommandGateway commands,
+      JobSecrets secrets) {}
 
   private final Turnstile turnstile = new Turnstile();
   private final StreamJobs request;
@@ -172,7 +177,20 @@ final class JobStreamGroup {
             partitionId,
             request,
             FOREVER_MS,
-            reply -> turnstile.pass(() -> onReply(partitionId, source, epoch, reply)));
+            reply -> {
+              if (JobSecrets.areIn(reply))
+                outside
+                    .secrets()
+                    .fill(
+                        reply,
+                        request.maxBytes(),
+                        filled -> receive(partitionId, source, epoch, filled));
+              else receive(partitionId, source, epoch, reply);
+            });
+  }
+
+  private void receive(int partitionId, Source source, int epoch, Reply reply) {
+    turnstile.pass(() -> onReply(partitionId, source, epoch, reply));
   }
 
   private void onReply(int partitionId, Source source, int epoch, Reply reply) {

@@ -1,5 +1,6 @@
 package io.skep.gateway.jobs;
 
+import io.skep.gateway.secret.JobSecrets;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.JobStreaming;
 import io.skep.port.out.BrokerClient;
@@ -30,11 +31,12 @@ final class JobStreamingUseCase implements JobStreaming {
       Scheduler scheduler,
       Clock clock,
       CommandGateway commands,
-      GatewayMetrics metrics) {
+      GatewayMetrics metrics,
+      JobSecrets secrets) {
     // Brokers remember a stream for a while: one of a gateway that was here before must not be
     // taken for one of this.
     streamIds.set(clock.nowMs() << 20);
-    this.outside = new JobStreamGroup.Outside(brokers, membership, scheduler, commands);
+    this.outside = new JobStreamGroup.Outside(brokers, membership, scheduler, commands, secrets);
     this.metrics = metrics;
     membership.onChange(_ -> groups.values().forEach(JobStreamGroup::askAll));
   }

@@ -7,6 +7,7 @@ import io.skep.domain.engine.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.job.JobCommand.Activation;
 import io.skep.domain.engine.job.JobCommand.YieldJobs;
 import io.skep.gateway.commands.CommandGatewayFixture;
+import io.skep.gateway.secret.JobSecretsFixture;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.JobActivation;
 import io.skep.port.out.FakeBrokers;
@@ -33,7 +34,8 @@ final class JobActivationFixture {
 
   JobActivation activation(FakeMembership membership, GatewaySettings settings) {
     var commands = CommandGatewayFixture.gateway(brokers, membership, time, settings);
-    return new JobActivationUseCase(brokers, membership, time, time, settings, commands, metrics());
+    return new JobActivationUseCase(
+        brokers, membership, time, time, settings, commands, metrics(), JobSecretsFixture.UNUSED);
   }
 
   /// Answers what was asked last.

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.Seeds;
 import io.skep.domain.engine.job.ActivatedJob;
 import io.skep.gateway.commands.CommandGatewayFixture;
+import io.skep.gateway.secret.JobSecretsFixture;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.GatewaySettings.LongPolling;
 import io.skep.port.in.JobActivation;
@@ -53,7 +54,14 @@ class JobActivationSimulationTest {
       var commands = CommandGatewayFixture.gateway(brokers, membership, time, settings);
       this.activation =
           new JobActivationUseCase(
-              brokers, membership, time, time, settings, commands, NoMetrics.create());
+              brokers,
+              membership,
+              time,
+              time,
+              settings,
+              commands,
+              NoMetrics.create(),
+              JobSecretsFixture.UNUSED);
       for (int p = 1; p <= partitions; p++) brokers.elect(p, random.nextInt(nodes));
     }
 

@@ -11,6 +11,7 @@ import io.skep.domain.engine.job.JobCommand.EndJobStream;
 import io.skep.domain.engine.job.JobCommand.StreamJobs;
 import io.skep.domain.engine.job.JobCommand.YieldJobs;
 import io.skep.domain.protocol.PartitionRequest;
+import io.skep.gateway.secret.JobSecretsFixture;
 import io.skep.port.in.JobStreaming;
 import io.skep.port.in.JobStreaming.Stream;
 import io.skep.port.in.JobStreaming.Terms;
@@ -52,7 +53,8 @@ class JobStreamingStressTest {
           time,
           time,
           (command, _, _, _) -> givenBack.addAndGet(((YieldJobs) command).activations().size()),
-          metrics);
+          metrics,
+          JobSecretsFixture.UNUSED);
 
   @Test
   @Timeout(60)

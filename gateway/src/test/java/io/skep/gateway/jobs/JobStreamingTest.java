@@ -11,6 +11,7 @@ import io.skep.domain.engine.job.ActivatedJob;
 import io.skep.domain.engine.job.JobCommand.EndJobStream;
 import io.skep.domain.engine.job.JobCommand.StreamJobs;
 import io.skep.domain.engine.job.JobCommand.YieldJobs;
+import io.skep.gateway.secret.JobSecretsFixture;
 import io.skep.port.in.JobStreaming;
 import io.skep.port.in.JobStreaming.Stream;
 import io.skep.port.in.JobStreaming.Terms;
@@ -37,7 +38,8 @@ class JobStreamingTest {
           time,
           time,
           (command, _, _, _) -> givenBack.add((Command) command),
-          NoMetrics.create());
+          NoMetrics.create(),
+          JobSecretsFixture.UNUSED);
 
   @Test
   void shouldAskEveryPartitionsLeader() {

@@ -53,6 +53,7 @@ record Assignments(List<Assignment> all, boolean merging) implements Exp {
         var path = assignment.path();
         Val value = interpreter.eval(assignment.source(), visible(path));
         if (value instanceof ValError || value instanceof ValFatalError) return value;
+        interpreter.assigned(path, value);
         Val current = current(path.getFirst());
         if (merging) putHidden(current, path, value);
         variables.put(path.getFirst(), put(current, path, 1, value));
@@ -126,11 +127,12 @@ record Assignments(List<Assignment> all, boolean merging) implements Exp {
           name, put(inner == null ? null : Evaluator.VALUES.toVal(inner), path, at + 1, value));
       return context(entries);
     }
+  }
 
-    private static Val context(Map<String, Object> entries) {
-      var ordered = TreeSeqMap.<String, Object>newBuilder();
-      entries.forEach((name, value) -> ordered.addOne(new Tuple2<>(name, value)));
-      return new ValContext(new Context.StaticContext(ordered.result(), Map$.MODULE$.empty()));
-    }
+  /// A context with entries in this order.
+  static Val context(Map<String, Object> entries) {
+    var ordered = TreeSeqMap.<String, Object>newBuilder();
+    entries.forEach((name, value) -> ordered.addOne(new Tuple2<>(name, value)));
+    return new ValContext(new Context.StaticContext(ordered.result(), Map$.MODULE$.empty()));
   }
 }

@@ -45,7 +45,9 @@ final class CountedEngine extends FeelEngine {
                   warnings)
               .merge(context);
       Val value =
-          new CountedInterpreter(turn, Budget.current()).eval(expression.expression(), turn);
+          new CountedInterpreter(
+                  turn, Budget.current(), context instanceof TurnScope scope ? scope : null)
+              .eval(expression.expression(), turn);
       if (warnings.assertion != null) {
         return failure(
             "Assertion failure on evaluate the expression '%s': %s"

@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.feel;
 
+import io.skep.domain.engine.secret.SecretSight;
 import org.camunda.feel.impl.interpreter.EvalContext;
 import org.camunda.feel.impl.interpreter.FeelInterpreter;
 import org.camunda.feel.syntaxtree.Addition;
@@ -41,6 +42,7 @@ import org.camunda.feel.valuemapper.ValueMapper;
 import scala.Option;
 import scala.Tuple2;
 import scala.collection.immutable.List;
+import scala.jdk.javaapi.CollectionConverters;
 
 /// The library's interpreter, which pays for each step from a [Budget].
 ///
@@ -52,16 +54,20 @@ final class CountedInterpreter extends FeelInterpreter {
   private final ValueMapper values;
   private final Budget budget;
 
+  /// `null` within another language, which has no secrets.
+  private final TurnScope scope;
+
   /// What it takes to look at the input of the unary tests that are evaluated, which each of them
   /// may do.
   private long inputSteps;
 
   /// @param turn what an expression begins with: nothing in it has shadowed a function
-  CountedInterpreter(EvalContext turn, Budget budget) {
+  CountedInterpreter(EvalContext turn, Budget budget, TurnScope scope) {
     super(turn.valueMapper());
     this.turn = turn;
     this.values = turn.valueMapper();
     this.budget = budget;
+    this.scope = scope;
   }
 
   /// A part of an expression that is evaluated already.
@@ -90,10 +96,11 @@ final class CountedInterpreter extends FeelInterpreter {
   private Val evaluate(Exp expression, EvalContext context) {
     return switch (expression) {
       // The most frequent ones first.
-      case Ref ref -> ref(ref, context);
+      case Ref ref ->
+          ref.names().head().equals(SecretTrail.ROOT) ? belowRoot(ref, context) : ref(ref, context);
       case ConstNumber number -> new ValNumber(number.value());
       case ConstString text -> new ValString(text.value());
-      case FunctionInvocation call -> super.eval(call, context);
+      case FunctionInvocation call -> call(call, context);
       case If choice -> super.eval(choice, context);
       case Comparison comparison -> {
         Val x = eval(comparison.x(), context);
@@ -112,7 +119,7 @@ final class CountedInterpreter extends FeelInterpreter {
         yield x instanceof ValNumber a && y instanceof ValNumber b
             ? number(new ValNumber(a.value().$plus(b.value())))
             : x instanceof ValString a && y instanceof ValString b
-                ? joined(a.value(), b.value())
+                ? joined(a, b)
                 : super.eval(new Addition(known(x), known(y)), context);
       }
       case Subtraction difference -> {
@@ -200,10 +207,48 @@ final class CountedInterpreter extends FeelInterpreter {
     return new Known(value);
   }
 
-  private Val joined(String a, String b) {
+  private Val joined(ValString first, ValString second) {
+    String a = first.value();
+    String b = second.value();
     budget.hold((long) a.length() + b.length());
     budget.spend((a.length() + b.length()) >> 6);
-    return new ValString(a + b);
+    var both = new ValString(a + b);
+    if (trail() != null) trail().joined(first, second, both);
+    return both;
+  }
+
+  private SecretTrail trail() {
+    return scope == null ? null : scope.trail();
+  }
+
+  private Val call(FunctionInvocation call, EvalContext context) {
+    int before = trail() == null ? 0 : trail().references();
+    Val value = super.eval(call, context);
+    if (trail() != null && trail().references() > before) trail().called(call.function(), value);
+    return value;
+  }
+
+  /// A mapping has given its target a value.
+  void assigned(java.util.List<String> target, Val value) {
+    if (trail() != null) trail().assigned(target, value);
+  }
+
+  /// A path that may name a secret, or a cluster variable that holds some.
+  private Val belowRoot(Ref ref, EvalContext context) {
+    java.util.List<String> names = CollectionConverters.asJava(ref.names());
+    var path = java.util.List.copyOf(names).subList(1, names.size());
+    SecretSight sight = scope == null ? SecretSight.NONE : scope.sightOf(path);
+    if (sight == SecretSight.NONE || hidesRoot(context)) return ref(ref, context);
+    return sight == SecretSight.REFERENCE
+        ? scope.beginTrail().reference(path.getLast())
+        : scope.beginTrail().marked(ref(ref, context));
+  }
+
+  /// Whether the expression itself, or an earlier mapping, has given the name to something else.
+  @SuppressWarnings("ReferenceEquality") // the scope gives the same object each time
+  private boolean hidesRoot(EvalContext context) {
+    Val seen = context.variable(SecretTrail.ROOT);
+    return !(seen instanceof ValError) && seen != turn.variable(SecretTrail.ROOT);
   }
 
   private Val number(Val value) {

@@ -23,7 +23,15 @@ final class Evaluator {
   static Evaluation evaluate(ParsedExpression expression, EvaluationContext context) {
     var scope = new TurnScope(context);
     try {
-      return run(scope, () -> toEvaluation(ENGINE.evaluate(expression, scope)));
+      return run(
+          scope,
+          () -> {
+            EvaluationResult result = ENGINE.evaluate(expression, scope);
+            SecretTrail trail = scope.trail();
+            return trail == null || result.isFailure()
+                ? toEvaluation(result)
+                : withSecrets(result, trail, context);
+          });
     } catch (Budget.ExceededError e) {
       return new Evaluation.Failure(
           "failed to evaluate expression '%s': %s".formatted(expression.text(), e.getMessage()),
@@ -89,6 +97,14 @@ final class Evaluator {
       Budget.restore(before);
       if (interrupted) Thread.currentThread().interrupt();
     }
+  }
+
+  private static Evaluation withSecrets(
+      EvaluationResult result, SecretTrail trail, EvaluationContext context) {
+    trail.assigned(List.of(), (Val) result.result());
+    if (trail.problem() != null) return new Evaluation.Failure(trail.problem(), warnings(result));
+    context.placed(trail.places());
+    return toEvaluation(result);
   }
 
   private static Evaluation toEvaluation(EvaluationResult result) {

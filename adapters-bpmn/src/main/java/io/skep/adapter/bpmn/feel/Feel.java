@@ -23,7 +23,11 @@ public final class Feel {
   /// One expression that gives an object of local variables. A target within a variable leaves
   /// alone what earlier mappings have put there.
   public static Expression inputs(List<Mapping> mappings) {
-    return QuickMappings.of(mappings, () -> together(mappings, false));
+    Expression inputs = QuickMappings.of(mappings, () -> together(mappings, false));
+    for (var mapping : mappings) {
+      if (SecretSyntax.hasReference(mapping.source())) return new InputsWithSecrets(inputs);
+    }
+    return inputs;
   }
 
   /// One expression that gives an object of variables for the outer scopes. A target within a

@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.feel;
 
+import io.skep.domain.engine.secret.SecretSight;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.json.JsonReader;
 import java.util.Arrays;
@@ -27,6 +28,8 @@ final class QuickPath extends QuickFeel {
 
   @Override
   byte[] quick(EvaluationContext context) {
+    if (variable.equals(SecretTrail.ROOT) && context.sightOf(names) != SecretSight.NONE)
+      return null;
     byte[] json = context.variable(variable);
     if (json == null) return null;
     int start = 0;

@@ -1,10 +1,12 @@
 package io.skep.adapter.bpmn.feel;
 
 import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.engine.secret.SecretSight;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.json.JsonReader;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.camunda.feel.context.Context;
 import org.camunda.feel.context.FunctionProvider;
@@ -25,6 +27,9 @@ final class TurnScope implements Context, VariableProvider {
   private final EvaluationContext context;
   private final TurnFunctions functions;
   private final Map<String, Option<Object>> variables = new HashMap<>();
+
+  /// `null` until the evaluation meets a secret.
+  private SecretTrail trail;
 
   TurnScope(EvaluationContext context) {
     this.context = context;
@@ -50,6 +55,23 @@ final class TurnScope implements Context, VariableProvider {
   /// Starts over, so that another evaluation gets what the first one got.
   void restart() {
     functions.restart();
+    trail = null;
+  }
+
+  /// See [EvaluationContext#sightOf].
+  SecretSight sightOf(List<String> path) {
+    return context.sightOf(path);
+  }
+
+  /// `null` unless the evaluation has met a secret.
+  SecretTrail trail() {
+    return trail;
+  }
+
+  /// The trail, which begins now if there is none.
+  SecretTrail beginTrail() {
+    if (trail == null) trail = new SecretTrail(Budget.current());
+    return trail;
   }
 
   /// Tells the turn what an evaluation has taken.

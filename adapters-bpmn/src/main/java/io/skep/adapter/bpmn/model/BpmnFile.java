@@ -2,6 +2,7 @@ package io.skep.adapter.bpmn.model;
 
 import io.camunda.zeebe.model.bpmn.BpmnModelInstance;
 import io.camunda.zeebe.model.bpmn.instance.Process;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.element.model.ProcessModel;
 import io.skep.domain.expression.ProcessReader.Objection;
 import io.skep.domain.expression.ProcessReader.Readable;
@@ -63,8 +64,20 @@ public final class BpmnFile {
     var objections = new ArrayList<Objection>();
     if (!foreign.isEmpty()) objections.add(new Objection(3, foreign.text(content)));
     if (!unpublished.isEmpty()) objections.add(new Objection(2, unpublished.text(content)));
+    Problems secrets = misplacedSecrets(outlines);
+    if (!secrets.isEmpty())
+      objections.add(new Objection(Feature.SECRETS.sinceLogic(), secrets.text(content)));
     boolean hasLater = outlines.stream().anyMatch(Extensions::hasLater);
     return new Readable(processes, objections, wereFlowsUnlisted ? 3 : hasLater ? 2 : sinceLogic);
+  }
+
+  private static Problems misplacedSecrets(List<ProcessOutline> outlines) {
+    var problems = new Problems();
+    var mappings = new MappingReader(new Expressions(problems), problems);
+    for (var outline : outlines) {
+      for (var placed : outline.nodes()) mappings.checkSecrets(placed.node());
+    }
+    return problems;
   }
 
   private static List<ProcessOutline> outlines(BpmnModelInstance model, Problems problems) {

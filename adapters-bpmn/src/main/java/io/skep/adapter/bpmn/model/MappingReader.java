@@ -4,6 +4,7 @@ import io.camunda.zeebe.model.bpmn.instance.FlowNode;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeIoMapping;
 import io.skep.adapter.bpmn.feel.Feel;
 import io.skep.adapter.bpmn.feel.Mapping;
+import io.skep.adapter.bpmn.feel.SecretSyntax;
 import io.skep.domain.expression.Expression;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +49,18 @@ final class MappingReader {
       }
     }
     return mappings.isEmpty() ? null : Feel.inputs(mappings);
+  }
+
+  /// Finds references to secrets that stand where they would not be filled in.
+  void checkSecrets(FlowNode node) {
+    for (var group : Extensions.of(node, ZeebeIoMapping.class)) {
+      for (var input : group.getInputs()) {
+        String source = input.getSource();
+        if (source == null || !SecretSyntax.mayHaveReference(source)) continue;
+        for (String problem : SecretSyntax.problemsOf(expressions.textOr(source, input)))
+          problems.add(input, problem);
+      }
+    }
   }
 
   /// `null` if there are none.

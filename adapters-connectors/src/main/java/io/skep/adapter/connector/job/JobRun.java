@@ -115,6 +115,7 @@ final class JobRun {
   }
 
   private JobCommand work(Outcomes outcomes, Room room) {
+    job.secretValues().forEach(redaction::add);
     long wantedMs = outcomes.checkHeaders().toMillis();
     if (wantedMs > HOLD_MS) {
       holdMs = wantedMs;

@@ -5,10 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.skep.adapter.history.store.Batch;
 import io.skep.domain.engine.clustervariable.ClusterVariable;
 import io.skep.domain.engine.clustervariable.ClusterVariableEvent;
+import io.skep.domain.json.JsonObject;
 import io.skep.domain.view.ClusterVariableFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Field;
+import io.skep.domain.view.value.ClusterVariableKind;
 import io.skep.domain.view.value.ClusterVariableScope;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /// Indexes cluster variables with their current values.
 final class ClusterVariableItems {
@@ -26,6 +30,8 @@ final class ClusterVariableItems {
       case ClusterVariableEvent.ClusterVariableSet _ -> {
         String value = new String(variable.value(), UTF_8);
         boolean isGlobal = variable.tenantId().isEmpty();
+        JsonObject metadata = variable.metadata();
+        List<String> keys = IntStream.range(0, metadata.size()).mapToObj(metadata::name).toList();
         batch
             .begin(ENTITY, variable.key())
             .set(ClusterVariableFields.NAME, variable.name())
@@ -34,7 +40,14 @@ final class ClusterVariableItems {
             .set(
                 ClusterVariableFields.SCOPE,
                 isGlobal ? ClusterVariableScope.GLOBAL : ClusterVariableScope.TENANT)
-            .set(ClusterVariableFields.TENANT_ID, isGlobal ? null : variable.tenantId());
+            .set(ClusterVariableFields.TENANT_ID, isGlobal ? null : variable.tenantId())
+            .set(
+                ClusterVariableFields.KIND,
+                variable.holdsSecrets() ? ClusterVariableKind.SECRET_REFERENCE : null)
+            .set(
+                ClusterVariableFields.METADATA,
+                metadata.isEmpty() ? null : new String(metadata.text(), UTF_8))
+            .set(ClusterVariableFields.METADATA_KEYS, keys.isEmpty() ? null : keys);
       }
       case ClusterVariableEvent.ClusterVariableDeleted _ -> batch.remove(ENTITY, variable.key());
     }

@@ -6,12 +6,16 @@ import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
-import io.skep.domain.engine.Answer.Done;
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Answer.ClusterVariableDescribed;
 import io.skep.domain.engine.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.domain.engine.clustervariable.ClusterVariableCommand.DeleteClusterVariable;
 import io.skep.domain.engine.clustervariable.ClusterVariableCommand.UpdateClusterVariable;
 import io.skep.domain.json.Json;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.search.JsonMembers;
 import io.skep.http.JsonWriter;
+import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.access.Operation;
@@ -19,6 +23,12 @@ import jakarta.inject.Inject;
 
 /// Routes that change cluster variables, which all processes see, or all of one tenant.
 public final class ClusterVariableRoutes implements RouteTable.Source {
+  /// Entries of metadata, and characters of a key and of a text in them.
+  private static final int MAX_METADATA = 100;
+
+  private static final int MAX_KEY = 256;
+  private static final int MAX_TEXT = 8_192;
+
   private final CommandGateway commands;
 
   @Inject
@@ -54,11 +64,13 @@ public final class ClusterVariableRoutes implements RouteTable.Source {
       String name = request.body().neededText("name");
       String tenantId = tenant(request, ofTenant);
       byte[] value = value(request.body());
+      boolean holdsSecrets = holdsSecrets(request.body());
+      JsonObject metadata = metadata(request.body());
       CommandCall.of(
               commands,
-              _ -> new CreateClusterVariable(name, value, tenantId),
-              Done.class,
-              _ -> response(name, value, tenantId))
+              _ -> new CreateClusterVariable(name, value, tenantId, holdsSecrets, metadata),
+              Answer.class,
+              answer -> response(name, value, tenantId, answer))
           .handle(request, client);
     };
   }
@@ -68,11 +80,13 @@ public final class ClusterVariableRoutes implements RouteTable.Source {
       String name = request.parameter("name");
       String tenantId = tenant(request, ofTenant);
       byte[] value = value(request.body());
+      boolean hasMetadata = request.body().value("metadata") != null;
+      JsonObject metadata = metadata(request.body());
       CommandCall.of(
               commands,
-              _ -> new UpdateClusterVariable(name, value, tenantId),
-              Done.class,
-              _ -> response(name, value, tenantId))
+              _ -> new UpdateClusterVariable(name, value, tenantId, hasMetadata, metadata),
+              Answer.class,
+              answer -> response(name, value, tenantId, answer))
           .handle(request, client);
     };
   }
@@ -89,7 +103,44 @@ public final class ClusterVariableRoutes implements RouteTable.Source {
     return value == null ? Json.nullValue() : value;
   }
 
-  private static Response response(String name, byte[] value, String tenantId) {
+  private static boolean holdsSecrets(JsonBody body) {
+    return switch (body.text("kind", "JSON")) {
+      case "JSON" -> false;
+      case "SECRET_REFERENCE" -> true;
+      default -> throw body.unreadable("kind", "JSON or SECRET_REFERENCE");
+    };
+  }
+
+  private static JsonObject metadata(JsonBody body) {
+    JsonObject metadata = body.object("metadata");
+    if (metadata.size() > MAX_METADATA)
+      throw Problem.invalid(
+          "Expected metadata of %d entries at most, but there are %d"
+              .formatted(MAX_METADATA, metadata.size()));
+    for (int i = 0; i < metadata.size(); i++) {
+      String key = metadata.name(i);
+      if (key.length() > MAX_KEY || !JsonMembers.isName(key))
+        throw Problem.invalid(
+            "Expected keys of metadata to have 1 to %d characters, without quotes, backslashes and control characters, but key %d has not"
+                .formatted(MAX_KEY, i + 1));
+      byte[] value = metadata.value(i);
+      boolean fits =
+          value[0] == '"'
+              ? Json.unquote(value).length() <= MAX_TEXT
+              : Json.isNumber(new String(value, UTF_8));
+      if (!fits)
+        throw Problem.invalid(
+            "Expected metadata '%s' to be a number or a text of %d characters at most, but it is not"
+                .formatted(key, MAX_TEXT));
+    }
+    return metadata;
+  }
+
+  private static Response response(String name, byte[] value, String tenantId, Answer answer) {
+    var described =
+        answer instanceof ClusterVariableDescribed told
+            ? told
+            : new ClusterVariableDescribed(false, JsonObject.empty());
     return Response.json(
         new JsonWriter()
             .open()
@@ -97,6 +148,8 @@ public final class ClusterVariableRoutes implements RouteTable.Source {
             .text("value", new String(value, UTF_8))
             .text("scope", tenantId.isEmpty() ? "GLOBAL" : "TENANT")
             .textOrNull("tenantId", tenantId)
+            .text("kind", described.holdsSecrets() ? "SECRET_REFERENCE" : "JSON")
+            .json("metadata", described.metadata())
             .close());
   }
 }

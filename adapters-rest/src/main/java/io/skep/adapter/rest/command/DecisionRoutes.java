@@ -26,6 +26,7 @@ import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.access.Operation;
+import io.skep.port.out.secret.SecretStore;
 import jakarta.inject.Inject;
 
 /// Evaluates decisions, expressions, and conditions that start processes.
@@ -68,9 +69,10 @@ public final class DecisionRoutes implements RouteTable.Source {
     DeploymentLimits.checkExpression(expression, Runtime.getRuntime().maxMemory());
     JsonObject variables = request.body().object("variables");
     String tenantId = Tenants.of(request);
+    long scopeKey = Math.max(0, request.body().key("scopeKey", 0));
     CommandCall.of(
             commands,
-            _ -> new EvaluateExpression(expression, variables, tenantId),
+            _ -> new EvaluateExpression(expression, variables, tenantId, scopeKey),
             ExpressionEvaluated.class,
             answer -> evaluated(expression, answer))
         .handle(request, client);
@@ -84,6 +86,9 @@ public final class DecisionRoutes implements RouteTable.Source {
             .json("result", answer.result())
             .openArray("warnings");
     for (String warning : answer.warnings()) body.open().text("message", warning).close();
+    body.closeArray().openArray("referencedSecrets");
+    for (String name : answer.secretNames())
+      body.open().text("storeId", SecretStore.ID).text("secretName", name).close();
     return Response.json(body.closeArray().close());
   }
 

@@ -1,5 +1,7 @@
 package io.skep.adapter.rest.search;
 
+import static io.skep.domain.view.ClusterVariableFields.KIND;
+import static io.skep.domain.view.ClusterVariableFields.METADATA;
 import static io.skep.domain.view.ClusterVariableFields.NAME;
 import static io.skep.domain.view.ClusterVariableFields.SCOPE;
 import static io.skep.domain.view.ClusterVariableFields.TENANT_ID;
@@ -12,7 +14,6 @@ import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.ClusterVariableScope;
 import io.skep.http.JsonWriter;
@@ -67,9 +68,8 @@ final class ClusterVariableReads implements RouteTable.Source {
   }
 
   private static Response response(Hit variable) {
-    var out = new JsonWriter().open();
-    for (Field field : List.of(NAME, VALUE, SCOPE, TENANT_ID))
-      out.textOrNull(field.name(), (String) variable.value(field));
-    return Response.json(out.close());
+    var out = new JsonWriter();
+    ItemWriter.of(List.of(NAME, VALUE, SCOPE, TENANT_ID, KIND, METADATA)).write(variable, out);
+    return Response.json(out);
   }
 }

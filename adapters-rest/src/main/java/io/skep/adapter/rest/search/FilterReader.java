@@ -147,6 +147,12 @@ final class FilterReader {
         if (entity == Entity.USER_TASK)
           return variables(said, at, VariableFields.SCOPE_KEY, UserTaskFields.ELEMENT_INSTANCE_KEY);
       }
+      case "kind" -> {
+        if (entity == Entity.CLUSTER_VARIABLE) return ClusterVariableFilters.kind(said, at);
+      }
+      case "metadata" -> {
+        if (entity == Entity.CLUSTER_VARIABLE) return ClusterVariableFilters.metadata(said, at);
+      }
       case "hasRetriesLeft" -> {
         if (entity == Entity.PROCESS_INSTANCE) return hasRetriesLeft(said, at);
       }

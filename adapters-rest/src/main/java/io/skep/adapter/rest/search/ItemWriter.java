@@ -14,6 +14,7 @@ import io.skep.domain.view.VariableValueFields;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Use;
+import io.skep.domain.view.value.ClusterVariableKind;
 import io.skep.http.JsonWriter;
 import java.util.List;
 import java.util.Set;
@@ -31,7 +32,11 @@ final class ItemWriter {
 
   /// The fields of JSON that are objects; the others are arrays.
   private static final Set<Field> HEADERS =
-      Set.of(JobFields.CUSTOM_HEADERS, UserTaskFields.CUSTOM_HEADERS, TaskFields.CUSTOM_HEADERS);
+      Set.of(
+          JobFields.CUSTOM_HEADERS,
+          UserTaskFields.CUSTOM_HEADERS,
+          ClusterVariableFields.METADATA,
+          TaskFields.CUSTOM_HEADERS);
 
   private final List<Field> fields;
   private final boolean hasNumbersForKeys;
@@ -69,6 +74,8 @@ final class ItemWriter {
       // Clients expect a name; an element without one goes by its id.
       if (value == null && field.equals(ElementInstanceFields.ELEMENT_NAME))
         value = ElementInstanceFields.ELEMENT_ID.of(hit);
+      if (value == null && field.equals(ClusterVariableFields.KIND))
+        value = ClusterVariableKind.JSON.name();
       if (TRUNCATION.contains(field) && hasLongText(hit)) value = false;
       if (value == null) writeAbsent(field, out);
       else write(field, value, out);

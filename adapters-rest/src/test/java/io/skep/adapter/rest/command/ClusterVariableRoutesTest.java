@@ -36,7 +36,7 @@ class ClusterVariableRoutesTest {
     var create = assertInstanceOf(CreateClusterVariable.class, engine.command());
     assertEquals("url={\"a\":[1]}", create.name() + "=" + new String(create.value(), UTF_8));
     assertEquals(
-        "200 {\"name\":\"url\",\"value\":\"{\\\"a\\\":[1]}\",\"scope\":\"GLOBAL\",\"tenantId\":null}",
+        "200 {\"name\":\"url\",\"value\":\"{\\\"a\\\":[1]}\",\"scope\":\"GLOBAL\",\"tenantId\":null,\"kind\":\"JSON\",\"metadata\":{}}",
         answer);
 
     // and when
@@ -75,6 +75,7 @@ class ClusterVariableRoutesTest {
     var variables = JsonObject.parse("{\"a\":7}".getBytes(UTF_8));
     assertEquals(new EvaluateExpression("=a", variables, "<default>"), engine.command());
     assertEquals(
-        "200 {\"expression\":\"=a\",\"result\":7,\"warnings\":[{\"message\":\"beware\"}]}", answer);
+        "200 {\"expression\":\"=a\",\"result\":7,\"warnings\":[{\"message\":\"beware\"}],\"referencedSecrets\":[]}",
+        answer);
   }
 }

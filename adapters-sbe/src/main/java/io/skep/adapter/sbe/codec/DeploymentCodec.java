@@ -36,6 +36,9 @@ final class DeploymentCodec {
         }
         yield message.tenantId(tenantId).limit();
       }
+      case DistributeDeployment deployment
+          when deployment.processes().stream().anyMatch(DeployedProcess::namesSecrets) ->
+          NamedCodec.encode(deployment, to, at);
       case DistributeDeployment(long deploymentKey, List<DeployedProcess> processes) -> {
         var message = new DistributeDeploymentEncoder();
         message.wrapAndApplyHeader(to, at, new MessageHeaderEncoder()).deploymentKey(deploymentKey);

@@ -1,10 +1,16 @@
 package io.skep.adapter.sbe.codec;
 
+import io.skep.domain.engine.Answer.ExpressionEvaluated;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.batch.BatchWork;
+import io.skep.domain.engine.clustervariable.ClusterVariable;
+import io.skep.domain.engine.clustervariable.ClusterVariableCommand.CreateClusterVariable;
+import io.skep.domain.engine.clustervariable.ClusterVariableCommand.UpdateClusterVariable;
+import io.skep.domain.engine.deployment.DeployedProcess;
 import io.skep.domain.engine.directory.DirectoryCommand;
 import io.skep.domain.engine.envelope.ReferencedCommand;
+import io.skep.domain.engine.evaluation.EvaluationCommand.EvaluateExpression;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.job.ActivatedJob;
 import io.skep.domain.engine.job.JobCommand.ActivateJobs;
@@ -139,6 +145,13 @@ public final class MadeUpMessages {
     if (kind == ActivatedJob.class) components = Arrays.copyOf(components, 16);
     if (kind == ActivateJobs.class) components = Arrays.copyOf(components, 8);
     if (kind == StreamJobs.class) components = Arrays.copyOf(components, 9);
+    // With what came for secrets: SecretMessagesTest has them.
+    if (kind == DeployedProcess.class) components = Arrays.copyOf(components, 6);
+    if (kind == ClusterVariable.class) components = Arrays.copyOf(components, 4);
+    if (kind == CreateClusterVariable.class
+        || kind == UpdateClusterVariable.class
+        || kind == EvaluateExpression.class) components = Arrays.copyOf(components, 3);
+    if (kind == ExpressionEvaluated.class) components = Arrays.copyOf(components, 2);
     // Limited ones go by name: NamedCodecTest has them.
     if (components.length > 0 && components[components.length - 1].getType() == OnlyProcesses.class)
       components = Arrays.copyOf(components, components.length - 1);

@@ -4,6 +4,8 @@ import io.skep.domain.cluster.Destination.Fixed;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.json.JsonObject;
 
 /// Commands that create, update and delete cluster variables. Partition 1 decides, and tells the
 /// others.
@@ -17,29 +19,45 @@ public sealed interface ClusterVariableCommand extends Command {
   ///
   /// @param value canonical JSON text
   /// @param tenantId empty for all
+  /// @param holdsSecrets as in [ClusterVariable]; so with the metadata
   @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-  record CreateClusterVariable(String name, byte[] value, String tenantId)
+  record CreateClusterVariable(
+      String name, byte[] value, String tenantId, boolean holdsSecrets, JsonObject metadata)
       implements ClusterVariableCommand {
     private static final CommandKind KIND = ofClients();
+    private static final CommandKind DESCRIBED = KIND.needing(Feature.SECRETS);
+
+    /// One without secrets and metadata.
+    public CreateClusterVariable(String name, byte[] value, String tenantId) {
+      this(name, value, tenantId, false, JsonObject.empty());
+    }
 
     @Override
     public CommandKind kind() {
-      return KIND;
+      return holdsSecrets || !metadata.isEmpty() ? DESCRIBED : KIND;
     }
   }
 
-  /// Gives one that is there another value.
+  /// Gives one that is there another value. Whether it holds secrets never changes.
   ///
   /// @param value canonical JSON text
   /// @param tenantId empty for all
+  /// @param replacesMetadata whether `metadata` take the place of those that it has
   @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-  record UpdateClusterVariable(String name, byte[] value, String tenantId)
+  record UpdateClusterVariable(
+      String name, byte[] value, String tenantId, boolean replacesMetadata, JsonObject metadata)
       implements ClusterVariableCommand {
     private static final CommandKind KIND = ofClients();
+    private static final CommandKind DESCRIBED = KIND.needing(Feature.SECRETS);
+
+    /// Leaves its metadata as they are.
+    public UpdateClusterVariable(String name, byte[] value, String tenantId) {
+      this(name, value, tenantId, false, JsonObject.empty());
+    }
 
     @Override
     public CommandKind kind() {
-      return KIND;
+      return replacesMetadata ? DESCRIBED : KIND;
     }
   }
 

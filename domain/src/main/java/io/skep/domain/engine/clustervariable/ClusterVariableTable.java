@@ -67,6 +67,20 @@ public final class ClusterVariableTable {
     return null;
   }
 
+  /// Whether the variable that a tenant's expressions see as `camunda.vars.GROUP.NAME` holds
+  /// secrets.
+  public boolean holdsSecrets(String group, String name, String tenantId) {
+    ClusterVariable own = tenantId.isEmpty() ? null : find(name, tenantId);
+    ClusterVariable seen =
+        switch (group) {
+          case "cluster" -> find(name, "");
+          case "tenant" -> own;
+          case "env" -> own == null ? find(name, "") : own;
+          default -> null;
+        };
+    return seen != null && seen.holdsSecrets();
+  }
+
   /// How much all take once this one has its value.
   long bytesWith(ClusterVariable variable) {
     long bytes = bytes(variable);
@@ -76,7 +90,8 @@ public final class ClusterVariableTable {
   }
 
   private static long bytes(ClusterVariable variable) {
-    return (long) variable.name().length() + variable.value().length;
+    int metadata = variable.metadata().isEmpty() ? 0 : variable.metadata().text().length;
+    return (long) variable.name().length() + variable.value().length + metadata;
   }
 
   /// What expressions of a tenant see as `camunda.vars`: `cluster` has those of all, `tenant` its
@@ -125,6 +140,27 @@ public final class ClusterVariableTable {
     var read = new ArrayList<ClusterVariable>();
     for (int i = 0; i < count; i++)
       read.add(new ClusterVariable(in.readLong(), in.readText(), in.readText(), in.readBytes()));
+    use(List.copyOf(read));
+  }
+
+  /// Writes what came with logic version 7, in the order of [#write].
+  public static void writeDescriptions(List<ClusterVariable> all, StateWriter out) {
+    for (ClusterVariable each : all)
+      out.writeBoolean(each.holdsSecrets()).writeBytes(each.metadata().text());
+  }
+
+  /// Reads what [#writeDescriptions] wrote, after [#read].
+  public void readDescriptions(StateReader in) {
+    var read = new ArrayList<ClusterVariable>();
+    for (ClusterVariable each : all)
+      read.add(
+          new ClusterVariable(
+              each.key(),
+              each.name(),
+              each.tenantId(),
+              each.value(),
+              in.readBoolean(),
+              JsonObject.ofCanonical(in.readBytes())));
     use(List.copyOf(read));
   }
 }

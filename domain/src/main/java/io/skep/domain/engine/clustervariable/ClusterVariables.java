@@ -8,20 +8,26 @@ import io.skep.domain.engine.clustervariable.ClusterVariableCommand.*;
 import io.skep.domain.engine.clustervariable.ClusterVariableEvent.ClusterVariableDeleted;
 import io.skep.domain.engine.clustervariable.ClusterVariableEvent.ClusterVariableSet;
 import io.skep.domain.engine.deployment.Distributions;
+import io.skep.domain.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Handles the commands of cluster variables. An expression may see any of them, so together they
 /// stay small.
 public final class ClusterVariables {
-  /// Names and values of all together.
+  /// Names, values and metadata of all together.
   static final int MAX_BYTES = 256 << 10;
 
   private ClusterVariables() {}
 
   public static void process(ClusterVariableCommand command, Turn turn) {
     switch (command) {
-      case CreateClusterVariable(String name, byte[] value, String tenantId) -> {
+      case CreateClusterVariable(
+              String name,
+              byte[] value,
+              String tenantId,
+              boolean holdsSecrets,
+              JsonObject metadata) -> {
         if (turn.state().clusterVariables().find(name, tenantId) != null) {
           turn.reject(
               Reason.ALREADY_EXISTS,
@@ -35,18 +41,30 @@ public final class ClusterVariables {
               "Expected a cluster variable to have a name, but it has none");
           return;
         }
-        set(new ClusterVariable(turn.lastKey() + 1, name, tenantId, value), turn);
+        set(
+            new ClusterVariable(turn.lastKey() + 1, name, tenantId, value, holdsSecrets, metadata),
+            turn);
       }
-      case UpdateClusterVariable(String name, byte[] value, String tenantId) -> {
+      case UpdateClusterVariable(
+              String name,
+              byte[] value,
+              String tenantId,
+              boolean replacesMetadata,
+              JsonObject given) -> {
         ClusterVariable known = find("update", name, tenantId, turn);
-        if (known != null) set(new ClusterVariable(known.key(), name, tenantId, value), turn);
+        if (known == null) return;
+        JsonObject metadata = replacesMetadata ? given : known.metadata();
+        set(
+            new ClusterVariable(known.key(), name, tenantId, value, known.holdsSecrets(), metadata),
+            turn);
       }
       case DeleteClusterVariable(String name, String tenantId) -> {
         ClusterVariable known = find("delete", name, tenantId, turn);
         if (known == null) return;
         long key = turn.nextKey();
         turn.append(new ClusterVariableDeleted(key, known));
-        distribute(key, known, new DistributeClusterVariableDeletion(known), turn);
+        distribute(
+            key, new Answer.Done(known.key()), new DistributeClusterVariableDeletion(known), turn);
       }
       case DistributeClusterVariable(ClusterVariable variable) ->
           turn.append(new ClusterVariableSet(variable.key(), variable));
@@ -83,11 +101,15 @@ public final class ClusterVariables {
     }
     long key = turn.nextKey();
     turn.append(new ClusterVariableSet(key, variable));
-    distribute(key, variable, new DistributeClusterVariable(variable), turn);
+    Answer answer =
+        variable.isPlain()
+            ? new Answer.Done(variable.key())
+            : new Answer.ClusterVariableDescribed(variable.holdsSecrets(), variable.metadata());
+    distribute(key, answer, new DistributeClusterVariable(variable), turn);
   }
 
   /// @param key of the change: an earlier one of the same variable may still be on its way
-  private static void distribute(long key, ClusterVariable variable, Command message, Turn turn) {
-    Distributions.begin(key, new Answer.Done(variable.key()), List.of(message), turn);
+  private static void distribute(long key, Answer answer, Command message, Turn turn) {
+    Distributions.begin(key, answer, List.of(message), turn);
   }
 }

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.deployment;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.DeploymentFiles.NewProcess;
 import io.skep.domain.engine.deployment.DeploymentFiles.NewResource;
@@ -40,7 +41,16 @@ record Versioning(long deploymentKey, String tenantId, Turn turn) {
     ProcessDefinition latest = turn.state().processes().latest(id, tenantId);
     return latest != null
         && latest.version() == turn.state().processes().nextVersion(id, tenantId) - 1
-        && isSame(latest.deployed().resource(), process.file());
+        && isSame(latest.deployed().resource(), process.file())
+        && (latest.deployed().namesSecrets() || !namesSecrets(process));
+  }
+
+  /// The same file means something else since there are secrets, and gets a new version.
+  private boolean namesSecrets(NewProcess process) {
+    return turn.has(Feature.SECRETS)
+        && process.model().elements().stream()
+            .map(element -> element.node().inputs())
+            .anyMatch(inputs -> inputs != null && inputs.namesSecrets());
   }
 
   private boolean isUnchanged(NewResource resource) {
@@ -75,7 +85,8 @@ record Versioning(long deploymentKey, String tenantId, Turn turn) {
     String id = process.model().bpmnProcessId();
     int version = turn.state().processes().nextVersion(id, tenantId);
     var deployed =
-        new DeployedProcess(id, version, turn.nextKey(), process.file(), tenantId, false);
+        new DeployedProcess(
+            id, version, turn.nextKey(), process.file(), tenantId, false, namesSecrets(process));
     Deployments.add(new ProcessDefinition(deployed, process.model(), deploymentKey), turn);
     return deployed;
   }

@@ -58,6 +58,9 @@ final class Attachments implements Cloneable {
   /// The user who has created a process instance, `null` if that is not known.
   String startedBy;
 
+  /// Where secrets go into its inputs, as stored; `null` of nearly all.
+  byte[] secretPlaces;
+
   /// What came with the event that this is, which has occurred while something else waited for it;
   /// `null` of nearly all. Only while somebody is told that it begins.
   JsonObject occurredWith;

@@ -4,6 +4,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.element.limits.StepUsage;
 import io.skep.domain.engine.element.model.Flow;
+import io.skep.domain.engine.secret.SecretPlaces;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
@@ -146,6 +147,9 @@ public sealed interface ElementEvent extends Event {
 
   /// A process instance was created by a user or a client that has proved who it is.
   record StarterNamed(long key, String username) implements Internal {}
+
+  /// Where secrets go into the inputs of an element instance, from now on.
+  record SecretsPlaced(long key, SecretPlaces places) implements Internal {}
 
   /// Somebody who listens to an element is about to be called.
   ///

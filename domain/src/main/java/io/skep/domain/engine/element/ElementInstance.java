@@ -62,6 +62,8 @@ public final class ElementInstance extends Row implements Stored {
     startedAtMs = fields.laterNumber(100, startedAtMs);
     String starter = fields.text(101, attachments.startedBy);
     if (starter != null && attachments.startedBy == null) attach().startedBy = starter;
+    byte[] places = fields.bytes(110, attachments.secretPlaces);
+    if (places != null && attachments.secretPlaces == null) attach().secretPlaces = places;
   }
 
   /// What else it has, for reading.
@@ -295,6 +297,11 @@ public final class ElementInstance extends Row implements Stored {
   /// What came with the event that this is, if it has occurred before it was entered, else `null`.
   public JsonObject occurredWith() {
     return attachments.occurredWith;
+  }
+
+  /// Where secrets go into its inputs, as stored; `null` if none do. Not to be written to.
+  public byte[] secretPlaces() {
+    return attachments.secretPlaces;
   }
 
   /// How many calls this process instance lies in.

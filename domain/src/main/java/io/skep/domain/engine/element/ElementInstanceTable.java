@@ -160,6 +160,8 @@ public final class ElementInstanceTable {
       }
       case ElementEvent.StarterNamed(long key, String username) ->
           rows.edit(key).attach().startedBy = username;
+      case ElementEvent.SecretsPlaced(long key, var places) ->
+          rows.edit(key).attach().secretPlaces = places.toBytes();
       case ListenerReached(long key, int listener) -> rows.edit(key).attach().listener = listener;
       case InstanceSuspended(Place place) -> {
         rows.edit(place.key()).attach().held = HeldSteps.NONE;

@@ -29,6 +29,14 @@ public record PermittedCommand(Command command, Permissions permissions) impleme
     Command own = command.itself();
     Need named = CommandPermits.named(own);
     if (named != null) {
+      if (own instanceof EvaluateExpression evaluate && evaluate.scopeKey() != 0) {
+        var permits =
+            List.of(
+                named.permits().getFirst(),
+                CommandPermits.READ_CLUSTER_VARIABLE,
+                CommandPermits.READ_INSTANCE);
+        return new PermittedCommand(command, Permissions.of(grants, permits));
+      }
       if (own instanceof EvaluateExpression
           && !grants.reach(CommandPermits.READ_CLUSTER_VARIABLE).isAll()) {
         // It sees only the cluster variables that its sender may read.

@@ -1,8 +1,11 @@
 package io.skep.domain.engine.evaluation;
 
 import io.skep.domain.cluster.Destination.Any;
+import io.skep.domain.cluster.Destination.Fixed;
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.json.JsonObject;
 
 /// Commands that evaluate an expression without a process.
@@ -12,13 +15,24 @@ public sealed interface EvaluationCommand extends Command {
   ///
   /// @param expression as it would stand in a model: without a leading `=` it is a text
   /// @param tenantId whose cluster variables it sees
-  record EvaluateExpression(String expression, JsonObject variables, String tenantId)
+  /// @param scopeKey a process instance or an element instance of that tenant, whose variables it
+  ///   sees unless `variables` hide them; 0 for none
+  record EvaluateExpression(String expression, JsonObject variables, String tenantId, long scopeKey)
       implements EvaluationCommand {
     private static final CommandKind KIND = CommandKind.to(null, null, _ -> new Any());
+    private static final CommandKind SCOPED =
+        CommandKind.<EvaluateExpression>to(
+                null, null, each -> new Fixed(Routing.ofKey(each.scopeKey())))
+            .needing(Feature.SECRETS);
+
+    /// Without a scope.
+    public EvaluateExpression(String expression, JsonObject variables, String tenantId) {
+      this(expression, variables, tenantId, 0);
+    }
 
     @Override
     public CommandKind kind() {
-      return KIND;
+      return scopeKey == 0 ? KIND : SCOPED;
     }
   }
 }

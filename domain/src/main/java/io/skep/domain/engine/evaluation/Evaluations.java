@@ -2,18 +2,19 @@ package io.skep.domain.engine.evaluation;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.evaluation.EvaluationCommand.EvaluateExpression;
 import io.skep.domain.engine.permission.CommandPermits;
+import io.skep.domain.engine.secret.SecretSlot;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
-import io.skep.domain.json.JsonObject;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Evaluates expressions for clients.
 public final class Evaluations {
-  private static final String ABOUT = "camunda";
-
   private Evaluations() {}
 
   public static void process(EvaluationCommand command, Turn turn) {
@@ -23,6 +24,13 @@ public final class Evaluations {
   }
 
   private static void evaluate(EvaluateExpression command, Turn turn) {
+    if (command.scopeKey() != 0 && !hasScope(command, turn)) {
+      turn.reject(
+          Reason.NOT_FOUND,
+          "Expected to evaluate an expression in the scope with key '%d', but no such process instance or element instance is active"
+              .formatted(command.scopeKey()));
+      return;
+    }
     Expression expression;
     try {
       expression = turn.reader().readExpression(command.expression());
@@ -30,33 +38,38 @@ public final class Evaluations {
       refuse(command, e.getMessage(), turn);
       return;
     }
-    switch (turn.evaluate(expression, 0, seen(command, turn))) {
+    Evaluation evaluation =
+        turn.evaluateForClient(
+            expression,
+            command.scopeKey(),
+            command.variables(),
+            command.tenantId(),
+            name -> turn.sender().may(CommandPermits.READ_CLUSTER_VARIABLE, name));
+    switch (evaluation) {
       case Evaluation.Value value ->
-          turn.answer(new Answer.ExpressionEvaluated(value.json(), value.warnings()));
+          turn.answer(
+              new Answer.ExpressionEvaluated(value.json(), value.warnings(), secretNames(turn)));
       case Evaluation.Failure failure -> refuse(command, failure.message(), turn);
     }
+  }
+
+  private static boolean hasScope(EvaluateExpression command, Turn turn) {
+    ElementInstance scope = turn.sender().visible(turn.state().elements().get(command.scopeKey()));
+    return scope != null && Tenants.same(scope.definition().tenantId(), command.tenantId());
+  }
+
+  private static List<String> secretNames(Turn turn) {
+    return turn.placedSecrets().stream()
+        .flatMap(place -> place.slots().stream())
+        .map(SecretSlot::name)
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   private static void refuse(EvaluateExpression command, @Nullable String why, Turn turn) {
     turn.reject(
         Reason.INVALID_ARGUMENT,
         "Expected to evaluate expression '%s', but: %s".formatted(command.expression(), why));
-  }
-
-  /// The given variables, and the cluster's that the sender may read, as processes of the tenant
-  /// see them.
-  private static JsonObject seen(EvaluateExpression command, Turn turn) {
-    JsonObject variables = command.variables();
-    byte[] ofCluster =
-        turn.state()
-            .clusterVariables()
-            .textFor(
-                command.tenantId(),
-                name -> turn.sender().may(CommandPermits.READ_CLUSTER_VARIABLE, name));
-    if (ofCluster == null || variables.indexOf(ABOUT) >= 0) return variables;
-    var all = new JsonObject.Builder();
-    for (int i = 0; i < variables.size(); i++) all.append(variables.name(i), variables, i);
-    var about = new JsonObject.Builder().append("vars", ofCluster).build();
-    return all.append(ABOUT, about.text()).build();
   }
 }

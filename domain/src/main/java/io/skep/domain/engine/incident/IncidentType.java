@@ -18,7 +18,8 @@ public enum IncidentType implements Numbered {
   FORM_NOT_FOUND(12),
   TASK_LISTENER_NO_RETRIES(13),
   AD_HOC_SUB_PROCESS_NO_RETRIES(14),
-  RESOURCE_NOT_FOUND(15);
+  RESOURCE_NOT_FOUND(15),
+  SECRET_RESOLUTION_ERROR(16);
 
   public static final IncidentType[] ALL = values();
 

@@ -1,6 +1,11 @@
 package io.skep.domain.engine.job;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.domain.engine.secret.SecretSlot;
+import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 
 /// A job as its worker gets it.
@@ -31,11 +36,13 @@ public record ActivatedJob(
   ///
   /// @param leaseToken empty without a lease
   /// @param businessId empty if there is none
-  public record Extras(int priority, String leaseToken, String businessId) {
+  /// @param secrets see [ActivatedJob#secrets]
+  public record Extras(
+      int priority, String leaseToken, String businessId, List<SecretSlot> secrets) {
     /// The extras of a job, `null` if it has none.
     public static Extras of(int priority, String leaseToken, String businessId) {
       if (priority == 0 && leaseToken.isEmpty() && businessId.isEmpty()) return null;
-      return new Extras(priority, leaseToken, businessId);
+      return new Extras(priority, leaseToken, businessId, List.of());
     }
   }
 
@@ -116,6 +123,31 @@ public record ActivatedJob(
     return extras == null ? "" : extras.businessId();
   }
 
+  /// Where its variables have secrets: ascending, in bytes of their JSON. A partition answers with
+  /// references there, and the gateway replaces them by values.
+  public List<SecretSlot> secrets() {
+    return extras == null ? List.of() : extras.secrets();
+  }
+
+  /// The same job with other variables, and the [#secrets] in these.
+  public ActivatedJob withSecrets(JsonObject variables, List<SecretSlot> secrets) {
+    return with(variables, new Extras(priority(), leaseToken(), businessId(), secrets));
+  }
+
+  /// The values that the gateway has filled in, for a worker that keeps them out of what it
+  /// reports.
+  public List<String> secretValues() {
+    var values = new ArrayList<String>();
+    for (SecretSlot slot : secrets()) {
+      String json = '"' + new String(variables.text(), slot.at(), slot.length(), UTF_8) + '"';
+      values.add(Json.unquote(json.getBytes(UTF_8)));
+    }
+    return values;
+  }
+
+  /// What a slot takes beside its name.
+  private static final int SLOT_BYTES = 16;
+
   /// What a job takes beside its texts, variables and headers, in any encoding of ours: 76 bytes on
   /// the way between brokers and gateways, up to 200 on the way to clients, with a lease token.
   private static final int FIXED_BYTES = 256;
@@ -134,6 +166,8 @@ public record ActivatedJob(
             + utf8Bytes(tenantId)
             + utf8Bytes(businessId());
     for (String tag : tags) bytes += 2 + utf8Bytes(tag);
+    if (extras != null)
+      for (SecretSlot slot : extras.secrets()) bytes += SLOT_BYTES + slot.name().length();
     return (int) Math.min(bytes, Integer.MAX_VALUE);
   }
 

@@ -15,6 +15,7 @@ import io.skep.domain.engine.job.JobCommand.StreamJobs;
 import io.skep.domain.engine.job.JobEvent.JobActivated;
 import io.skep.domain.engine.job.JobEvent.JobBlocked;
 import io.skep.domain.engine.permission.OnlyProcesses;
+import io.skep.domain.engine.secret.Secrets;
 import io.skep.domain.engine.usertask.TaskListeners;
 import io.skep.domain.engine.variable.Variables;
 import io.skep.domain.json.JsonObject;
@@ -114,6 +115,9 @@ final class JobActivations {
       JobOrigin origin = job.origin();
       if (command.leases(origin)) origin = origin.withLease(Leases.next(origin, turn.nowMs()));
       ActivatedJob handedOut = describe(job, origin);
+      byte[] places = turn.state().elements().get(origin.elementInstanceKey()).secretPlaces();
+      if (places != null) handedOut = Secrets.mark(job, handedOut, places, turn);
+      if (handedOut == null) return !truncated;
       int bytes = handedOut.answerBytes();
       if (bytes > command.maxBytes()) {
         block(job, bytes, command.maxBytes(), turn);

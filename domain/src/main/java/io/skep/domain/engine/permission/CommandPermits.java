@@ -66,6 +66,7 @@ public final class CommandPermits {
   public static final Permit CANCEL_INSTANCE = onProcess(PermissionType.CANCEL_PROCESS_INSTANCE);
   public static final Permit READ_CLUSTER_VARIABLE =
       new Permit(CLUSTER_VARIABLE, PermissionType.READ);
+  public static final Permit READ_INSTANCE = onProcess(PermissionType.READ_PROCESS_INSTANCE);
   static final Permit MODIFY_INSTANCE = onProcess(PermissionType.MODIFY_PROCESS_INSTANCE);
   static final Permit SUSPEND_INSTANCE = onProcess(PermissionType.SUSPEND_PROCESS_INSTANCE);
   static final Permit EVALUATE_DECISION =

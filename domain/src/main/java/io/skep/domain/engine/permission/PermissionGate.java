@@ -25,6 +25,7 @@ import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.Part;
 import io.skep.domain.engine.element.adhoc.AdHocCommand.ActivateActivities;
 import io.skep.domain.engine.element.task.UserJobTask;
+import io.skep.domain.engine.evaluation.EvaluationCommand.EvaluateExpression;
 import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.instance.InstanceCommand;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
@@ -98,6 +99,8 @@ public final class PermissionGate {
     Need named = CommandPermits.named(command);
     if (named != null) {
       need(named.permits().getFirst(), named.resourceId());
+      if (command instanceof EvaluateExpression evaluate && evaluate.scopeKey() != 0)
+        element(CommandPermits.READ_INSTANCE, evaluate.scopeKey());
       return true;
     }
     switch (command) {

@@ -20,7 +20,8 @@ public enum IncidentErrorType implements Choice {
   TASK_LISTENER_NO_RETRIES(12),
   AD_HOC_SUB_PROCESS_NO_RETRIES(13),
   UNKNOWN(14),
-  UNSPECIFIED(15);
+  UNSPECIFIED(15),
+  SECRET_RESOLUTION_ERROR(16);
 
   private final int number;
 
@@ -49,6 +50,7 @@ public enum IncidentErrorType implements Choice {
       case FORM_NOT_FOUND -> FORM_NOT_FOUND;
       case TASK_LISTENER_NO_RETRIES -> TASK_LISTENER_NO_RETRIES;
       case AD_HOC_SUB_PROCESS_NO_RETRIES -> AD_HOC_SUB_PROCESS_NO_RETRIES;
+      case SECRET_RESOLUTION_ERROR -> SECRET_RESOLUTION_ERROR;
       case RESOURCE_NOT_FOUND -> RESOURCE_NOT_FOUND;
     };
   }

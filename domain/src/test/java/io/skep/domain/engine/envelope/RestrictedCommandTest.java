@@ -48,6 +48,8 @@ import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
 import io.skep.domain.engine.job.JobCommand.YieldJobs;
 import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.job.JobResult;
+import io.skep.domain.engine.secret.SecretCommand.Withheld;
+import io.skep.domain.engine.secret.SecretCommand.WithholdJobs;
 import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
@@ -164,7 +166,7 @@ class RestrictedCommandTest {
             .map(command -> command.getClass().getSimpleName())
             .collect(Collectors.toCollection(TreeSet::new));
     // The first changes nothing of others, see below. The others make something new.
-    tried.addAll(List.of("YieldJobs", "CreateBatch", "NoteBatchChange"));
+    tried.addAll(List.of("YieldJobs", "WithholdJobs", "CreateBatch", "NoteBatchChange"));
 
     // then
     var all = new TreeSet<String>();
@@ -187,6 +189,9 @@ class RestrictedCommandTest {
     var job = ((Answer.JobsActivated) partition.process(activate).answer()).jobs().getFirst();
 
     // when
+    process(
+        new WithholdJobs(List.of(new Withheld(job.key(), job.deadlineMs(), "gone", false))),
+        OTHERS);
     process(new YieldJobs(List.of(new Activation(job.key(), Activation.ANY))), OTHERS);
 
     // then

@@ -312,7 +312,7 @@ class CommandPermissionsTest {
     known.addAll(List.of("AssignUserTask", "UpdateUserTask", "CompleteUserTask", "SaveTaskDraft"));
     known.addAll(List.of("CreateGlobalListener", "UpdateGlobalListener"));
     // Gateways send these in their own name.
-    known.addAll(List.of("YieldJobs", "ListSignalTakers", "ReplaceLayout"));
+    known.addAll(List.of("YieldJobs", "WithholdJobs", "ListSignalTakers", "ReplaceLayout"));
     known.addAll(List.of("NoteAttempts", "NoteBatchChange"));
 
     // then

@@ -187,6 +187,12 @@ public enum Operation {
   UPDATE_GLOBAL_LISTENER(ADMINISTER, on(GLOBAL_LISTENER, UPDATE_TASK_LISTENER)),
   DELETE_GLOBAL_LISTENER(ADMINISTER, on(GLOBAL_LISTENER, DELETE_TASK_LISTENER)),
 
+  // ---- secrets
+
+  LIST_SECRETS(LOOK, Lack.FINDS_NOTHING, on(ResourceType.SECRET, READ)),
+  /// Each reference is answered by itself, with its value or with why it is denied.
+  REVEAL_SECRETS(ADMINISTER, Lack.FINDS_NOTHING, on(ResourceType.SECRET, PermissionType.REVEAL)),
+
   // ---- the directory
 
   SEARCH_USERS(ADMINISTER, Lack.FINDS_NOTHING, on(USER, READ)),

@@ -30,6 +30,8 @@ import io.skep.domain.engine.incident.Incidents;
 import io.skep.domain.engine.instance.Calls;
 import io.skep.domain.engine.instance.Instances;
 import io.skep.domain.engine.message.Messages;
+import io.skep.domain.engine.secret.SecretPlace;
+import io.skep.domain.engine.secret.Secrets;
 import io.skep.domain.engine.usertask.TaskListeners;
 import io.skep.domain.engine.variable.VariableSizeLimit;
 import io.skep.domain.engine.variable.Variables;
@@ -194,9 +196,12 @@ public final class Elements {
     Node node = self.element().node();
     if (node.inputs() != null && self.occurredWith() == null) {
       JsonObject inputs =
-          variablesOf(turn.evaluate(node.inputs(), self.key()), node.inputs(), self, turn);
+          variablesOf(turn.evaluateInputs(node.inputs(), self), node.inputs(), self, turn);
       if (inputs == null) return;
       Variables.setLocal(self.key(), self.processInstanceKey(), inputs, turn);
+      List<SecretPlace> places = turn.placedSecrets();
+      if (!places.isEmpty() || self.secretPlaces() != null)
+        Secrets.place(self, places, inputs, turn);
     }
     boolean waits = !node.listeners().isEmpty() && ExecutionListeners.begin(self, turn);
     if (!waits) arrive(turn.state().elements().get(self.key()), turn);
