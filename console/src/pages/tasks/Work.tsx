@@ -59,7 +59,11 @@ export function Work({ task, contents: { schema, variables } }: { task: Task; co
     const path = `tasks/${task.userTaskKey}`;
     const entered = schema ? await form.current?.submit(() => readVariables(path)) : editor.current?.read();
     if (!entered) return;
-    if (isClaimed) await claim(task);
+    if (isClaimed)
+      await claim(task).catch((problem: { status?: number }) => {
+        // Until all brokers are upgraded, a job cannot be assigned. The completion tells if it is gone.
+        if (!isJob || problem.status !== 404) throw problem;
+      });
     const body = { variables: entered, completedBy: me() };
     await post(`${path}/completion`, body);
     removeDraft(me(), draftSubject(task));

@@ -886,7 +886,7 @@ paths:
     post:
       tags: [tasks]
       operationId: assignTask
-      summary: Give a task to somebody
+      summary: Give a task to somebody, also one with a job
       requestBody:
         required: true
         content:

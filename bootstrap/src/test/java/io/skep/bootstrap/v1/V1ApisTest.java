@@ -102,6 +102,7 @@ class V1ApisTest {
     assertEquals(
         List.of("CANCELED"), each("state", found("process-instances", its + "'state':'CANCELED'")));
     assertHas("{'deleted':1}", api.ok("DELETE " + path, ""));
+    api.refused(404, String.valueOf(key), "GET " + path, "");
   }
 
   @Test

@@ -4,6 +4,7 @@ import dagger.Binds;
 import dagger.Module;
 import io.skep.port.in.BatchDryRuns;
 import io.skep.port.in.Batches;
+import io.skep.port.in.InstanceDeletion;
 
 /// Binds the ports for batch operations.
 @Module
@@ -13,4 +14,7 @@ public interface BatchesModule {
 
   @Binds
   BatchDryRuns batchDryRuns(BatchDryRunsUseCase useCase);
+
+  @Binds
+  InstanceDeletion instanceDeletion(InstanceDeletionUseCase useCase);
 }

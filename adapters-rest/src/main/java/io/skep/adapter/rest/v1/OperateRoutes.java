@@ -2,8 +2,6 @@ package io.skep.adapter.rest.v1;
 
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
-import io.skep.domain.engine.batch.BatchType;
-import io.skep.domain.engine.batch.BatchWork;
 import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.SequenceFlowFields;
@@ -11,16 +9,14 @@ import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.FieldType;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;
-import io.skep.port.in.Batches;
+import io.skep.port.in.InstanceDeletion;
 import io.skep.port.in.access.Operation;
-import io.skep.port.in.query.BatchSelection;
 import io.skep.port.in.query.InstanceStatistics;
 import io.skep.port.in.query.Queries;
 import java.util.concurrent.CompletionStage;
 
 /// The calls of Operate's API.
-record OperateRoutes(
-    Queries queries, InstanceStatistics statistics, BatchSelection selection, Batches batches) {
+record OperateRoutes(Queries queries, InstanceStatistics statistics, InstanceDeletion deletion) {
   /// @param base such as `/operate/v1`
   /// @param v2 has the routes of models, whose answers are the same
   void addTo(RouteTable table, String base, RouteTable v2) {
@@ -101,10 +97,8 @@ record OperateRoutes(
   }
 
   private CompletionStage<Response> delete(Request request) {
-    BatchWork work = BatchWork.of(BatchType.DELETE_PROCESS_INSTANCE);
-    return selection
-        .endedInstance(request.tenants(), request.key("key"))
-        .thenCompose(items -> batches.create(work, items, request.tenants(), request.caller()))
+    return deletion
+        .delete(request.tenants(), request.caller(), request.key("key"))
         .thenApply(
             _ ->
                 Response.json(

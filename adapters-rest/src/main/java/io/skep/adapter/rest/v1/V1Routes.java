@@ -3,9 +3,8 @@ package io.skep.adapter.rest.v1;
 import dagger.Lazy;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.port.in.Access;
-import io.skep.port.in.Batches;
+import io.skep.port.in.InstanceDeletion;
 import io.skep.port.in.access.Operation;
-import io.skep.port.in.query.BatchSelection;
 import io.skep.port.in.query.InstanceStatistics;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.Worklist;
@@ -25,8 +24,7 @@ public final class V1Routes implements RouteTable.Source {
 
   private final Queries queries;
   private final InstanceStatistics statistics;
-  private final BatchSelection selection;
-  private final Batches batches;
+  private final Lazy<InstanceDeletion> deletion;
   private final Access access;
   private final Lazy<Worklist> worklist;
   private final Lazy<Sessions> sessions;
@@ -35,15 +33,13 @@ public final class V1Routes implements RouteTable.Source {
   V1Routes(
       Queries queries,
       InstanceStatistics statistics,
-      BatchSelection selection,
-      Batches batches,
+      Lazy<InstanceDeletion> deletion,
       Access access,
       Lazy<Worklist> worklist,
       Lazy<Sessions> sessions) {
     this.queries = queries;
     this.statistics = statistics;
-    this.selection = selection;
-    this.batches = batches;
+    this.deletion = deletion;
     this.access = access;
     this.worklist = worklist;
     this.sessions = sessions;
@@ -58,7 +54,7 @@ public final class V1Routes implements RouteTable.Source {
   }
 
   private void fill(RouteTable table, RouteTable v2) {
-    var operate = new OperateRoutes(queries, statistics, selection, batches);
+    var operate = new OperateRoutes(queries, statistics, deletion.get());
     var tasklist = new TasklistRoutes(worklist.get());
     var login = new ApplicationLogin(access, sessions);
     for (String base : BASES) {
