@@ -8,9 +8,9 @@ import io.skep.port.in.InstanceDeletion;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.BatchSelection;
 import io.skep.port.out.Scheduler;
+import jakarta.inject.Inject;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import javax.inject.Inject;
 
 /// Deletes an instance by a batch operation, and looks until that has run.
 final class InstanceDeletionUseCase implements InstanceDeletion {

@@ -24,6 +24,7 @@ import io.skep.port.in.query.ReadingException;
 import io.skep.port.in.query.Tasks;
 import io.skep.port.in.query.Worklist;
 import io.skep.port.out.Reply;
+import jakarta.inject.Inject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import javax.inject.Inject;
 import org.jspecify.annotations.Nullable;
 
 /// Reads tasks from the history, and changes them by commands.

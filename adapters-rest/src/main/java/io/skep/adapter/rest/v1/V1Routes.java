@@ -9,9 +9,9 @@ import io.skep.port.in.query.InstanceStatistics;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.Worklist;
 import io.skep.port.in.session.Sessions;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
-import javax.inject.Inject;
 
 /// The addresses of Operate and Tasklist. Nothing else of this package is loaded before the first
 /// request for one of them.
