@@ -379,6 +379,19 @@ test('should refuse broken JSON, keep digits and markup, and give variables away
   assert.match((await saved(page, variables)).slice(1).join(), /^city,"""Bern""",\d+,\d+$/);
 });
 
+test('should give a running instance a business id', async () => {
+  const key = await start('travel-claim', { claim: 'CL-9', covered: true });
+  const page = await skep.open(`#/instance/${key}`);
+
+  await button(page, 'Set one').click();
+  await dialog(page).getByLabel('Business id').fill('CASE-9');
+  await confirm(page, 'Set business id');
+
+  await page.locator('.facts').getByText('CASE-9').waitFor();
+  assert.equal((await api('GET', `process-instances/${key}`)).businessId, 'CASE-9');
+  await api('POST', `process-instances/${key}/cancellation`);
+});
+
 test('should suspend, resume, modify and cancel', async () => {
   const key = await start('travel-claim', { claim: 'CL-3', covered: true });
   const page = await skep.open(`#/instance/${key}`);

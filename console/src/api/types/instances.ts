@@ -98,6 +98,7 @@ export interface MessageSubscription {
   elementInstanceKey: string | null;
   processInstanceKey: string | null;
   messageSubscriptionState: string;
+  businessId: string | null;
   lastUpdatedDate: string;
   tenantId: string;
 }

@@ -3,6 +3,7 @@ export interface Message {
   name: string;
   correlationKey: string;
   messageId: string | null;
+  businessId: string | null;
   state: 'KEPT' | 'CORRELATED' | 'EXPIRED';
   timeToLive: number;
   publishDate: string | null;

@@ -23,8 +23,8 @@ export const CompleteJob = ({ job }: { job: Job }) => (
 );
 
 export function SendMessage({ subscription }: { subscription: MessageSubscription }) {
-  const { messageName: name, correlationKey, tenantId } = subscription;
-  const message = { name, correlationKey: correlationKey ?? '', timeToLive: 0, tenantId };
+  const { messageName: name, correlationKey, businessId, tenantId } = subscription;
+  const message = { name, correlationKey: correlationKey ?? '', timeToLive: 0, tenantId, ...(businessId ? { businessId } : {}) };
   return (
     <Dialog
       title={`Send the message “${name}”`}
@@ -34,6 +34,7 @@ export function SendMessage({ subscription }: { subscription: MessageSubscriptio
     >
       <p>
         {correlationKey ? `It reaches whoever waits for the key “${correlationKey}”.` : 'It reaches one who waits.'}
+        {businessId && ` Only instances with the business id “${businessId}” take it.`}
       </p>
       <VariablesField />
     </Dialog>

@@ -12,12 +12,14 @@ import {
   READ_PROCESS,
   REPAIR_INSTANCE,
   SUSPEND_INSTANCE,
+  UPDATE_INSTANCE,
 } from '../../app/needs';
 import { lacks } from '../../app/user';
 import { MigrationDialog } from '../../migration/MigrationDialog';
 import { Button } from '../../ui/Button';
 import { KeyText } from '../../ui/Copy';
 import { Dialog, show } from '../../ui/Dialog';
+import { Field } from '../../ui/Field';
 import { lasted } from '../../ui/format';
 import { State } from '../../ui/State';
 import { tenantInLink } from '../../ui/TenantChoice';
@@ -63,7 +65,9 @@ export function Head(props: HeadProps) {
             {instance.processDefinitionVersion}
             {instance.processDefinitionVersionTag && ` (${instance.processDefinitionVersionTag})`}
           </Fact>
-          <Fact name="Business id">{instance.businessId}</Fact>
+          <Fact name="Business id">
+            {instance.businessId ?? (instance.state === 'ACTIVE' && !parent && <AssignId instance={instance} />)}
+          </Fact>
           <Fact name="Tenant">{instance.tenantId !== '<default>' && instance.tenantId}</Fact>
           <Fact name="Started">
             <Time iso={instance.startDate} />
@@ -145,6 +149,28 @@ function Commands({ instance, isModifying, onModify }: HeadProps) {
         Cancel instance
       </Button>
     </>
+  );
+}
+
+function AssignId({ instance }: { instance: ProcessInstance }) {
+  const path = `process-instances/${instance.processInstanceKey}/business-id-assignment`;
+  const ask = () =>
+    show(
+      <Dialog
+        title="Give this instance a business id"
+        confirm="Set business id"
+        done="Business id set"
+        onConfirm={(form) => post(path, { businessId: new FormData(form).get('businessId') })}
+      >
+        <Field label="Business id" hint="It cannot be changed. Jobs, tasks and subscriptions get it from now on">
+          <input name="businessId" required maxLength={256} />
+        </Field>
+      </Dialog>,
+    );
+  return (
+    <Button kind="plain" disabled={lacks(UPDATE_INSTANCE, instance.processDefinitionId)} onClick={ask}>
+      Set one
+    </Button>
   );
 }
 

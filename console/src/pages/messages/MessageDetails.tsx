@@ -32,6 +32,7 @@ export function MessageDetails({ messageKey }: { messageKey: string }) {
             <dl class="facts">
               {Object.entries({
                 'Correlation key': <Exact text={message.correlationKey} />,
+                ...(message.businessId ? { 'Business id': <Exact text={message.businessId} /> } : {}),
                 Id: message.messageId ?? '–',
                 Published: <Time iso={message.publishDate} />,
                 'Time to live': message.timeToLive ? span(message.timeToLive) : 'None',

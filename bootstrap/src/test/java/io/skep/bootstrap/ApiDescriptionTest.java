@@ -41,7 +41,7 @@ class ApiDescriptionTest {
     // then
     Set<String> built =
         routes.routes().stream()
-            .filter(route -> route.isBuilt() && route.path().startsWith("/v2/"))
+            .filter(route -> route.isBuilt() && route.path().matches("(/cluster)?/v2/.*"))
             .map(ApiDescriptionTest::shown)
             .collect(Collectors.toCollection(TreeSet::new));
     assertEquals(String.join("\n", built), String.join("\n", calls(document)));

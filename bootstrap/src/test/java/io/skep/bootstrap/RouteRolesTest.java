@@ -18,6 +18,7 @@ class RouteRolesTest {
   private static final String ROLES =
       """
       ADMINISTER DELETE /v2/authorizations/{}
+      ADMINISTER DELETE /v2/backups/runtime/{}
       ADMINISTER DELETE /v2/global-task-listeners/{}
       ADMINISTER DELETE /v2/groups/{}
       ADMINISTER DELETE /v2/groups/{}/clients/{}
@@ -37,14 +38,20 @@ class RouteRolesTest {
       ADMINISTER DELETE /v2/tenants/{}/users/{}
       ADMINISTER DELETE /v2/users/{}
       ADMINISTER GET /v2/authorizations/{}
+      ADMINISTER GET /v2/backups/runtime
+      ADMINISTER GET /v2/backups/runtime/{}
       ADMINISTER GET /v2/cluster
+      ADMINISTER GET /v2/exporting
       ADMINISTER GET /v2/groups/{}
       ADMINISTER GET /v2/mapping-rules/{}
       ADMINISTER GET /v2/roles/{}
       ADMINISTER GET /v2/users/{}
       ADMINISTER POST /v2/authorizations
       ADMINISTER POST /v2/authorizations/search
+      ADMINISTER POST /v2/backups/runtime
       ADMINISTER POST /v2/clock/reset
+      ADMINISTER POST /v2/exporting/pause
+      ADMINISTER POST /v2/exporting/resume
       ADMINISTER POST /v2/global-task-listeners
       ADMINISTER POST /v2/groups
       ADMINISTER POST /v2/groups/search
@@ -60,6 +67,7 @@ class RouteRolesTest {
       ADMINISTER POST /v2/roles/{}/groups/search
       ADMINISTER POST /v2/roles/{}/mapping-rules/search
       ADMINISTER POST /v2/roles/{}/users/search
+      ADMINISTER POST /v2/secrets/resolve
       ADMINISTER POST /v2/tenants
       ADMINISTER POST /v2/tenants/{}/clients/search
       ADMINISTER POST /v2/tenants/{}/groups/search
@@ -121,6 +129,7 @@ class RouteRolesTest {
       LOOK GET /v2/process-instances/{}/statistics/wait-states
       LOOK GET /v2/resources/{}
       LOOK GET /v2/resources/{}/content
+      LOOK GET /v2/resources/{}/content/binary
       LOOK GET /v2/system/usage-metrics
       LOOK GET /v2/tenants/{}
       LOOK GET /v2/variable-values/{}
@@ -160,9 +169,11 @@ class RouteRolesTest {
       LOOK POST /v2/process-definitions/statistics/process-instances-by-version
       LOOK POST /v2/process-definitions/statistics/throughput
       LOOK POST /v2/process-definitions/{}/statistics/element-instances
+      LOOK POST /v2/process-definitions/{}/variable-names/search
       LOOK POST /v2/process-instances/search
       LOOK POST /v2/process-instances/{}/incidents/search
       LOOK POST /v2/resources/search
+      LOOK POST /v2/secrets/list
       LOOK POST /v2/tenants/search
       LOOK POST /v2/timers/search
       LOOK POST /v2/variable-values/search
@@ -228,8 +239,6 @@ class RouteRolesTest {
       WORK POST /v2/documents/{}/links
       WORK POST /v2/element-instances/ad-hoc-activities/{}/activation
       WORK POST /v2/expression/evaluation
-      LOOK POST /v2/secrets/list
-      ADMINISTER POST /v2/secrets/resolve
       WORK POST /v2/jobs/activation
       WORK POST /v2/jobs/{}/completion
       WORK POST /v2/jobs/{}/error

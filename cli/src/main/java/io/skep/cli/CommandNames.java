@@ -13,6 +13,7 @@ public final class CommandNames {
           "instances",
           "instance",
           "set",
+          "business-id",
           "cancel",
           "suspend",
           "resume",

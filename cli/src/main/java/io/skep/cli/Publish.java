@@ -28,6 +28,12 @@ final class Publish implements Runnable {
       description = "While it is kept, no second one of this id is taken")
   private @Nullable String id;
 
+  @Option(
+      names = "--business-id",
+      paramLabel = "ID",
+      description = "Only instances with it take the message; one that it starts gets it")
+  private @Nullable String businessId;
+
   @Mixin private Values variables;
   @Mixin private Tenant tenant;
   @Mixin private Server server;
@@ -39,6 +45,7 @@ final class Publish implements Runnable {
     body.put("name", name).put("correlationKey", correlationKey);
     body.put("timeToLive", keepSeconds * 1000);
     if (id != null) body.put("messageId", id);
+    if (businessId != null) body.put("businessId", businessId);
     body.put("tenantId", tenant.id());
     body.set("variables", variables.read());
     JsonNode answer = server.post("/messages/publication", body);

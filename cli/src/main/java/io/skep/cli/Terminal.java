@@ -95,6 +95,7 @@ public final class Terminal {
       case "instance" -> Instance.class;
       case "set" -> SetVariables.class;
       case "cancel" -> Cancel.class;
+      case "business-id" -> AssignBusinessId.class;
       case "suspend" -> Suspend.class;
       case "resume" -> Resume.class;
       case "delete" -> Delete.class;

@@ -76,6 +76,12 @@ class DeclaredFieldsTest {
       unwritten.removeIf(field -> field.endsWith(".bytes"));
       // Clients expect it, and no agent is an actor.
       unwritten.remove("AUDIT_LOG.agentElementId");
+      unwritten.removeIf(field -> field.startsWith("AUDIT_LOG.inboundChannel"));
+      // SubscriptionFieldsTest and BusinessIdsTest give these.
+      unwritten.removeIf(
+          field ->
+              field.matches(
+                  ".*\\.(tool.*|inboundConnectorType|eventProperties|businessIdAfterKey|suspendedDate)"));
       EngineFixture engine = fixture.engine;
       deploy(engine);
 
@@ -165,7 +171,8 @@ class DeclaredFieldsTest {
         new CreateClusterVariable("region", "1".getBytes(UTF_8), TENANT, true, json("{'a':1}")));
     var details = new InstanceDetails(List.of("vip"), "A1", List.of());
     engine.process(EngineFixture.createCommand("order", VARIABLES).with(List.of(), details));
-    engine.process(new MessageCommand.PublishMessage("news", "a", 1_000, "m1", json("{}"), TENANT));
+    engine.process(
+        new MessageCommand.PublishMessage("news", "a", 1_000, "m1", json("{}"), TENANT, "A1"));
     engine.publish("news", "b", "{}", Duration.ZERO);
     engine.publish("payment", "a", "{\"count\":2}");
     engine.throwError(engine.activate("ship"), "LOST", "{}");

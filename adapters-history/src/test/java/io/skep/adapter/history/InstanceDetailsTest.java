@@ -13,12 +13,15 @@ import io.skep.domain.engine.element.InstanceDetails;
 import io.skep.domain.engine.element.task.Assignment;
 import io.skep.domain.engine.envelope.AttributedCommand;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.engine.instance.SuspensionCommand.ResumeProcessInstance;
+import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.UserTaskFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Operator;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,5 +103,25 @@ class InstanceDetailsTest {
             .sorted()
             .toList();
     assertEquals(List.of(key + " COMPLETED", "7 FAILED"), states);
+  }
+
+  @Test
+  void shouldKnowSinceWhenAnInstanceIsSuspendedAsLongAsItIs() {
+    // given
+    List<Long> keys =
+        List.of(engine.create("order"), engine.create("order"), engine.create("order"));
+    engine.pass(Duration.ofMinutes(1));
+
+    // when
+    keys.forEach(key -> engine.process(new SuspendProcessInstance(key)));
+    engine.process(new ResumeProcessInstance(keys.get(1)));
+    engine.cancel(keys.get(2));
+
+    // then
+    assertEquals(
+        List.of(engine.nowMs(), "none", "none"),
+        fixture.all(Entity.PROCESS_INSTANCE).stream()
+            .map(item -> item.getOrDefault("suspendedDate", "none"))
+            .toList());
   }
 }

@@ -87,6 +87,9 @@ public final class ApiDescription implements RouteTable.Source {
   private static final String IS_FOR_ME =
       "isForMe: {type: boolean, description: \"Only the caller's, and unassigned ones for the caller or a group of the caller\"}\n";
 
+  private static final String OR =
+      "$or: {type: array, items: {type: object}, description: \"Filters of which one has to hold\"}\n";
+
   private static final String PERMITTED_ACTIONS =
       "permittedActions: {type: array, items: {type: string, enum: [CLAIM, COMPLETE, CLAIM_AND_COMPLETE, UPDATE]}}\n";
 
@@ -150,6 +153,7 @@ public final class ApiDescription implements RouteTable.Source {
       text.append(asked ? "$ref: '#/components/schemas/Comparison'" : type(field));
       text.append("}\n");
     }
+    if (use == Use.FILTER) text.append(" ".repeat(indent)).append(OR);
     if (entity == Entity.TASK)
       text.append(" ".repeat(indent)).append(use == Use.FILTER ? IS_FOR_ME : PERMITTED_ACTIONS);
     return text.toString();

@@ -20,9 +20,47 @@ final class MissingRoutes implements RouteTable.Source {
   public void addTo(RouteTable table) {
     RouteTable.Routes routes =
         table.requiring(Operation.IDENTIFIED).notBuilt("POST", "/v2/jobs/statistics/time-series");
+    addAgents(routes);
+    for (String prefix : List.of("/v2", "/cluster/v2")) addOperators(prefix, routes);
+    for (String method : List.of("GET", "POST", "DELETE"))
+      routes.notBuilt(
+          method,
+          "/cluster/v2/rebalance",
+          "POST /actuator/rebalance on a broker's management port does that.");
+    routes.notBuilt(
+        "GET",
+        "/cluster/v2/status/upgrade",
+        "A cluster is upgraded when /ready of each broker answers 200 on the new version.");
     for (String group : GROUPS) {
       for (String method : List.of("GET", "POST", "PUT", "PATCH", "DELETE"))
         routes.notBuilt(method, "/v2/" + group + "/{rest...}");
     }
+  }
+
+  private static void addAgents(RouteTable.Routes routes) {
+    String instead =
+        "Skep keeps no agents: their jobs, variables and element instances can be searched.";
+    for (String path : List.of("/v2/agent-definitions/{rest...}", "/v2/agent-instances/{rest...}"))
+      for (String method : List.of("GET", "POST", "PATCH")) routes.notBuilt(method, path, instead);
+  }
+
+  private static void addOperators(String prefix, RouteTable.Routes routes) {
+    String runtime = prefix + "/backups/runtime";
+    for (String method : List.of("GET", "POST", "DELETE"))
+      routes.notBuilt(
+          method,
+          prefix + "/backups/history/{rest...}",
+          "A backup by "
+              + runtime
+              + " has the history too; back up PostgreSQL with its own tools.");
+    String state = "The store itself says which backups there are: GET " + runtime + " lists them.";
+    String restore = "Stop the brokers and run 'skep restore' for each, then start them.";
+    routes
+        .notBuilt("GET", runtime + "/state", state)
+        .notBuilt("DELETE", runtime + "/state", state)
+        .notBuilt("POST", runtime + "/state/sync", state)
+        .notBuilt("GET", prefix + "/restore", restore)
+        .notBuilt("POST", prefix + "/restore", restore)
+        .notBuilt("PATCH", prefix + "/mode", "There is no mode for restores. " + restore);
   }
 }

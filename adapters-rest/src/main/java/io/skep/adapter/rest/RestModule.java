@@ -5,6 +5,8 @@ import dagger.Module;
 import dagger.Provides;
 import dagger.multibindings.IntoSet;
 import dagger.multibindings.Multibinds;
+import io.skep.adapter.rest.admin.BackupRoutes;
+import io.skep.adapter.rest.admin.ExportingRoutes;
 import io.skep.adapter.rest.command.ClockRoutes;
 import io.skep.adapter.rest.command.ClusterVariableRoutes;
 import io.skep.adapter.rest.command.DecisionRoutes;
@@ -47,6 +49,14 @@ public interface RestModule {
   @Binds
   @IntoSet
   RouteTable.Source clusterOverview(ClusterOverviewRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source backups(BackupRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source exporting(ExportingRoutes routes);
 
   @Binds
   @IntoSet

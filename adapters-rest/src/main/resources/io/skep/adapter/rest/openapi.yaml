@@ -53,7 +53,7 @@ paths:
                   clusterSize: {type: integer, format: int32}
                   partitionsCount: {type: integer, format: int32}
                   replicationFactor: {type: integer, format: int32}
-                  gatewayVersion: {type: string, description: "The version of the API, such as 8.9.0"}
+                  gatewayVersion: {type: string, description: "The version of the API, such as 8.10.0"}
                   lastCompletedChangeId: {type: string, description: "A number that grows when tests empty the cluster"}
         default: {$ref: '#/components/responses/Problem'}
   /v2/status:
@@ -122,6 +122,173 @@ paths:
                     description: Each exporter on each partition whose leader has answered.
                     items: {$ref: '#/components/schemas/ClusterExporter'}
                   backups: {$ref: '#/components/schemas/ClusterBackups'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/exporting:
+    get:
+      tags: [cluster]
+      operationId: exportingStatus
+      summary: Whether exporters run or are paused
+      responses:
+        '200': {description: EXPORTING also where there are no exporters., content: {application/json: {schema: {type: object, required: [status], properties: {status: {type: string, enum: [EXPORTING, PAUSED, SOFT_PAUSED, MIXED]}}}}}}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/exporting/pause:
+    post:
+      tags: [cluster]
+      operationId: pauseExporting
+      summary: Pause all exporters
+      parameters:
+        - {name: soft, in: query, description: "They go on, and their records are kept as if they did not", schema: {type: boolean, default: false}}
+      responses:
+        '204': {description: It is done.}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/exporting/resume:
+    post:
+      tags: [cluster]
+      operationId: resumeExporting
+      summary: Have all exporters go on
+      responses:
+        '204': {description: It is done.}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/backups/runtime:
+    post:
+      tags: [cluster]
+      operationId: takeBackup
+      summary: Take a backup of all partitions, with their history
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [backupId]
+              properties:
+                backupId: {type: integer, format: int64, minimum: 1, description: Higher than that of any backup before}
+      responses:
+        '202': {description: It has begun., content: {application/json: {schema: {type: object, required: [backupId], properties: {backupId: {type: integer, format: int64}}}}}}
+        '409': {$ref: '#/components/responses/OtherState'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+    get:
+      tags: [cluster]
+      operationId: listBackups
+      summary: All backups, the newest first
+      parameters:
+        - {name: prefix, in: query, description: "The first digits of their ids and a star", schema: {type: string}}
+      responses:
+        '200': {description: The backups., content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/RuntimeBackup'}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/backups/runtime/{backupId}:
+    parameters:
+      - {name: backupId, in: path, required: true, schema: {type: integer, format: int64}}
+    get:
+      tags: [cluster]
+      operationId: getBackup
+      summary: How far a backup is
+      responses:
+        '200': {description: The backup., content: {application/json: {schema: {$ref: '#/components/schemas/RuntimeBackup'}}}}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [cluster]
+      operationId: deleteBackup
+      summary: Delete a backup
+      responses:
+        '204': {description: It is done.}
+        default: {$ref: '#/components/responses/Problem'}
+  /cluster/v2/exporting:
+    get:
+      tags: [cluster]
+      operationId: exportingStatusOfCluster
+      summary: Whether exporters run or are paused
+      responses:
+        '200': {description: EXPORTING also where there are no exporters., content: {application/json: {schema: {type: object, required: [status], properties: {status: {type: string, enum: [EXPORTING, PAUSED, SOFT_PAUSED, MIXED]}}}}}}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+  /cluster/v2/exporting/pause:
+    post:
+      tags: [cluster]
+      operationId: pauseExportingOfCluster
+      summary: Pause all exporters
+      parameters:
+        - {name: soft, in: query, description: "They go on, and their records are kept as if they did not", schema: {type: boolean, default: false}}
+      responses:
+        '204': {description: It is done.}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+  /cluster/v2/exporting/resume:
+    post:
+      tags: [cluster]
+      operationId: resumeExportingOfCluster
+      summary: Have all exporters go on
+      responses:
+        '204': {description: It is done.}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+  /cluster/v2/backups/runtime:
+    post:
+      tags: [cluster]
+      operationId: takeBackupOfCluster
+      summary: Take a backup of all partitions, with their history
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [backupId]
+              properties:
+                backupId: {type: integer, format: int64, minimum: 1, description: Higher than that of any backup before}
+      responses:
+        '202': {description: It has begun., content: {application/json: {schema: {type: object, required: [physicalTenants], properties: {physicalTenants: {type: array, items: {type: object}}}}}}}
+        '409': {$ref: '#/components/responses/OtherState'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+    get:
+      tags: [cluster]
+      operationId: listBackupsOfCluster
+      summary: All backups, the newest first
+      parameters:
+        - {name: prefix, in: query, description: "The first digits of their ids and a star", schema: {type: string}}
+      responses:
+        '200': {description: The backups., content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/ClusterRuntimeBackup'}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /cluster/v2/backups/runtime/{backupId}:
+    parameters:
+      - {name: backupId, in: path, required: true, schema: {type: integer, format: int64}}
+    get:
+      tags: [cluster]
+      operationId: getBackupOfCluster
+      summary: How far a backup is
+      responses:
+        '200': {description: The backup., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterRuntimeBackup'}}}}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [cluster]
+      operationId: deleteBackupOfCluster
+      summary: Delete a backup
+      responses:
+        '204': {description: It is done.}
+        default: {$ref: '#/components/responses/Problem'}
+  /cluster/v2/status:
+    get:
+      tags: [cluster]
+      operationId: clusterStatus
+      summary: Whether all, some or no partitions are well
+      responses:
+        '200': {description: HEALTHY or DEGRADED., content: {application/json: {schema: {type: object, required: [status], properties: {status: {type: string, enum: [HEALTHY, DEGRADED, DOWN]}}}}}}
+        '503': {description: DOWN., content: {application/json: {schema: {type: object, required: [status], properties: {status: {type: string, enum: [HEALTHY, DEGRADED, DOWN]}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /cluster/v2/topology:
+    get:
+      tags: [cluster]
+      operationId: clusterTopology
+      summary: The topology by physical tenants, of which there is one
+      responses:
+        '200': {description: Brokers and the physical tenant default., content: {application/json: {schema: {type: object, required: [brokers, clusterId, clusterSize, gatewayVersion, physicalTenants]}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/license:
     get:
@@ -2912,6 +3079,35 @@ paths:
       responses:
         '200': {description: 'The file as text in UTF-8; in place of bytes that are none there is U+FFFD.', content: {text/plain: {schema: {type: string}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/resources/{key}/content/binary:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: resourceBytes
+      summary: The same file, byte for byte
+      responses:
+        '200': {description: The file., content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-definitions/{key}/variable-names/search:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [search]
+      operationId: searchVariableNames
+      summary: The names of the variables that instances of a definition have
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, properties: {name: {$ref: '#/components/schemas/Comparison'}}}
+                page: {$ref: '#/components/schemas/Page'}
+      responses:
+        '200': {description: A page of names., content: {application/json: {schema: {type: object, required: [items, page], properties: {items: {type: array, items: {type: object, properties: {name: {type: string}}}}, page: {$ref: '#/components/schemas/FoundPage'}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/jobs/statistics/global:
     get:
       tags: [search]
@@ -3059,7 +3255,7 @@ paths:
                         items:
                           type: object
                           properties:
-                            kind: {type: string, enum: [NAME, NAME_CASE, NAME_BLANKS, CORRELATION_KEY, CORRELATION_KEY_CASE, CORRELATION_KEY_BLANKS, TENANT, TOO_EARLY, TOO_LATE, NOT_READY, INSTANCE_RUNNING]}
+                            kind: {type: string, enum: [NAME, NAME_CASE, NAME_BLANKS, CORRELATION_KEY, CORRELATION_KEY_CASE, CORRELATION_KEY_BLANKS, TENANT, TOO_EARLY, TOO_LATE, NOT_READY, INSTANCE_RUNNING, BUSINESS_ID, BUSINESS_ID_IN_USE]}
                             text: {type: string}
         default: {$ref: '#/components/responses/Problem'}
   /v2/jobs/statistics/by-workers:
@@ -3630,22 +3826,40 @@ components:
               sizeInBytes: {type: integer, format: int64}
               problem: {type: [string, 'null']}
               createdAt: {type: [string, 'null'], format: date-time}
+    RuntimeBackup:
+      type: object
+      required: [backupId, state, failureReason, details]
+      properties:
+        backupId: {type: integer, format: int64}
+        state: {type: string, enum: [COMPLETED, FAILED, INCOMPLETE, IN_PROGRESS]}
+        failureReason: {type: [string, 'null']}
+        details: {type: array, items: {type: object}, description: One for each partition}
+    ClusterRuntimeBackup:
+      type: object
+      required: [backupId, state, failureReason, physicalTenants]
+      properties:
+        backupId: {type: integer, format: int64}
+        state: {type: string, enum: [COMPLETED, FAILED, INCOMPLETE, IN_PROGRESS]}
+        failureReason: {type: [string, 'null']}
+        physicalTenants: {type: array, items: {type: object}, description: "One, with physicalTenantId, state, failureReason and details"}
     Broker:
       type: object
-      required: [nodeId, host, port, partitions, version]
+      required: [nodeId, brokerId, host, port, partitions, version]
       properties:
         nodeId: {type: integer, format: int32}
+        brokerId: {type: string, description: The node id as a text}
         host: {type: string}
         port: {type: integer, format: int32}
         partitions: {type: array, items: {$ref: '#/components/schemas/Partition'}}
         version: {type: string}
     Partition:
       type: object
-      required: [partitionId, role, health]
+      required: [partitionId, role, health, state]
       properties:
         partitionId: {type: integer, format: int32}
         role: {type: string, enum: [leader, follower, inactive]}
         health: {type: string, enum: [healthy, unhealthy, dead]}
+        state: {type: string, enum: [active, joining, leaving]}
     Deployed:
       description: What became of a file. One of the fields has a value.
       type: object

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 public final class Version {
   /// The version of Camunda whose gRPC and REST APIs are spoken: what clients are told, because
   /// they compare.
-  public static final String PROTOCOL = "8.9.0";
+  public static final String PROTOCOL = "8.10.0";
 
   /// The `brokerVersion` of exported records. It is part of their format, and does not follow
   /// [#PROTOCOL]: those who take records may name their indices by it.

@@ -1,5 +1,6 @@
 package io.skep.domain.cluster;
 
+import io.skep.domain.cluster.layout.ChangeStep;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,5 +134,25 @@ public record Topology(
   public Broker broker(int nodeId) {
     for (Broker broker : brokers) if (broker.nodeId() == nodeId) return broker;
     return null;
+  }
+
+  /// Whether a replica is being added or removed.
+  public enum Standing {
+    ACTIVE,
+    JOINING,
+    LEAVING
+  }
+
+  /// The standing of a broker's replica of a partition, by the step of a change that is under way.
+  public Standing standingOf(int nodeId, int partitionId) {
+    ChangeStep step = layout == null ? null : layout.step();
+    if (step == null || step.partitionId() != partitionId) return Standing.ACTIVE;
+    return switch (step.operation()) {
+      case PARTITION_JOIN -> step.brokerId() == nodeId ? Standing.JOINING : Standing.ACTIVE;
+      case PARTITION_LEAVE -> step.brokerId() == nodeId ? Standing.LEAVING : Standing.ACTIVE;
+      case PARTITION_BOOTSTRAP, PARTITION_ACTIVATE -> Standing.JOINING;
+      case PARTITION_DRAIN, PARTITION_RETIRE, PARTITION_DELETE -> Standing.LEAVING;
+      case BROKER_ADD, BROKER_REMOVE, PARTITION_RECONFIGURE_PRIORITY -> Standing.ACTIVE;
+    };
   }
 }

@@ -100,6 +100,14 @@ public final class AuditLogFields {
 
   public static final ChoiceField<AuditVolume> VOLUME = FIELDS.choice("volume", AuditVolume.class);
 
+  /// The way by which a call came, such as `MCP`; none for the REST and gRPC APIs.
+  public static final TypedField<String> INBOUND_CHANNEL_TYPE =
+      FIELDS.text("inboundChannelType", FILTER, SORT, SHOW);
+
+  /// The tool that was called on that way.
+  public static final TypedField<String> INBOUND_CHANNEL_TOOL_NAME =
+      FIELDS.text("inboundChannelToolName", FILTER, SORT, SHOW);
+
   private AuditLogFields() {}
 
   /// In the order of their declaration, which is that of a hit's values.

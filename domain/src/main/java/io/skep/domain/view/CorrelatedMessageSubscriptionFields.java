@@ -37,6 +37,10 @@ public final class CorrelatedMessageSubscriptionFields {
       FIELDS.key("rootProcessInstanceKey", FILTER, SHOW);
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
 
+  /// That of its instance when it was made.
+  public static final TypedField<String> BUSINESS_ID =
+      FIELDS.text("businessId", FILTER, SORT, SHOW);
+
   private CorrelatedMessageSubscriptionFields() {}
 
   /// In the order of their declaration, which is that of a hit's values.

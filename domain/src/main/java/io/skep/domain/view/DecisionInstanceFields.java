@@ -55,6 +55,10 @@ public final class DecisionInstanceFields {
       FIELDS.json("evaluatedInputs", SHOW, DETAIL);
   public static final TypedField<String> MATCHED_RULES = FIELDS.json("matchedRules", SHOW, DETAIL);
 
+  /// That of its instance when it was made.
+  public static final TypedField<String> BUSINESS_ID =
+      FIELDS.text("businessId", FILTER, SORT, SHOW);
+
   private DecisionInstanceFields() {}
 
   /// In the order of their declaration, which is that of a hit's values.

@@ -66,6 +66,10 @@ public final class JobFields {
   /// It was activated with a lease once, so only workers with leases get it.
   public static final TypedField<Boolean> IS_LEASED = FIELDS.flag("isLeased", FILTER, SHOW);
 
+  /// That of its instance when it was made.
+  public static final TypedField<String> BUSINESS_ID =
+      FIELDS.text("businessId", FILTER, SORT, SHOW);
+
   private JobFields() {}
 
   /// In the order of their declaration, which is that of a hit's values.

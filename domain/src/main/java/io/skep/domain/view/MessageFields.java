@@ -48,6 +48,9 @@ public final class MessageFields {
   /// Counts the messages of a partition as they end; the lowest are dropped first.
   public static final TypedField<Long> END_NUMBER = FIELDS.integer("endNumber");
 
+  public static final TypedField<String> BUSINESS_ID =
+      FIELDS.text("businessId", FILTER, SORT, SHOW);
+
   private MessageFields() {}
 
   /// In the order of their declaration, which is that of a hit's values.

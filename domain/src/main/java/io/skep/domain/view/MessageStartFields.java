@@ -30,6 +30,11 @@ public final class MessageStartFields {
       FIELDS.integer("processDefinitionVersion", FILTER, SORT, SHOW);
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
 
+  public static final EventPropertyFields PROPERTIES = EventPropertyFields.addTo(FIELDS);
+
+  /// When its process was deployed.
+  public static final TypedField<Long> DEPLOYMENT_TIME = FIELDS.date("deploymentTime");
+
   private MessageStartFields() {}
 
   /// In the order of their declaration, which is that of a hit's values.

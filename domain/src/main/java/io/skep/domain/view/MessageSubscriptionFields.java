@@ -9,6 +9,7 @@ import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.MessageSubscriptionState;
+import io.skep.domain.view.value.MessageSubscriptionType;
 import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#MESSAGE_SUBSCRIPTION].
@@ -40,6 +41,20 @@ public final class MessageSubscriptionFields {
 
   /// Whether it still waits: one that does not interrupt does so also after a message.
   public static final TypedField<Boolean> IS_OPEN = FIELDS.flag("isOpen", FILTER);
+
+  /// Histories have only those of instances; gateways add the [MessageStartFields] on request.
+  public static final ChoiceField<MessageSubscriptionType> MESSAGE_SUBSCRIPTION_TYPE =
+      FIELDS.choice("messageSubscriptionType", MessageSubscriptionType.class, FILTER, SORT, SHOW);
+
+  public static final TypedField<String> PROCESS_DEFINITION_NAME =
+      FIELDS.text("processDefinitionName", FILTER, SORT, SHOW);
+  public static final TypedField<Long> PROCESS_DEFINITION_VERSION =
+      FIELDS.integer("processDefinitionVersion", FILTER, SORT, SHOW);
+  public static final EventPropertyFields PROPERTIES = EventPropertyFields.addTo(FIELDS);
+
+  /// That of its instance when it was made.
+  public static final TypedField<String> BUSINESS_ID =
+      FIELDS.text("businessId", FILTER, SORT, SHOW);
 
   private MessageSubscriptionFields() {}
 

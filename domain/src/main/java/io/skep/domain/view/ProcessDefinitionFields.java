@@ -38,6 +38,12 @@ public final class ProcessDefinitionFields {
 
   public static final DeploymentFields DEPLOYMENT = DeploymentFields.addTo(FIELDS);
 
+  /// Whether [#EVENT_PROPERTIES] has any; none until a row of a former version was looked at.
+  public static final TypedField<Boolean> HAS_EVENT_PROPERTIES = FIELDS.flag("hasEventProperties");
+
+  /// The [EventPropertyFields] of its elements, as an object by their ids.
+  public static final TypedField<String> EVENT_PROPERTIES = FIELDS.json("eventProperties", DETAIL);
+
   private ProcessDefinitionFields() {}
 
   /// In the order of their declaration, which is that of a hit's values.

@@ -47,6 +47,13 @@ public final class ProcessInstanceFields {
   /// From start to end, in milliseconds; none while it runs.
   public static final TypedField<Long> DURATION = FIELDS.integer("duration", FILTER, SORT, SHOW);
 
+  /// Since when it is suspended; none if it is not.
+  public static final TypedField<Long> SUSPENDED_DATE =
+      FIELDS.date("suspendedDate", FILTER, SORT, SHOW);
+
+  /// If it was given its business id while it ran: items with keys up to this one do not have it.
+  public static final TypedField<Long> BUSINESS_ID_AFTER_KEY = FIELDS.key("businessIdAfterKey");
+
   private ProcessInstanceFields() {}
 
   /// In the order of their declaration, which is that of a hit's values.

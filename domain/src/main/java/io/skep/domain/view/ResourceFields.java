@@ -7,8 +7,12 @@ import static io.skep.domain.view.field.Use.SORT;
 
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
+import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.TypedField;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 
 /// The fields of [io.skep.domain.view.Entity#RESOURCE].
 public final class ResourceFields {
@@ -27,7 +31,19 @@ public final class ResourceFields {
 
   public static final DeploymentFields DEPLOYMENT = DeploymentFields.addTo(FIELDS);
 
+  public static final TypedField<Long> DEPLOYMENT_KEY = FIELDS.key("deploymentKey", FILTER, SORT);
+
   private ResourceFields() {}
+
+  /// The file as it was deployed.
+  ///
+  /// @param whole a hit with its details
+  public static byte[] content(Hit whole) {
+    String bytes = DEPLOYMENT.bytes().of(whole);
+    return bytes != null
+        ? Base64.getDecoder().decode(bytes)
+        : Objects.requireNonNull(CONTENT.of(whole)).getBytes(StandardCharsets.UTF_8);
+  }
 
   /// In the order of their declaration, which is that of a hit's values.
   public static List<Field> all() {

@@ -57,7 +57,8 @@ public final class TaskFields {
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SHOW);
   public static final ChoiceField<TaskImplementation> IMPLEMENTATION =
       FIELDS.choice("implementation", TaskImplementation.class, FILTER, SHOW);
-  public static final TypedField<String> BUSINESS_ID = FIELDS.text("businessId", FILTER, SHOW);
+  public static final TypedField<String> BUSINESS_ID =
+      FIELDS.text("businessId", FILTER, SORT, SHOW);
 
   /// The element instance or process instance that its element is in.
   public static final TypedField<Long> FLOW_SCOPE_KEY = FIELDS.key("flowScopeKey");

@@ -53,6 +53,10 @@ public final class UserTaskFields {
   public static final TypedField<List<String>> TAGS = FIELDS.texts("tags", FILTER, SHOW);
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SHOW);
 
+  /// That of its instance when it was made.
+  public static final TypedField<String> BUSINESS_ID =
+      FIELDS.text("businessId", FILTER, SORT, SHOW);
+
   private UserTaskFields() {}
 
   /// In the order of their declaration, which is that of a hit's values.

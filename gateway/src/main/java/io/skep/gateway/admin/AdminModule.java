@@ -5,6 +5,7 @@ import dagger.Module;
 import io.skep.port.in.TopologyQuery;
 import io.skep.port.in.admin.ClusterChanges;
 import io.skep.port.in.admin.ClusterClock;
+import io.skep.port.in.admin.ClusterExporting;
 import io.skep.port.in.admin.ClusterOverview;
 import io.skep.port.in.admin.ClusterPurge;
 
@@ -25,4 +26,7 @@ public interface AdminModule {
 
   @Binds
   ClusterOverview clusterOverview(ClusterOverviewUseCase useCase);
+
+  @Binds
+  ClusterExporting clusterExporting(ClusterExportingUseCase useCase);
 }

@@ -175,29 +175,63 @@ final class MessageDiagnosesUseCase implements MessageDiagnoses {
   private CompletionStage<List<NearMiss>> starts(TenantScope scope, Hit message) {
     return queries
         .all(scope, Entity.MESSAGE_START, Condition.ALWAYS, false)
-        .thenCombine(
-            running(scope, message),
-            (starts, running) ->
-                starts.stream()
-                    .map(
-                        start ->
-                            NearMiss.ofStart(
-                                message,
-                                start,
-                                running.getOrDefault(
-                                    text(MessageStartFields.PROCESS_DEFINITION_ID, start), 0L)))
-                    .toList());
+        .thenCompose(
+            starts ->
+                running(scope, message)
+                    .thenCombine(
+                        holders(scope, message),
+                        (running, holders) ->
+                            starts.stream()
+                                .map(
+                                    start -> {
+                                      String processId =
+                                          text(MessageStartFields.PROCESS_DEFINITION_ID, start);
+                                      return NearMiss.ofStart(
+                                          message,
+                                          start,
+                                          running.getOrDefault(processId, 0L),
+                                          holders.getOrDefault(processId, 0L));
+                                    })
+                                .toList()));
+  }
+
+  /// By process, a root instance with the message's business id that ran when the message came.
+  private CompletionStage<Map<String, Long>> holders(TenantScope scope, Hit message) {
+    String businessId = MessageFields.BUSINESS_ID.of(message);
+    if (businessId == null) return completedFuture(Map.of());
+    long publishedMs = number(MessageFields.PUBLISH_DATE, message);
+    Condition held =
+        Condition.all(
+            ProcessInstanceFields.BUSINESS_ID.equalTo(businessId),
+            ProcessInstanceFields.TENANT_ID.equalTo(text(MessageFields.TENANT_ID, message)),
+            ProcessInstanceFields.PARENT_PROCESS_INSTANCE_KEY.exists(false),
+            ProcessInstanceFields.START_DATE.compare(Operator.LESS_OR_EQUAL, publishedMs),
+            notEndedAt(publishedMs));
+    return queries
+        .search(
+            scope,
+            new Search(Entity.PROCESS_INSTANCE, held, List.of(), Page.first(CANDIDATES), false))
+        .thenApply(
+            found ->
+                found.hits().stream()
+                    .collect(
+                        Collectors.toMap(
+                            hit -> text(ProcessInstanceFields.PROCESS_DEFINITION_ID, hit),
+                            Hit::id,
+                            Math::max)));
+  }
+
+  private static Condition notEndedAt(long timeMs) {
+    return new Condition.Any(
+        List.of(
+            Instances.RUNNING,
+            ProcessInstanceFields.END_DATE.compare(Operator.GREATER_OR_EQUAL, timeMs)));
   }
 
   /// By process, the instance that a message with the same key had started, and that ran when this
   /// one came.
   private CompletionStage<Map<String, Long>> running(TenantScope scope, Hit message) {
     long publishedMs = number(MessageFields.PUBLISH_DATE, message);
-    var ranThen =
-        new Condition.Any(
-            List.of(
-                Instances.RUNNING,
-                ProcessInstanceFields.END_DATE.compare(Operator.GREATER_OR_EQUAL, publishedMs)));
     Condition started =
         Condition.all(
             CorrelatedMessageSubscriptionFields.CORRELATION_KEY.equalTo(
@@ -207,7 +241,8 @@ final class MessageDiagnosesUseCase implements MessageDiagnoses {
             CorrelatedMessageSubscriptionFields.ELEMENT_INSTANCE_KEY.exists(false),
             CorrelatedMessageSubscriptionFields.CORRELATION_TIME.compare(
                 Operator.LESS_OR_EQUAL, publishedMs),
-            Instances.having(CorrelatedMessageSubscriptionFields.PROCESS_INSTANCE_KEY, ranThen));
+            Instances.having(
+                CorrelatedMessageSubscriptionFields.PROCESS_INSTANCE_KEY, notEndedAt(publishedMs)));
     return queries
         .all(scope, Entity.CORRELATED_MESSAGE_SUBSCRIPTION, started, false)
         .thenApply(

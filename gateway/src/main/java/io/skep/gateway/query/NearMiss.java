@@ -57,12 +57,14 @@ final class NearMiss {
                 text(MessageSubscriptionFields.ELEMENT_ID, subscription),
                 number(MessageSubscriptionFields.PROCESS_INSTANCE_KEY, subscription),
                 List.of()));
+    miss.compareBusinessId(text(MessageSubscriptionFields.BUSINESS_ID, subscription));
     miss.compareTime(subscription);
     return miss;
   }
 
   /// @param runningKey of an instance of its process that kept the message from starting one, or 0
-  static NearMiss ofStart(Hit message, Hit start, long runningKey) {
+  /// @param holderKey of an instance of its process that ran with the message's business id, or 0
+  static NearMiss ofStart(Hit message, Hit start, long runningKey, long holderKey) {
     var miss =
         new NearMiss(
             message,
@@ -81,6 +83,12 @@ final class NearMiss {
           0,
           "Instance %d, started by a message with the same correlation key, had not ended. Only one such instance runs at a time."
               .formatted(runningKey));
+    else if (holderKey != 0)
+      miss.add(
+          Kind.BUSINESS_ID_IN_USE,
+          0,
+          "Instance %d, with the same business id, had not ended. While business ids are unique, only one such instance runs at a time."
+              .formatted(holderKey));
     else
       miss.add(
           Kind.TOO_EARLY,
@@ -143,6 +151,16 @@ final class NearMiss {
               "The correlation keys differ: " + both);
     }
     return likeness;
+  }
+
+  private void compareBusinessId(String awaited) {
+    String sent = text(MessageFields.BUSINESS_ID, message);
+    if (sent.isEmpty() || sent.equals(awaited)) return;
+    add(
+        Kind.BUSINESS_ID,
+        2,
+        "The message is for the business id '%s', but the instance had %s when it began to wait."
+            .formatted(sent, awaited.isEmpty() ? "none" : "'" + awaited + "'"));
   }
 
   /// A subscription has one time: that of its opening while it is new, else that of its last

@@ -17,6 +17,7 @@ import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
+import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
 import io.skep.gateway.commands.TopologyWatch;
 import io.skep.port.in.CommandGateway;
@@ -50,6 +51,9 @@ final class PartitionQueries {
   /// one query have taken this part of the heap, its other partitions are asked one by one.
   private static final int PART_OF_HEAP = 64;
 
+  /// In place of a partition's id: hits that the gateway has itself.
+  private static final int HERE = 0;
+
   private final CommandGateway gateway;
   private final Membership membership;
   private final TopologyWatch watch;
@@ -75,27 +79,40 @@ final class PartitionQueries {
   }
 
   CompletionStage<Hits> search(Search search, Cancellation cancellation) {
+    return search(search, List.of(), cancellation);
+  }
+
+  /// @param more hits that no partition has, to be sorted in
+  CompletionStage<Hits> search(Search search, List<Hit> more, Cancellation cancellation) {
     var patience = new Patience(cancellation);
     return partitions(search, patience)
         .thenCompose(
-            partitions -> merge(new PageMerge(search, partitions, MAX_PAGE_CHARS), patience));
+            partitions -> {
+              var sources = new ArrayList<>(partitions);
+              if (!more.isEmpty()) sources.add(HERE);
+              return merge(new PageMerge(search, sources, MAX_PAGE_CHARS), more, patience);
+            });
   }
 
   /// Asks partitions round by round until the page is complete. One round is usually enough.
-  private CompletionStage<Hits> merge(PageMerge merge, Patience patience) {
+  private CompletionStage<Hits> merge(PageMerge merge, List<Hit> more, Patience patience) {
     List<PageMerge.Ask> asks = merge.next();
     if (asks.isEmpty()) return CompletableFuture.completedFuture(merge.result());
     var answers = new ArrayList<CompletableFuture<Hits>>();
     for (PageMerge.Ask ask : asks) {
       Function<byte[], Hits> reader = result -> ResultForm.readHits(ask.search().entity(), result);
-      answers.add(ask(ask.partitionId(), ask.search(), patience, reader));
+      answers.add(
+          ask.partitionId() == HERE
+              ? CompletableFuture.completedFuture(
+                  Hits.pageOf(more, ask.search().orders(), ask.search().page()))
+              : ask(ask.partitionId(), ask.search(), patience, reader));
     }
     return all(answers)
         .thenCompose(
             found -> {
               for (int i = 0; i < found.size(); i++)
                 merge.accept(asks.get(i).partitionId(), found.get(i));
-              return merge(merge, patience);
+              return merge(merge, more, patience);
             });
   }
 

@@ -45,8 +45,25 @@ final class QueriesUseCase implements Queries {
           .find(scope, ReadRule.restrict(scope.grants(), search.entity(), search.condition()))
           .thenApply(found -> Hits.pageOf(found, search.orders(), search.page()));
     }
+    if (search.entity() == Entity.MESSAGE_SUBSCRIPTION
+        && StartEventSubscriptions.areWanted(search.condition()))
+      return withStartEvents(scope, search);
     return visible(scope, search.entity(), search.condition())
         .thenCompose(condition -> partitions.search(search.with(condition), scope.cancellation()));
+  }
+
+  private CompletionStage<Hits> withStartEvents(TenantScope scope, Search search) {
+    Condition filter = search.condition();
+    return all(scope, Entity.MESSAGE_START, Condition.ALWAYS, false)
+        .thenCompose(
+            starts ->
+                visible(scope, search.entity(), StartEventSubscriptions.ofInstances(filter))
+                    .thenCompose(
+                        condition ->
+                            partitions.search(
+                                search.with(condition),
+                                StartEventSubscriptions.matching(filter, starts),
+                                scope.cancellation())));
   }
 
   @Override

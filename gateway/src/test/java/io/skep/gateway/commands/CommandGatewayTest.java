@@ -7,10 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.element.InstanceDetails;
 import io.skep.domain.engine.envelope.AttributedCommand;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
+import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.json.JsonObject;
 import io.skep.port.in.AuditSettings;
 import io.skep.port.out.FakeBrokers;
 import io.skep.port.out.FakeMembership;
@@ -347,5 +351,29 @@ class CommandGatewayTest {
 
     // then
     assertEquals(List.of(Reason.RESOURCE_EXHAUSTED), fixture.reasons());
+  }
+
+  @Test
+  void shouldFollowARedirectionAndSendTheNextBusinessIdStraightToItsHome() {
+    // given
+    var gateway = fixture.gateway(FakeMembership.withLeaders(3, 3));
+    int home = new Routing(3).ofCorrelationKey("A");
+    var create =
+        new CreateProcessInstance("order", -1, 0, JsonObject.empty(), null, "<default>")
+            .with(List.of(), new InstanceDetails(List.of(), "A", List.of()));
+
+    // when
+    gateway.send(create, 0, replies::add);
+    brokers.last().answer(new Answer.Redirected(home));
+    time.pass(1_000);
+
+    // then
+    assertEquals(home, brokers.last().partitionId());
+    brokers.last().answer(DONE);
+    assertEquals(List.of(new Answered(DONE)), replies);
+    for (int i = 0; i < 3; i++) {
+      gateway.send(create, 0, replies::add);
+      assertEquals(home, brokers.last().partitionId());
+    }
   }
 }

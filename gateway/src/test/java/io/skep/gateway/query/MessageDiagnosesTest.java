@@ -144,4 +144,69 @@ class MessageDiagnosesTest {
     // then
     assertEquals("INSTANCE_RUNNING", differences());
   }
+
+  private String differencesOfMessageFor(String businessId) {
+    long key = MESSAGE + 1;
+    history.with(
+        Entity.MESSAGE,
+        key,
+        "name",
+        "Paid",
+        "correlationKey",
+        "A-1",
+        "tenantId",
+        "a",
+        "state",
+        "EXPIRED",
+        "publishDate",
+        100L,
+        "deadline",
+        200L,
+        "businessId",
+        businessId);
+    var nearest =
+        new MessageDiagnosesUseCase(history.queries)
+            .of(TenantScope.OFF, key)
+            .toCompletableFuture()
+            .join()
+            .nearest();
+    return nearest.differences().stream()
+        .map(each -> each.kind().name())
+        .collect(Collectors.joining(" "));
+  }
+
+  @Test
+  void shouldTellThatASubscriptionLacksTheBusinessIdOfTheMessage() {
+    subscription("Paid", "A-1", "a", "CREATED", 50);
+
+    assertEquals("BUSINESS_ID", differencesOfMessageFor("B-1"));
+  }
+
+  @Test
+  void shouldTellThatTheBusinessIdOfTheMessageWasInUse() {
+    history.with(
+        Entity.MESSAGE_START,
+        7,
+        "messageName",
+        "Paid",
+        "tenantId",
+        "a",
+        "processDefinitionId",
+        "order");
+    history.with(
+        Entity.PROCESS_INSTANCE,
+        Routing.key(1, 50),
+        "state",
+        "ACTIVE",
+        "tenantId",
+        "a",
+        "processDefinitionId",
+        "order",
+        "businessId",
+        "B-1",
+        "startDate",
+        10L);
+
+    assertEquals("BUSINESS_ID_IN_USE", differencesOfMessageFor("B-1"));
+  }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.BpmnFile;
+import io.skep.adapter.history.store.EventProperties;
 import io.skep.domain.engine.deployment.DeployedDecision;
 import io.skep.domain.engine.deployment.DeployedResource;
 import io.skep.domain.engine.deployment.DeploymentEvent;
@@ -58,6 +59,8 @@ final class DefinitionItems {
     var file = BpmnFile.read(resource);
     String versionTag = definition.model().versionTag();
     String startFormId = file.startFormId(definition.bpmnProcessId());
+    String xml = XmlText.of(resource.content());
+    String eventProperties = EventProperties.of(xml);
     batch
         .begin(Entity.PROCESS_DEFINITION, definition.key())
         .set(ProcessDefinitionFields.PROCESS_DEFINITION_ID, definition.bpmnProcessId())
@@ -69,7 +72,9 @@ final class DefinitionItems {
         .set(ProcessDefinitionFields.START_FORM_ID, startFormId)
         .set(ProcessDefinitionFields.STATE, ProcessDefinitionState.ACTIVE)
         .set(ProcessDefinitionFields.TENANT_ID, definition.tenantId())
-        .set(ProcessDefinitionFields.XML, XmlText.of(resource.content()));
+        .set(ProcessDefinitionFields.HAS_EVENT_PROPERTIES, eventProperties != null)
+        .set(ProcessDefinitionFields.EVENT_PROPERTIES, eventProperties)
+        .set(ProcessDefinitionFields.XML, xml);
   }
 
   private void deployed(DeployedDecision decision, DeployedResource requirements) {
@@ -117,6 +122,7 @@ final class DefinitionItems {
                   ResourceFields.VERSION_TAG,
                   resource.versionTag().isEmpty() ? null : resource.versionTag())
               .set(ResourceFields.TENANT_ID, resource.tenantId())
+              .set(ResourceFields.DEPLOYMENT_KEY, resource.deploymentKey())
               .set(ResourceFields.CONTENT, content);
     }
   }

@@ -36,8 +36,10 @@ final class Instances {
       case ElementEvent.ElementTerminated(Place place) -> end(place, false, timeMs);
       case ElementEvent.ElementMigrated migrated -> move(migrated.place());
       case ElementEvent.InstanceSuspended(Place place) ->
-          become(place, ProcessInstanceState.SUSPENDED);
-      case ElementEvent.InstanceResumed(Place place) -> become(place, ProcessInstanceState.ACTIVE);
+          become(place, ProcessInstanceState.SUSPENDED)
+              .setTime(ProcessInstanceFields.SUSPENDED_DATE, timeMs);
+      case ElementEvent.InstanceResumed(Place place) ->
+          become(place, ProcessInstanceState.ACTIVE).clear(ProcessInstanceFields.SUSPENDED_DATE);
       case ElementEvent.ProcessCalled(long callerKey, long calledKey, _) ->
           called(callerKey, calledKey);
       case ElementEvent.DetailsGiven(long key, InstanceDetails details) -> describe(key, details);
@@ -92,8 +94,10 @@ final class Instances {
     return place.scopeKey() == 0 ? Entity.PROCESS_INSTANCE : Entity.ELEMENT_INSTANCE;
   }
 
-  private void become(Place instance, ProcessInstanceState state) {
-    batch.change(Entity.PROCESS_INSTANCE, instance.key()).set(ProcessInstanceFields.STATE, state);
+  private Row become(Place instance, ProcessInstanceState state) {
+    return batch
+        .change(Entity.PROCESS_INSTANCE, instance.key())
+        .set(ProcessInstanceFields.STATE, state);
   }
 
   private void move(Place place) {
@@ -105,6 +109,8 @@ final class Instances {
     if (!details.tags().isEmpty()) row.set(ProcessInstanceFields.TAGS, details.tags());
     if (!details.businessId().isEmpty())
       row.set(ProcessInstanceFields.BUSINESS_ID, details.businessId());
+    if (details.assignedAfterKey() != 0)
+      row.set(ProcessInstanceFields.BUSINESS_ID_AFTER_KEY, details.assignedAfterKey());
   }
 
   private void called(long callerKey, long calledKey) {

@@ -92,6 +92,8 @@ final class MessageItems {
         .set(MessageFields.NAME, content.name())
         .set(MessageFields.CORRELATION_KEY, content.correlationKey())
         .set(MessageFields.MESSAGE_ID, content.messageId().isEmpty() ? null : content.messageId())
+        .set(
+            MessageFields.BUSINESS_ID, content.businessId().isEmpty() ? null : content.businessId())
         .set(MessageFields.TIME_TO_LIVE, timeToLiveMs)
         .setTime(MessageFields.PUBLISH_DATE, isTold ? content.deadlineMs() - timeToLiveMs : timeMs)
         .set(MessageFields.DEADLINE, content.deadlineMs())

@@ -1,6 +1,7 @@
 package io.skep.adapter.history.postgres;
 
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.TaskFields;
 import io.skep.domain.view.value.TaskImplementation;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -63,6 +64,7 @@ final class PostgresSchema {
   private static void copyUserTasks(Connection connection) throws SQLException {
     var shared = new ArrayList<>(PostgresTable.columns(Entity.TASK).keySet());
     shared.retainAll(PostgresTable.columns(Entity.USER_TASK).keySet());
+    shared.remove(TaskFields.BUSINESS_ID.name());
     execute(
         connection,
         ("INSERT INTO task(%1$s, implementation, businessId) SELECT %1$s, '%2$s',"

@@ -1,13 +1,16 @@
 package io.skep.adapter.history.store;
 
 import io.skep.domain.view.AuditLogFields;
+import io.skep.domain.view.CorrelatedMessageSubscriptionFields;
 import io.skep.domain.view.DecisionDefinitionFields;
+import io.skep.domain.view.DecisionInstanceFields;
 import io.skep.domain.view.ElementInstanceFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.FormFields;
 import io.skep.domain.view.IncidentFields;
 import io.skep.domain.view.JobFields;
 import io.skep.domain.view.MessageFields;
+import io.skep.domain.view.MessageStartFields;
 import io.skep.domain.view.MessageSubscriptionFields;
 import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.ProcessInstanceFields;
@@ -23,11 +26,13 @@ import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldType;
 import io.skep.domain.view.value.MessageState;
 import io.skep.domain.view.value.MessageSubscriptionState;
+import io.skep.domain.view.value.MessageSubscriptionType;
 import io.skep.domain.view.value.ProcessDefinitionState;
 import io.skep.domain.view.value.ProcessInstanceState;
 import io.skep.domain.view.value.UserTaskState;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -153,12 +158,45 @@ public final class FieldSource {
         AuditLogFields.ROOT_PROCESS_INSTANCE_KEY,
         "coalesce(@.rootProcessInstanceKey, @.processInstanceKey)");
     addTasks(all, tenant);
+    addBusinessIds(all);
+    addSubscriptions(all);
     return all;
+  }
+
+  /// An item has the business id of its instance, unless that was assigned after the item's key.
+  private static void addBusinessIds(Map<Field, String> all) {
+    String ifLater =
+        ofInstance("CASE WHEN @.%s > coalesce(o.businessIdAfterKey, 0) THEN o.businessId END");
+    for (Field field :
+        List.of(
+            JobFields.BUSINESS_ID,
+            UserTaskFields.BUSINESS_ID,
+            TaskFields.BUSINESS_ID,
+            MessageSubscriptionFields.BUSINESS_ID)) all.put(field, ifLater.formatted("id"));
+    all.put(DecisionInstanceFields.BUSINESS_ID, ifLater.formatted("decisionEvaluationKey"));
+    all.put(CorrelatedMessageSubscriptionFields.BUSINESS_ID, ifLater.formatted("subscriptionKey"));
+  }
+
+  private static void addSubscriptions(Map<Field, String> all) {
+    all.put(
+        MessageSubscriptionFields.MESSAGE_SUBSCRIPTION_TYPE,
+        "(0 + " + MessageSubscriptionType.PROCESS_EVENT.number() + ")");
+    String definition = " WHERE p.id = @.place AND d.id = p.processDefinitionKey";
+    all.put(
+        MessageStartFields.DEPLOYMENT_TIME,
+        "(SELECT d.deploymentTime FROM place p, process_definition d" + definition + ")");
+    // The flag spares the way past the model's text, for the many that have no such properties.
+    String property =
+        "(SELECT json_extract(e.value, '$.%s') FROM place p CROSS JOIN process_definition d CROSS JOIN json_each(d.eventProperties) e"
+            + definition
+            + " AND d.hasEventProperties = 1 AND e.key = p.elementId)";
+    for (var fields : List.of(MessageSubscriptionFields.PROPERTIES, MessageStartFields.PROPERTIES))
+      for (Field field : fields.all()) all.put(field, property.formatted(field.name()));
   }
 
   private static void addTasks(Map<Field, String> all, String tenant) {
     all.put(TaskFields.TAGS, ofInstance("o.tags"));
-    all.put(TaskFields.BUSINESS_ID, ofInstance("o.businessId"));
+
     all.put(TaskFields.CUSTOM_HEADERS, "coalesce(@.customHeaders, '{}')");
     all.put(
         TaskFields.FLOW_SCOPE_KEY,

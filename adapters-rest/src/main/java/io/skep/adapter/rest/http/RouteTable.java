@@ -128,7 +128,20 @@ public final class RouteTable {
       return built("DELETE", path, handler);
     }
 
-    /// A call of the API that is not here: it says so by its name.
+    /// A call of the API that is not here: it says so by its name, and what to do instead.
+    public Routes notBuilt(String method, String path, String instead) {
+      Handler handler =
+          (request, _) -> {
+            throw new Problem(
+                501,
+                "NOT_IMPLEMENTED",
+                "%s %s is not supported. %s".formatted(method, request.path(), instead));
+          };
+      add(new Route(method, path, operation, handler, false));
+      return this;
+    }
+
+    /// The same where there is no other way to the same end.
     public Routes notBuilt(String method, String path) {
       Handler handler =
           (request, _) -> {
@@ -195,7 +208,7 @@ public final class RouteTable {
 
   /// @throws Problem if the path is malformed, there is nothing there, or nothing for this method
   Match find(String method, Target target) {
-    String[] pieces = target.segments().toArray(String[]::new);
+    String[] pieces = PhysicalTenant.within(target.segments()).toArray(String[]::new);
     for (int i = 0; i < deferred.size(); i++)
       if (deferred.get(i).takes(pieces)) return deferred.get(i).table().find(method, target);
     var allowed = new ArrayList<String>();

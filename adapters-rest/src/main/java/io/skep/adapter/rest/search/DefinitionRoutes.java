@@ -44,6 +44,7 @@ final class DefinitionRoutes implements RouteTable.Source {
         .requiring(Operation.READ_RESOURCE)
         .get("/v2/deployed-files/{key}/content", ReadCall.of(this::deployedFile))
         .get("/v2/resources/{key}/content", ReadCall.of(this::resourceContent))
+        .get("/v2/resources/{key}/content/binary", ReadCall.of(this::resourceBytes))
         .requiring(Operation.READ_TASK)
         .get("/v2/user-tasks/{key}/form", ReadCall.of(this::taskForm));
   }
@@ -81,11 +82,19 @@ final class DefinitionRoutes implements RouteTable.Source {
   private CompletionStage<Response> deployedFile(Request request) {
     return queries
         .one(request.tenants(), Entity.DEPLOYED_FILE, request.key("key"))
-        .thenApply(
-            found ->
-                new Response(200, "application/octet-stream", DeployedFileFields.content(found))
-                    .with("content-disposition", "attachment")
-                    .with("x-content-type-options", "nosniff"));
+        .thenApply(found -> download(DeployedFileFields.content(found)));
+  }
+
+  private CompletionStage<Response> resourceBytes(Request request) {
+    return queries
+        .one(request.tenants(), Entity.RESOURCE, request.key("key"))
+        .thenApply(found -> download(ResourceFields.content(found)));
+  }
+
+  private static Response download(byte[] content) {
+    return new Response(200, "application/octet-stream", content)
+        .with("content-disposition", "attachment")
+        .with("x-content-type-options", "nosniff");
   }
 
   /// Clients take a text of this type as it is.

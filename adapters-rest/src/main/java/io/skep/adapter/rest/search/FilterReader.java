@@ -89,7 +89,7 @@ final class FilterReader {
           conditions.add(without(other.relation(), other.isPresent(), said));
         else if (!said.equals(Condition.ALWAYS))
           related.computeIfAbsent(other.relation(), _ -> new ArrayList<>()).add(said);
-      } else if (isOutermost && name.equals("$or") && entity == Entity.PROCESS_INSTANCE) {
+      } else if (isOutermost && name.equals("$or")) {
         conditions.add(anyOf(each.getValue(), here));
       } else if (entity == Entity.TASK && name.equals("variables")) {
         conditions.add(variablesAroundTask(each.getValue(), here, worthALook(filter, at)));

@@ -7,6 +7,8 @@ import io.skep.domain.view.DecisionInstanceFields;
 import io.skep.domain.view.ElementInstanceFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.JobFields;
+import io.skep.domain.view.MessageStartFields;
+import io.skep.domain.view.MessageSubscriptionFields;
 import io.skep.domain.view.TaskFields;
 import io.skep.domain.view.UserTaskFields;
 import io.skep.domain.view.VariableFields;
@@ -15,6 +17,7 @@ import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Use;
 import io.skep.domain.view.value.ClusterVariableKind;
+import io.skep.domain.view.value.MessageSubscriptionType;
 import io.skep.http.JsonWriter;
 import java.util.List;
 import java.util.Set;
@@ -36,6 +39,8 @@ final class ItemWriter {
           JobFields.CUSTOM_HEADERS,
           UserTaskFields.CUSTOM_HEADERS,
           ClusterVariableFields.METADATA,
+          MessageSubscriptionFields.PROPERTIES.toolProperties(),
+          MessageStartFields.PROPERTIES.toolProperties(),
           TaskFields.CUSTOM_HEADERS);
 
   private final List<Field> fields;
@@ -76,6 +81,9 @@ final class ItemWriter {
         value = ElementInstanceFields.ELEMENT_ID.of(hit);
       if (value == null && field.equals(ClusterVariableFields.KIND))
         value = ClusterVariableKind.JSON.name();
+      // Rows of former versions have none, and are all of instances.
+      if (value == null && field.equals(MessageSubscriptionFields.MESSAGE_SUBSCRIPTION_TYPE))
+        value = MessageSubscriptionType.PROCESS_EVENT.name();
       if (TRUNCATION.contains(field) && hasLongText(hit)) value = false;
       if (value == null) writeAbsent(field, out);
       else write(field, value, out);

@@ -87,4 +87,8 @@ public interface SearchModule {
   @Binds
   @IntoSet
   RouteTable.Source explanations(ExplanationRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source variableNames(VariableNameRoutes routes);
 }

@@ -83,4 +83,14 @@ class RouteTableTest {
   void shouldRefuseTwoHandlersForOneCall() {
     assertThrows(IllegalStateException.class, () -> routes.post("/v2/jobs/{key}/completion", DONE));
   }
+
+  @Test
+  void shouldServeThePhysicalTenantDefaultAndNoOther() {
+    var match = find("POST", "/physical-tenants/default/v2/jobs/17/completion");
+    Problem other =
+        assertThrows(Problem.class, () -> find("POST", "/physical-tenants/eu/v2/jobs/activation"));
+
+    assertEquals(Map.of("jobKey", "17"), match.parameters());
+    assertEquals(404, other.status());
+  }
 }

@@ -57,6 +57,7 @@ final class SearchFixture {
                     cluster.selection,
                     (work, items, tenantIds) -> dryRuns.tryOut(work, items, tenantIds))),
             new DeletionRoutes(cluster.selection, start),
+            new VariableNameRoutes(cluster.queries),
             new ElementCounts(cluster.instances),
             new InstanceCounts(cluster.instances),
             new JobCounts(cluster.jobs),

@@ -32,6 +32,7 @@ import io.skep.domain.engine.element.adhoc.AdHocCommand.ActivateActivities;
 import io.skep.domain.engine.element.adhoc.AdHocCommand.Activity;
 import io.skep.domain.engine.element.task.Assignment;
 import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
+import io.skep.domain.engine.instance.InstanceCommand;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
@@ -122,6 +123,7 @@ class RestrictedCommandTest {
         new DryRun(new MigrateProcessInstance(instance, definition, List.of())),
         new SuspendProcessInstance(instance),
         new ResumeProcessInstance(instance),
+        new InstanceCommand.AssignBusinessId(instance, "A"),
         new FailJob(job, 3, 0, "", json("{}")),
         new CompleteJob(job, json("{}"), new JobResult(false, "", json("{}"))),
         new CompleteJob(failed, json("{}")),

@@ -54,6 +54,10 @@ public interface MessageDiagnoses {
     /// closed.
     NOT_READY,
     /// An instance that a message with the same correlation key had started was still running.
-    INSTANCE_RUNNING
+    INSTANCE_RUNNING,
+    /// The message has a business id, and the subscription has another or none.
+    BUSINESS_ID,
+    /// Business ids are unique, and an instance with that of the message was running.
+    BUSINESS_ID_IN_USE
   }
 }
