@@ -32,22 +32,22 @@ final class ClusterVariableItems {
         boolean isGlobal = variable.tenantId().isEmpty();
         JsonObject metadata = variable.metadata();
         List<String> keys = IntStream.range(0, metadata.size()).mapToObj(metadata::name).toList();
-        batch
-            .begin(ENTITY, variable.key())
-            .set(ClusterVariableFields.NAME, variable.name())
-            .set(ClusterVariableFields.VALUE, value)
-            .set(ClusterVariableFields.IS_TRUNCATED, Field.isLong(value))
-            .set(
-                ClusterVariableFields.SCOPE,
-                isGlobal ? ClusterVariableScope.GLOBAL : ClusterVariableScope.TENANT)
-            .set(ClusterVariableFields.TENANT_ID, isGlobal ? null : variable.tenantId())
-            .set(
-                ClusterVariableFields.KIND,
-                variable.holdsSecrets() ? ClusterVariableKind.SECRET_REFERENCE : null)
-            .set(
-                ClusterVariableFields.METADATA,
-                metadata.isEmpty() ? null : new String(metadata.text(), UTF_8))
-            .set(ClusterVariableFields.METADATA_KEYS, keys.isEmpty() ? null : keys);
+        var row =
+            batch
+                .begin(ENTITY, variable.key())
+                .set(ClusterVariableFields.NAME, variable.name())
+                .set(ClusterVariableFields.VALUE, value)
+                .set(ClusterVariableFields.IS_TRUNCATED, Field.isLong(value))
+                .set(
+                    ClusterVariableFields.SCOPE,
+                    isGlobal ? ClusterVariableScope.GLOBAL : ClusterVariableScope.TENANT)
+                .set(ClusterVariableFields.TENANT_ID, isGlobal ? null : variable.tenantId())
+                .set(
+                    ClusterVariableFields.METADATA,
+                    metadata.isEmpty() ? null : new String(metadata.text(), UTF_8))
+                .set(ClusterVariableFields.METADATA_KEYS, keys);
+        if (variable.holdsSecrets())
+          row.set(ClusterVariableFields.KIND, ClusterVariableKind.SECRET_REFERENCE);
       }
       case ClusterVariableEvent.ClusterVariableDeleted _ -> batch.remove(ENTITY, variable.key());
     }

@@ -115,7 +115,7 @@ final class ComparisonReader {
       case LIKE ->
           switch (field.type()) {
             case TEXT, TEXTS, CHOICE -> true;
-            default -> false;
+            default -> isVariable;
           };
       case GREATER, GREATER_OR_EQUAL, LESS, LESS_OR_EQUAL ->
           isVariable || ValueReader.isOrdered(field);
