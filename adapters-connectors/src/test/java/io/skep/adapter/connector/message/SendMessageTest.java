@@ -1,0 +1,95 @@
+package io.skep.adapter.connector.message;
+
+import static io.skep.adapter.connector.ConnectorSettings.SEND_MESSAGE;
+import static io.skep.adapter.connector.job.WorkerRig.json;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.adapter.connector.core.Trees;
+import io.skep.adapter.connector.job.WorkerRig;
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Tenants;
+import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.job.JobCommand.FailJob;
+import io.skep.domain.engine.message.CorrelationCommand.CorrelateAtOnce;
+import io.skep.domain.engine.message.MessageCommand.PublishMessage;
+import io.skep.domain.json.JsonObject;
+import io.skep.port.out.Reply;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class SendMessageTest {
+  private static final String CORRELATE = "{'messageName': 'paid', 'correlationType': {'type': 'correlate'}}";
+
+  @AutoClose private final WorkerRig rig = new WorkerRig();
+
+  private ActivatedJob job(String input) {
+    return rig.job(SEND_MESSAGE, json(input), json("{'resultVariable': 'r'}"));
+  }
+
+  private void assertResult(String expected, ActivatedJob job) {
+    var done = assertInstanceOf(CompleteJob.class, rig.run(job));
+    assertEquals(json(expected), Trees.of(done.variables()).path("r"));
+  }
+
+  private void answer(Class<?> command, Answer answer) {
+    rig.replies = request -> command.isInstance(request) ? new Reply.Answered(answer) : null;
+  }
+
+  @Test
+  void shouldPublishWithAllThatIsGiven() {
+    assertResult(
+        "{'messageKey': 7, 'tenantId': '<default>'}",
+        job(
+            """
+            {'messageName': 'paid', 'correlationKey': 42, 'variables': {'sum': 1}, 'tenantId': '<default>',
+              'requestTimeout': 'PT5S',
+              'correlationType': {'type': 'publish', 'timeToLive': 'PT2M', 'messageId': 'm1'}}"""));
+
+    JsonObject variables = Trees.variables(json("{'sum': 1}"));
+    assertEquals(new PublishMessage("paid", "42", 120_000, "m1", variables, Tenants.DEFAULT), rig.sent.get(1));
+  }
+
+  @Test
+  void shouldPublishOnceIfTheJobRunsTwice() {
+    // given
+    ActivatedJob job = job("{'messageName': 'paid'}");
+    answer(PublishMessage.class, new Rejection(Rejection.Reason.ALREADY_EXISTS, "again"));
+
+    // when
+    assertResult("{'messageKey': null, 'tenantId': '<default>'}", job);
+
+    // then
+    assertEquals(
+        new PublishMessage("paid", "", 3_600_000, "job-" + job.key(), JsonObject.empty(), Tenants.DEFAULT),
+        rig.sent.get(1));
+  }
+
+  @Test
+  void shouldTellWithWhichInstanceItCorrelated() {
+    answer(CorrelateAtOnce.class, new Answer.MessageTaken(7, 8, Tenants.DEFAULT));
+
+    assertResult("{'messageKey': 7, 'tenantId': '<default>', 'processInstanceKey': 8}", job(CORRELATE));
+  }
+
+  @Test
+  void shouldTryAgainIfNobodyWaits() {
+    answer(CorrelateAtOnce.class, new Rejection(Rejection.Reason.NOT_FOUND, "nobody"));
+
+    var failure = assertInstanceOf(FailJob.class, rig.run(job(CORRELATE)));
+
+    assertEquals(2, failure.retries());
+    assertEquals("NOT_FOUND", Trees.of(failure.variables()).at("/error/code").asText());
+  }
+
+  @Test
+  void shouldSendNothingToAnotherTenant() {
+    var failure = assertInstanceOf(FailJob.class, rig.run(job("{'messageName': 'paid', 'tenantId': 'south'}")));
+
+    assertEquals(0, failure.retries());
+    assertTrue(rig.sent.stream().noneMatch(PublishMessage.class::isInstance));
+  }
+}
