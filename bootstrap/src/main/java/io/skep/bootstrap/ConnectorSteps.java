@@ -1,5 +1,7 @@
 package io.skep.bootstrap;
 
+import java.util.function.Supplier;
+import java.util.HashSet;
 import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.Cluster;
@@ -27,24 +29,34 @@ final class ConnectorSteps {
 
   private ConnectorSteps() {}
 
-  static void add(Steps steps, BrokerConfig config, ConnectorPorts ports) {
+  /// @param listening the ports that the configuration does not tell: that of REST may be taken by
+  ///   another program, and a broker in a test's JVM chooses its own when they are wanted
+  static void add(
+      Steps steps, BrokerConfig config, ConnectorPorts ports, Supplier<List<Integer>> listening) {
     int commandPort = config.commandApi().port();
-    var own =
+    var configured =
         List.of(
             config.gatewayApi().port(),
-            config.rest().port(),
             config.monitoring().port(),
             config.internalApi().port(),
             commandPort);
     int nodeId = config.commandApi().localNodeId();
-    var members = new MemberPorts(Set.copyOf(own), commandPort, () -> brokersBut(nodeId, ports));
+    var members =
+        new MemberPorts(() -> both(configured, listening), commandPort, () -> brokersBut(nodeId, ports));
     add(steps, config.connectors(), members, ports);
   }
 
-  static void add(Steps steps, GatewayConfig config, ConnectorPorts ports) {
-    var own = List.of(config.gatewayApi().port(), config.rest().port(), config.monitoring().port());
-    var members = new MemberPorts(Set.copyOf(own), 0, () -> brokersBut(-1, ports));
+  static void add(
+      Steps steps, GatewayConfig config, ConnectorPorts ports, Supplier<List<Integer>> listening) {
+    var configured = List.of(config.gatewayApi().port(), config.monitoring().port());
+    var members = new MemberPorts(() -> both(configured, listening), 0, () -> brokersBut(-1, ports));
     add(steps, config.connectors(), members, ports);
+  }
+
+  private static Set<Integer> both(List<Integer> configured, Supplier<List<Integer>> listening) {
+    var ports = new HashSet<>(configured);
+    ports.addAll(listening.get());
+    return ports;
   }
 
   private static List<Address> brokersBut(int nodeId, ConnectorPorts ports) {

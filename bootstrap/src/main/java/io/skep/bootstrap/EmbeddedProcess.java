@@ -1,5 +1,7 @@
 package io.skep.bootstrap;
 
+import java.util.function.IntSupplier;
+import java.util.concurrent.CopyOnWriteArrayList;
 import io.skep.bootstrap.config.BrokerConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +15,8 @@ final class EmbeddedProcess {
 
   /// How those that listen are stopped, in the order in which they began.
   private final Map<Object, Runnable> listening = new LinkedHashMap<>();
+
+  private final List<Integer> ports = new CopyOnWriteArrayList<>();
 
   EmbeddedProcess(BrokerComponent broker) {
     this.broker = broker;
@@ -33,7 +37,7 @@ final class EmbeddedProcess {
 
   /// Before the start.
   void withConnectors(BrokerConfig config) {
-    if (config.connectors() != null) ConnectorSteps.add(steps, config, broker);
+    if (config.connectors() != null) ConnectorSteps.add(steps, config, broker, () -> ports);
   }
 
   void start() {
@@ -46,26 +50,27 @@ final class EmbeddedProcess {
 
   int gatewayPort() {
     var api = broker.gatewayApi().get();
-    listen(api, api::start, api::stop);
+    listen(api, api::start, api::stop, api::port);
     return api.port();
   }
 
   int restPort() {
     var api = broker.rest().get();
-    listen(api, api::start, api::stop);
+    listen(api, api::start, api::stop, api::port);
     return api.port();
   }
 
   int monitoringPort() {
     var api = broker.monitoring();
-    listen(api, api::start, api::stop);
+    listen(api, api::start, api::stop, api::port);
     return api.port();
   }
 
-  private synchronized void listen(Object api, Runnable start, Runnable stop) {
+  private synchronized void listen(Object api, Runnable start, Runnable stop, IntSupplier port) {
     if (listening.containsKey(api)) return;
     start.run();
     listening.put(api, stop);
+    ports.add(port.getAsInt());
   }
 
   private synchronized void stopListening() {

@@ -1,5 +1,7 @@
 package io.skep.bootstrap;
 
+import io.skep.adapter.rest.RestServer;
+import java.util.List;
 import io.skep.adapter.grpc.GatewayApiServer;
 import io.skep.adapter.http.MonitoringSettings;
 import io.skep.bootstrap.config.BrokerConfig;
@@ -58,7 +60,8 @@ record Process(Steps steps, NodeStatus status, Supplier<Banner> banner, Runnable
           "gatewayApi",
           () -> broker.gatewayApi().get().start(),
           () -> broker.gatewayApi().get().stop());
-      if (config.connectors() != null) ConnectorSteps.add(steps, config, broker);
+      if (config.connectors() != null) 
+ConnectorSteps.add(steps, config, broker, () -> portsOf(broker.rest().get()));
     }
     return new Process(
         steps,
@@ -92,9 +95,14 @@ record Process(Steps steps, NodeStatus status, Supplier<Banner> banner, Runnable
             .then("documentImport", gateway.documentImport()::start, gateway.documentImport()::stop)
             .then("restApi", gateway.rest()::start, gateway.rest()::stop)
             .then("gatewayApi", gatewayApi::start, gatewayApi::stop);
-    if (config.connectors() != null) ConnectorSteps.add(steps, config, gateway);
+    if (config.connectors() != null) 
+ConnectorSteps.add(steps, config, gateway, () -> portsOf(gateway.rest()));
     return new Process(
         steps, gateway.status(), () -> Banner.of(config, gateway.rest().isRunning()), () -> {});
+  }
+
+  private static List<Integer> portsOf(RestServer rest) {
+    return rest.isRunning() ? List.of(rest.port()) : List.of();
   }
 
   private static CertificateWatch certificates(MonitoringSettings monitoring) {

@@ -125,6 +125,8 @@ class ArchitectureTest {
     "library io.camunda.zeebe.model.., domain.ReadsModels",
     "raftHasNoCycles, adapter.raft.log.KnowsItsCaller",
     "commandLineKnowsNothingOfTheRest, cli.KnowsAnAdapter",
+    "library org.apache.hc.., adapter.raft.CallsOtherHosts",
+    "onlyTheGuardConnects, adapter.connector.rest.GoesAroundTheGuard",
     "library java.sql.., adapter.raft.SpeaksSql",
     "library software.amazon.., adapter.raft.SpeaksS3",
     "library org.snakeyaml.., adapter.raft.ReadsYaml",

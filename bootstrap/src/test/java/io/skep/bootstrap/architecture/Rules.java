@@ -244,6 +244,20 @@ record Rules(String root) {
             resideInAnyPackage(root + "..").and(not(resideInAnyPackage(in("cli..")))));
   }
 
+  /// A connector with a client of its own would call hosts that are not on the list.
+  ArchRule onlyTheGuardConnects() {
+    return noClasses()
+        .that()
+        .resideInAPackage(in("adapter.connector.."))
+        .and(resideOutsideOfPackages(in("adapter.connector.http")))
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage("org.apache.hc.client5.http.impl..", "java.net.http..")
+                .or(assignableTo(java.net.Socket.class))
+                .or(assignableTo(java.net.URL.class))
+                .or(assignableTo(java.net.URLConnection.class)));
+  }
+
   /// Each package is a slice, the module's root package too.
   private ArchRule hasNoCycles(String module) {
     return slices().assignedFrom(new PackagesOf(in(module))).should().beFreeOfCycles();
@@ -382,6 +396,7 @@ record Rules(String root) {
     rules.put("useCasesDependOnPortsAndDomainOnly", useCasesDependOnPortsAndDomainOnly());
     rules.put("gatewayAndPartitionDoNotKnowEachOther", gatewayAndPartitionDoNotKnowEachOther());
     rules.put("onlyBootstrapKnowsUseCases", onlyBootstrapKnowsUseCases());
+    rules.put("onlyTheGuardConnects", onlyTheGuardConnects());
     rules.put("raftHasNoCycles", raftHasNoCycles());
     rules.put("commandLineKnowsNothingOfTheRest", commandLineKnowsNothingOfTheRest());
     rules.put("partitionHasNoCycles", partitionHasNoCycles());

@@ -13,11 +13,11 @@ import java.util.function.Supplier;
 /// Brokers tell each other only where their Command API is. Their other ports are taken to be as
 /// far from that as they are in this broker, or by default.
 ///
-/// @param own the ports of this process
+/// @param own the ports of this process, as they are at the time
 /// @param ownCommandPort 0 in a gateway without a broker
 /// @param otherBrokers their Command APIs, as they are known at the time
 public record MemberPorts(
-    Set<Integer> own, int ownCommandPort, Supplier<List<Address>> otherBrokers) {
+    Supplier<Set<Integer>> own, int ownCommandPort, Supplier<List<Address>> otherBrokers) {
   private static final int DEFAULT_COMMAND_PORT = 26_501;
   private static final List<Integer> DEFAULTS =
       List.of(8080, 9600, 26_500, DEFAULT_COMMAND_PORT, 26_502);
@@ -32,7 +32,7 @@ public record MemberPorts(
 
   Finding find(InetAddress address, int port, Resolver resolver) {
     boolean isHere = resolver.isThisMachine(address);
-    if (isHere && own.contains(port)) return Finding.OF_A_MEMBER;
+    if (isHere && own.get().contains(port)) return Finding.OF_A_MEMBER;
     Finding finding = Finding.ELSEWHERE;
     for (Address broker : otherBrokers.get()) {
       if (!runsAt(broker, address, isHere, resolver)) continue;
@@ -57,7 +57,7 @@ public record MemberPorts(
     var ports = new HashSet<Integer>();
     for (int port : DEFAULTS) ports.add(port + broker.port() - DEFAULT_COMMAND_PORT);
     int offset = broker.port() - (ownCommandPort == 0 ? DEFAULT_COMMAND_PORT : ownCommandPort);
-    for (int port : own) ports.add(port + offset);
+    for (int port : own.get()) ports.add(port + offset);
     return ports;
   }
 }

@@ -59,7 +59,7 @@ class GuardedHttpTest {
     var settings =
         new HttpSettings(
             Stream.of(hosts).map(AllowedHost::parse).toList(), 1_000, maxDuration, proxy, proxy, List.of("*.near.test"));
-    clients.add(new GuardedHttp(settings, new MemberPorts(Set.of(), 0, brokers), TO_LOOPBACK));
+    clients.add(new GuardedHttp(settings, new MemberPorts(Set::of, 0, brokers), TO_LOOPBACK));
     return clients.getLast();
   }
 

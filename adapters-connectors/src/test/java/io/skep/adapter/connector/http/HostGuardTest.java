@@ -58,7 +58,7 @@ class HostGuardTest {
   private HostGuard guard(String list) {
     return new HostGuard(
         Stream.of(list.split(" ")).map(AllowedHost::parse).toList(),
-        new MemberPorts(Set.of(8088, 9600, 26_500, 26_501, 26_502), 26_501, () -> brokers),
+        new MemberPorts(() -> Set.of(8088, 9600, 26_500, 26_501, 26_502), 26_501, () -> brokers),
         resolver);
   }
 

@@ -123,7 +123,7 @@ public final class WorkerRig implements AutoCloseable {
             new ConnectorSettings(disabledTypes, MAX_CALLS, MAX_MESSAGE_BYTES, http, webhooks),
             cluster,
             new JsonFeel(FEEL, time),
-            new GuardedHttp(http, new MemberPorts(Set.of(), 0, List::of), Resolver.SYSTEM),
+            new GuardedHttp(http, new MemberPorts(Set::of, 0, List::of), Resolver.SYSTEM),
             new Documents(store, cluster),
             secrets);
     worker =

@@ -74,7 +74,7 @@ public final class ConnectorKeys {
           PREFIX + "http.nonProxyHosts",
           texts(),
           "none",
-          "Hosts that are called without a proxy; `*` stands for any characters");
+          "Hosts that are called without a proxy; `*` stands for any characters").alias("connector.http.non.proxy.hosts", "");
 
   static final Key<Integer> WEBHOOK_BODY =
       Key.of(
@@ -114,12 +114,16 @@ public final class ConnectorKeys {
     static ProxyKeys of(String scheme) {
       String prefix = PREFIX + scheme + ".proxy.";
       return new ProxyKeys(
-          Key.optional(
-              prefix + "host", name(), "none", "The proxy for `" + scheme + ":` addresses"),
-          Key.of(prefix + "port", number(1, 65_535), "3128", "Its port"),
-          Key.of(prefix + "scheme", choice("http", "https"), "http", "How it is reached"),
-          Key.optional(prefix + "user", name(), "none", "The user, if it asks for one"),
-          Key.optional(prefix + "password", text(), "none", "That user's password"));
+          aliased(Key.optional(prefix + "host", name(), "none", "The proxy for `" + scheme + ":` addresses")),
+          aliased(Key.of(prefix + "port", number(1, 65_535), "3128", "Its port")),
+          aliased(Key.of(prefix + "scheme", choice("http", "https"), "http", "How it is reached")),
+          aliased(Key.optional(prefix + "user", name(), "none", "The user, if it asks for one")),
+          aliased(Key.optional(prefix + "password", text(), "none", "That user's password")));
+    }
+
+    /// Also by the name of its variable in Camunda's runtime, such as CONNECTOR_HTTP_PROXY_HOST.
+    private static <T> Key<T> aliased(Key<T> key) {
+      return key.alias(key.name().replace(PREFIX, "connector."), "");
     }
 
     List<Key<?>> all() {

@@ -52,7 +52,13 @@ public final class EnvironmentSource {
 
   /// Whether the path is below one of the prefixes that hold configuration.
   public static boolean isKey(String path) {
-    return OURS.matcher(path).matches() || Paths.isSkeps(path);
+    return OURS.matcher(path).matches() || Paths.isSkeps(path) || isOfProxy(path);
+  }
+
+  /// The other variables of Camunda's connector runtime stay its own, as it may run beside us.
+  private static boolean isOfProxy(String path) {
+    return path.startsWith("connector.")
+        && path.matches("connector\\.(https?\\.proxy\\.(host|port|scheme|user|password)|http\\.non\\.proxy\\.hosts)");
   }
 
   private static boolean isForeign(String name, String value) {
