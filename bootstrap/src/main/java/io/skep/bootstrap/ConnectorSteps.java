@@ -1,7 +1,5 @@
 package io.skep.bootstrap;
 
-import java.util.function.Supplier;
-import java.util.HashSet;
 import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.Cluster;
@@ -20,8 +18,10 @@ import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Broker;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// Puts the connectors together, and among the steps of a start. Loaded only if they are on.
 final class ConnectorSteps {
@@ -42,14 +42,16 @@ final class ConnectorSteps {
             commandPort);
     int nodeId = config.commandApi().localNodeId();
     var members =
-        new MemberPorts(() -> both(configured, listening), commandPort, () -> brokersBut(nodeId, ports));
+        new MemberPorts(
+            () -> both(configured, listening), commandPort, () -> brokersBut(nodeId, ports));
     add(steps, config.connectors(), members, ports);
   }
 
   static void add(
       Steps steps, GatewayConfig config, ConnectorPorts ports, Supplier<List<Integer>> listening) {
     var configured = List.of(config.gatewayApi().port(), config.monitoring().port());
-    var members = new MemberPorts(() -> both(configured, listening), 0, () -> brokersBut(-1, ports));
+    var members =
+        new MemberPorts(() -> both(configured, listening), 0, () -> brokersBut(-1, ports));
     add(steps, config.connectors(), members, ports);
   }
 

@@ -1,11 +1,11 @@
 package io.skep.bootstrap;
 
-import java.util.function.IntSupplier;
-import java.util.concurrent.CopyOnWriteArrayList;
 import io.skep.bootstrap.config.BrokerConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntSupplier;
 
 /// The parts of a broker that run in another program's JVM. What listens takes most of a broker's
 /// start, and many tests need none of it: so each begins when somebody wants its port.

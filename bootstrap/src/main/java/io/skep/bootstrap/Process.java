@@ -1,9 +1,8 @@
 package io.skep.bootstrap;
 
-import io.skep.adapter.rest.RestServer;
-import java.util.List;
 import io.skep.adapter.grpc.GatewayApiServer;
 import io.skep.adapter.http.MonitoringSettings;
+import io.skep.adapter.rest.RestServer;
 import io.skep.bootstrap.config.BrokerConfig;
 import io.skep.bootstrap.config.GatewayConfig;
 import io.skep.bootstrap.security.CertificateWatch;
@@ -11,6 +10,7 @@ import io.skep.bootstrap.system.LoggedOperatorLog;
 import io.skep.bootstrap.training.WarmUp;
 import io.skep.port.in.NodeStatus;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.function.Supplier;
 
 /// A broker or a gateway that can be started and stopped once.
@@ -60,8 +60,8 @@ record Process(Steps steps, NodeStatus status, Supplier<Banner> banner, Runnable
           "gatewayApi",
           () -> broker.gatewayApi().get().start(),
           () -> broker.gatewayApi().get().stop());
-      if (config.connectors() != null) 
-ConnectorSteps.add(steps, config, broker, () -> portsOf(broker.rest().get()));
+      if (config.connectors() != null)
+        ConnectorSteps.add(steps, config, broker, () -> portsOf(broker.rest().get()));
     }
     return new Process(
         steps,
@@ -95,8 +95,8 @@ ConnectorSteps.add(steps, config, broker, () -> portsOf(broker.rest().get()));
             .then("documentImport", gateway.documentImport()::start, gateway.documentImport()::stop)
             .then("restApi", gateway.rest()::start, gateway.rest()::stop)
             .then("gatewayApi", gatewayApi::start, gatewayApi::stop);
-    if (config.connectors() != null) 
-ConnectorSteps.add(steps, config, gateway, () -> portsOf(gateway.rest()));
+    if (config.connectors() != null)
+      ConnectorSteps.add(steps, config, gateway, () -> portsOf(gateway.rest()));
     return new Process(
         steps, gateway.status(), () -> Banner.of(config, gateway.rest().isRunning()), () -> {});
   }

@@ -1,11 +1,11 @@
 package io.skep.bootstrap;
 
-import io.skep.adapter.access.UserLine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.skep.adapter.access.UserLine;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -63,7 +63,10 @@ class OutboundConnectorsTest {
 
   @AutoClose
   private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY).build();
+      HttpClient.newBuilder()
+          .version(HttpClient.Version.HTTP_1_1)
+          .proxy(HttpClient.Builder.NO_PROXY)
+          .build();
 
   @Test
   void shouldCallAndSendForATenantButNeverCallItself() throws Exception {
@@ -72,7 +75,8 @@ class OutboundConnectorsTest {
     shop.createContext(
         "/",
         exchange -> {
-          boolean isKnown = "Bearer s3same".equals(exchange.getRequestHeaders().getFirst("Authorization"));
+          boolean isKnown =
+              "Bearer s3same".equals(exchange.getRequestHeaders().getFirst("Authorization"));
           exchange.sendResponseHeaders(isKnown ? 200 : 401, 0);
           exchange.getResponseBody().write("in stock".getBytes(UTF_8));
           exchange.close();
@@ -84,7 +88,9 @@ class OutboundConnectorsTest {
           broker,
           "deployments",
           "multipart/form-data; boundary=b",
-          form.formatted("resources", "; filename=\"shop.bpmn\"", MODEL) + form.formatted("tenantId", "", "blue") + "--b--\r\n");
+          form.formatted("resources", "; filename=\"shop.bpmn\"", MODEL)
+              + form.formatted("tenantId", "", "blue")
+              + "--b--\r\n");
 
       // when
       String ofShop = run(broker, shop.getAddress().getPort());
@@ -99,8 +105,11 @@ class OutboundConnectorsTest {
   }
 
   private EmbeddedBroker start() throws Exception {
-    Files.writeString(Files.createDirectory(directory.resolve("secrets")).resolve("SHOP"), "s3same");
-    Files.writeString(directory.resolve("users"), UserLine.of("ada", "operate", "blue", "lovelace".toCharArray()));
+    Files.writeString(
+        Files.createDirectory(directory.resolve("secrets")).resolve("SHOP"), "s3same");
+    Files.writeString(
+        directory.resolve("users"),
+        UserLine.of("ada", "operate", "blue", "lovelace".toCharArray()));
     var settings = new HashMap<String, String>();
     for (String api : List.of("commandApi", "internalApi", "monitoringApi"))
       settings.put("zeebe.broker.network.%s.port".formatted(api), "0");
@@ -111,7 +120,8 @@ class OutboundConnectorsTest {
     settings.put("zeebe.broker.gateway.multiTenancy.enabled", "true");
     settings.put("skep.access.users", directory.resolve("users").toString());
     settings.put("skep.broker.history.enabled", "false");
-    settings.put("camunda.secrets.stores.file.default.path", directory.resolve("secrets").toString());
+    settings.put(
+        "camunda.secrets.stores.file.default.path", directory.resolve("secrets").toString());
     settings.put("skep.connectors.enabled", "true");
     settings.put("skep.connectors.http.allowedHosts", "127.0.0.1");
     return EmbeddedBroker.start(directory, settings);
@@ -128,12 +138,16 @@ class OutboundConnectorsTest {
             .formatted(port));
   }
 
-  private String post(EmbeddedBroker broker, String path, String type, String body) throws Exception {
+  private String post(EmbeddedBroker broker, String path, String type, String body)
+      throws Exception {
     var request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:%d/v2/%s".formatted(broker.restPort(), path)))
+        HttpRequest.newBuilder(
+                URI.create("http://127.0.0.1:%d/v2/%s".formatted(broker.restPort(), path)))
             .timeout(Duration.ofMinutes(3))
             .header("content-type", type)
-            .header("authorization", "Basic " + Base64.getEncoder().encodeToString("ada:lovelace".getBytes(UTF_8)))
+            .header(
+                "authorization",
+                "Basic " + Base64.getEncoder().encodeToString("ada:lovelace".getBytes(UTF_8)))
             .POST(BodyPublishers.ofString(body));
     var response = http.send(request.build(), BodyHandlers.ofString());
     assertEquals(200, response.statusCode(), response::body);

@@ -132,6 +132,8 @@ class CatalogueTest {
     if (key.equals(AuthenticationKeys.METHOD)) return "basic";
     if (key.name().endsWith(".client-authentication-method")) return "private_key_jwt";
     if (key.name().endsWith(".id-token-algorithm")) return "ES256";
+    if (key.name().endsWith(".proxy.scheme")) return "https";
+    if (key.name().endsWith(".disabledTypes")) return "io.camunda:webhook:1";
     return key.equals(BackupKeys.STORE) ? "FILESYSTEM" : SAMPLES.get(key.type().kind());
   }
 

@@ -268,14 +268,29 @@ final class LimitsPage {
   private void connectors() {
     group("[connectors](connectors.md)");
     setting("jobs of one connector at once, at a gateway", "skep.connectors.maxCalls", "they wait");
-    setting("body of a call or its response, unless it is a document", "skep.connectors.http.maxBodySize", "the job fails");
+    setting(
+        "body of a call or its response, unless it is a document",
+        "skep.connectors.http.maxBodySize",
+        "the job fails");
     setting("time of a call", "skep.connectors.http.maxDuration", "the job fails");
     row("JSON values of a response", "one for each kB of the heap", "the job fails", "");
-    fixed("headers of a response", "adapters-connectors", "GuardedHttp.MOST_HEADERS", "the job fails");
-    fixed("bytes of one of them", "adapters-connectors", "GuardedHttp.LONGEST_HEADER_BYTES", "the job fails");
+    fixed(
+        "headers of a response",
+        "adapters-connectors",
+        "GuardedHttp.MOST_HEADERS",
+        "the job fails");
+    fixed(
+        "bytes of one of them",
+        "adapters-connectors",
+        "GuardedHttp.LONGEST_HEADER_BYTES",
+        "the job fails");
     fixed("redirects of a call", "adapters-connectors", "Redirects.MOST", "the job fails");
     fixed("documents in a body", "adapters-connectors", "RequestBodies.MOST_DOCUMENTS", INCIDENT);
-    fixed("documents that the expressions of a job create", "adapters-connectors", "ConnectorFunctions.MOST_DOCUMENTS", INCIDENT);
+    fixed(
+        "documents that the expressions of a job create",
+        "adapters-connectors",
+        "ConnectorFunctions.MOST_DOCUMENTS",
+        INCIDENT);
   }
 
   private void webhooks() {

@@ -19,7 +19,8 @@ class RedactionTest {
   private static String secret(SplittableRandom random) {
     int[] signs = "abcXYZ019 +/=&%\"\\\nü€😀".codePoints().toArray();
     var secret = new StringBuilder("k");
-    for (int i = random.nextInt(8, 30); i > 0; i--) secret.appendCodePoint(signs[random.nextInt(signs.length)]);
+    for (int i = random.nextInt(8, 30); i > 0; i--)
+      secret.appendCodePoint(signs[random.nextInt(signs.length)]);
     return secret.append('k').toString();
   }
 
@@ -68,7 +69,9 @@ class RedactionTest {
           int before = random.nextInt(7);
           int after = random.nextInt(7);
           var encoder = random.nextBoolean() ? Base64.getEncoder() : Base64.getUrlEncoder();
-          String text = encoder.encodeToString(("u".repeat(before) + secret + "v".repeat(after)).getBytes(UTF_8));
+          String text =
+              encoder.encodeToString(
+                  ("u".repeat(before) + secret + "v".repeat(after)).getBytes(UTF_8));
 
           // when
           String shown = redaction.of(text).replace(Redaction.MASK, "").replace("=", "");

@@ -58,7 +58,12 @@ class GuardedHttpTest {
   private GuardedHttp allowing(String... hosts) {
     var settings =
         new HttpSettings(
-            Stream.of(hosts).map(AllowedHost::parse).toList(), 1_000, maxDuration, proxy, proxy, List.of("*.near.test"));
+            Stream.of(hosts).map(AllowedHost::parse).toList(),
+            1_000,
+            maxDuration,
+            proxy,
+            proxy,
+            List.of("*.near.test"));
     clients.add(new GuardedHttp(settings, new MemberPorts(Set::of, 0, brokers), TO_LOOPBACK));
     return clients.getLast();
   }
@@ -81,7 +86,13 @@ class GuardedHttpTest {
   }
 
   private static String summary(MockServer.Request request) {
-    return String.join("|", request.line(), request.header("Authorization"), request.header("X-Key"), request.header("Accept"), request.body());
+    return String.join(
+        "|",
+        request.line(),
+        request.header("Authorization"),
+        request.header("X-Key"),
+        request.header("Accept"),
+        request.body());
   }
 
   private static String codeOf(Runnable call) {
@@ -98,7 +109,11 @@ class GuardedHttpTest {
   @Test
   void shouldCheckAgainWhenItConnects() {
     var checks = new AtomicInteger();
-    brokers = () -> checks.getAndIncrement() == 0 ? List.of() : List.of(new Address("broker", first.port()));
+    brokers =
+        () ->
+            checks.getAndIncrement() == 0
+                ? List.of()
+                : List.of(new Address("broker", first.port()));
 
     assertEquals(HostGuard.REFUSED, codeOf(() -> post(allowing("127.0.0.1"), first.url("/a"))));
     assertEquals(List.of(), first.requests());
@@ -111,7 +126,10 @@ class GuardedHttpTest {
     assertEquals(200, post(allowing("127.0.0.1"), first.url("/a")));
 
     assertEquals(
-        List.of("POST /a|Bearer t|k|text/csv|order", "POST /b|Bearer t|k|text/csv|order", "GET /c?d|Bearer t|k|text/csv|"),
+        List.of(
+            "POST /a|Bearer t|k|text/csv|order",
+            "POST /b|Bearer t|k|text/csv|order",
+            "GET /c?d|Bearer t|k|text/csv|"),
         first.requests().stream().map(GuardedHttpTest::summary).toList());
   }
 
@@ -125,7 +143,9 @@ class GuardedHttpTest {
     // when, then
     assertEquals(200, post(http, first.url("/a")));
     assertEquals(307, post(http, first.url("/a")));
-    assertEquals(List.of("GET /b|||text/csv|"), second.requests().stream().map(GuardedHttpTest::summary).toList());
+    assertEquals(
+        List.of("GET /b|||text/csv|"),
+        second.requests().stream().map(GuardedHttpTest::summary).toList());
     assertEquals("", first.requests().getLast().header("Cookie"));
   }
 
@@ -133,7 +153,9 @@ class GuardedHttpTest {
   void shouldFollowNoRedirectToAHostThatTheListLacks() {
     first.answer(response(302, "", "Location: " + second.url("/b")));
 
-    assertEquals(HostGuard.REFUSED, codeOf(() -> post(allowing("127.0.0.1:" + first.port()), first.url("/a"))));
+    assertEquals(
+        HostGuard.REFUSED,
+        codeOf(() -> post(allowing("127.0.0.1:" + first.port()), first.url("/a"))));
     assertEquals(List.of(), second.requests());
   }
 
@@ -148,10 +170,14 @@ class GuardedHttpTest {
   void shouldEndACallWhoseBodyNeverEnds() {
     // given
     maxDuration = Duration.ofMillis(200);
-    first.answer(out -> out.write("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nabc".getBytes(UTF_8)));
+    first.answer(
+        out -> out.write("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nabc".getBytes(UTF_8)));
 
     // when
-    var failure = assertThrows(ConnectorException.class, () -> allowing("127.0.0.1").get(URI.create(first.url("/a")), 100));
+    var failure =
+        assertThrows(
+            ConnectorException.class,
+            () -> allowing("127.0.0.1").get(URI.create(first.url("/a")), 100));
 
     // then
     assertTrue(failure.getMessage().contains(HttpSettings.MAX_DURATION_KEY), failure.getMessage());
@@ -159,21 +185,29 @@ class GuardedHttpTest {
 
   @Test
   void shouldNotReadTheRestOfABodyThatIsTooLarge() {
-    first.answer(out -> out.write("HTTP/1.1 200 OK\r\nContent-Length: 999\r\n\r\nabcde".getBytes(UTF_8)));
+    first.answer(
+        out -> out.write("HTTP/1.1 200 OK\r\nContent-Length: 999\r\n\r\nabcde".getBytes(UTF_8)));
 
-    assertEquals(GuardedHttp.TOO_LARGE, codeOf(() -> allowing("127.0.0.1").get(URI.create(first.url("/a")), 4)));
+    assertEquals(
+        GuardedHttp.TOO_LARGE,
+        codeOf(() -> allowing("127.0.0.1").get(URI.create(first.url("/a")), 4)));
   }
 
   @Test
   void shouldGoThroughTheProxyToHostsOfTheListOnly() {
     // given
     proxy = new Proxy("http", "proxy.test", second.port(), "ann", "pw");
-    second.answer(response(407, "", "Proxy-Authenticate: Basic realm=\"r\""), response(200, ""), response(403, ""));
+    second.answer(
+        response(407, "", "Proxy-Authenticate: Basic realm=\"r\""),
+        response(200, ""),
+        response(403, ""));
     GuardedHttp http = allowing("shop.outside.test", "127.0.0.1:" + first.port());
 
     // when, then
     assertEquals(200, post(http, "http://shop.outside.test/a"));
-    assertEquals("POST http://shop.outside.test/a|Bearer t|k|text/csv|order", summary(second.requests().getLast()));
+    assertEquals(
+        "POST http://shop.outside.test/a|Bearer t|k|text/csv|order",
+        summary(second.requests().getLast()));
     assertEquals("Basic YW5uOnB3", second.requests().getLast().header("Proxy-Authorization"));
 
     assertEquals(403, post(http, "https://shop.outside.test/a"));
@@ -181,7 +215,8 @@ class GuardedHttpTest {
 
     assertEquals(200, post(http, "http://a.near.test:" + first.port() + "/a"));
     assertEquals(HostGuard.REFUSED, codeOf(() -> post(http, "http://other.outside.test/a")));
-    assertEquals(HostGuard.REFUSED, codeOf(() -> post(http, "http://proxy.test:" + second.port() + "/a")));
+    assertEquals(
+        HostGuard.REFUSED, codeOf(() -> post(http, "http://proxy.test:" + second.port() + "/a")));
     assertEquals(3, second.requests().size());
   }
 }

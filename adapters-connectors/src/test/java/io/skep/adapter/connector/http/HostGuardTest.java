@@ -35,7 +35,8 @@ class HostGuardTest {
           "broker-1", "10.0.0.2");
 
   private final List<String> lookedUp = new ArrayList<>();
-  private List<Address> brokers = List.of(new Address("broker-1", 26_501), new Address("gone", 26_501));
+  private List<Address> brokers =
+      List.of(new Address("broker-1", 26_501), new Address("gone", 26_501));
 
   private final Resolver resolver =
       new Resolver() {
@@ -43,7 +44,9 @@ class HostGuardTest {
         public List<InetAddress> resolve(String host) throws UnknownHostException {
           lookedUp.add(host);
           try {
-            return Stream.of(NAMES.getOrDefault(host, host).split(" ")).map(InetAddress::ofLiteral).toList();
+            return Stream.of(NAMES.getOrDefault(host, host).split(" "))
+                .map(InetAddress::ofLiteral)
+                .toList();
           } catch (IllegalArgumentException _) {
             throw new UnknownHostException(host);
           }
@@ -64,7 +67,9 @@ class HostGuardTest {
 
   private String verdict(String list, String host, int port) throws UnknownHostException {
     try {
-      return String.join(" ", guard(list).addresses(host, port).stream().map(InetAddress::getHostAddress).toList());
+      return String.join(
+          " ",
+          guard(list).addresses(host, port).stream().map(InetAddress::getHostAddress).toList());
     } catch (ConnectorException e) {
       assertEquals(HostGuard.REFUSED, e.code());
       return e.getMessage();
@@ -122,9 +127,25 @@ class HostGuardTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "127.0.0.1", "2130706433", "127.1", "0.0.0.0", "::", "::1", "::ffff:127.0.0.1", "::127.0.0.1",
-        "64:ff9b::a00:5", "2002:a00:5::", "10.0.0.5", "172.16.0.1", "192.168.0.1", "100.64.0.1",
-        "169.254.1.1", "fe80::1", "fd12::1", "224.0.0.1", "255.255.255.255"
+        "127.0.0.1",
+        "2130706433",
+        "127.1",
+        "0.0.0.0",
+        "::",
+        "::1",
+        "::ffff:127.0.0.1",
+        "::127.0.0.1",
+        "64:ff9b::a00:5",
+        "2002:a00:5::",
+        "10.0.0.5",
+        "172.16.0.1",
+        "192.168.0.1",
+        "100.64.0.1",
+        "169.254.1.1",
+        "fe80::1",
+        "fd12::1",
+        "224.0.0.1",
+        "255.255.255.255"
       })
   void shouldOpenOnlyPublicAddressesByAStar(String host) throws Exception {
     assertTrue(verdict("*", host, 80).contains("not public"));
@@ -146,7 +167,20 @@ class HostGuardTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "http://shop", "shop/a", "a*.shop", "shop:0", "shop:70000", "10.0.0.0/33", "300.1.1.1", "10.1", "::1", "a b"})
+  @ValueSource(
+      strings = {
+        "",
+        "http://shop",
+        "shop/a",
+        "a*.shop",
+        "shop:0",
+        "shop:70000",
+        "10.0.0.0/33",
+        "300.1.1.1",
+        "10.1",
+        "::1",
+        "a b"
+      })
   void shouldRefuseAnEntryThatIsNone(String entry) {
     assertThrows(IllegalArgumentException.class, () -> AllowedHost.parse(entry));
   }
@@ -162,11 +196,19 @@ class HostGuardTest {
 
           AllowedHost entry = AllowedHost.parse(text(network) + "/" + bits);
 
-          assertEquals(flipped >= bits, entry.contains(InetAddress.ofLiteral(text(network ^ (1 << (31 - flipped))))));
+          assertEquals(
+              flipped >= bits,
+              entry.contains(InetAddress.ofLiteral(text(network ^ (1 << (31 - flipped))))));
         });
   }
 
   private static String text(int address) {
-    return (address >>> 24) + "." + ((address >> 16) & 255) + "." + ((address >> 8) & 255) + "." + (address & 255);
+    return (address >>> 24)
+        + "."
+        + ((address >> 16) & 255)
+        + "."
+        + ((address >> 8) & 255)
+        + "."
+        + (address & 255);
   }
 }

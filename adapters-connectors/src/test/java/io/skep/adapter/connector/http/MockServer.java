@@ -72,7 +72,9 @@ public final class MockServer implements AutoCloseable {
 
   public static Response response(int status, byte[] body, List<String> headers) {
     var head = new StringBuilder("HTTP/1.1 " + status + " ");
-    head.append(status == 302 ? "Found" : EnglishReasonPhraseCatalog.INSTANCE.getReason(status, null)).append("\r\n");
+    head.append(
+            status == 302 ? "Found" : EnglishReasonPhraseCatalog.INSTANCE.getReason(status, null))
+        .append("\r\n");
     headers.forEach(header -> head.append(header).append("\r\n"));
     if (status != 204 && status != 304) head.append("Content-Length: " + body.length + "\r\n");
     return out -> {
@@ -142,7 +144,8 @@ public final class MockServer implements AutoCloseable {
 
   private static String line(InputStream in) throws IOException {
     var line = new StringBuilder();
-    for (int c = in.read(); c >= 0 && c != '\n'; c = in.read()) if (c != '\r') line.append((char) c);
+    for (int c = in.read(); c >= 0 && c != '\n'; c = in.read())
+      if (c != '\r') line.append((char) c);
     return line.toString();
   }
 

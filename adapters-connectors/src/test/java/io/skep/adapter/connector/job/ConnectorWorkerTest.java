@@ -81,11 +81,16 @@ class ConnectorWorkerTest {
   @Test
   void shouldFillInTheSecretsOfTheJobsTenantOnlyWhereTheModelNamesThem() {
     // given
-    rig.secrets.put("north", "KEY", "n0rth").put("south", "KEY", "s0uth").put("north", "OTHER", "0ther");
+    rig.secrets
+        .put("north", "KEY", "n0rth")
+        .put("south", "KEY", "s0uth")
+        .put("north", "OTHER", "0ther");
     ObjectNode variables = get().put("method", "POST");
     String mappings =
-        WorkerRig.mappings(variables) + mapping("body", "={key: \"{{secrets.KEY}}\" + more, note: note}");
-    variables.set("body", json("{'key': '{{secrets.KEY}}{{secrets.OTHER}}', 'note': '{{secrets.KEY}}'}"));
+        WorkerRig.mappings(variables)
+            + mapping("body", "={key: \"{{secrets.KEY}}\" + more, note: note}");
+    variables.set(
+        "body", json("{'key': '{{secrets.KEY}}{{secrets.OTHER}}', 'note': '{{secrets.KEY}}'}"));
 
     // when
     rig.run(rig.job(REST, "north", mappings, variables, json("{}")));
@@ -106,7 +111,8 @@ class ConnectorWorkerTest {
     ObjectNode input = get().set("headers", json("{'X-Key': '{{secrets.PW}}'}"));
     String text = "(if error = null then body else error.variables.response.body)";
 
-    for (String expression : List.of("", "=bpmnError(T, T, {v: T})", "=jobError(T, {v: T})", "=ignoreError({v: T})")) {
+    for (String expression :
+        List.of("", "=bpmnError(T, T, {v: T})", "=jobError(T, {v: T})", "=ignoreError({v: T})")) {
       for (int status : new int[] {401, 200}) {
         // The result of a call that succeeds is the model's to keep.
         if (status == 200 && !expression.contains("(T")) continue;
@@ -149,7 +155,9 @@ class ConnectorWorkerTest {
 
     // then
     var renewal = new UpdateJobTimeout(job.key(), JobRun.HOLD_MS);
-    assertEquals(List.of(renewal, renewal), rig.sent.stream().filter(UpdateJobTimeout.class::isInstance).toList());
+    assertEquals(
+        List.of(renewal, renewal),
+        rig.sent.stream().filter(UpdateJobTimeout.class::isInstance).toList());
   }
 
   @Test
@@ -197,7 +205,11 @@ class ConnectorWorkerTest {
 
   @Test
   void shouldSpendNoRetryWhileItsModelCannotBeRead() {
-    rig.replies = request -> request instanceof ReadDefinition ? new Reply.Refused(Reply.Reason.MALFORMED, "too old", -1) : null;
+    rig.replies =
+        request ->
+            request instanceof ReadDefinition
+                ? new Reply.Refused(Reply.Reason.MALFORMED, "too old", -1)
+                : null;
 
     var back = assertInstanceOf(FailJob.class, rig.run(job("{}")));
 
@@ -210,7 +222,10 @@ class ConnectorWorkerTest {
   void shouldCompleteAgainAfterTheLeaderWasLostWithoutCallingAgain() {
     var isLost = new AtomicBoolean(true);
     rig.replies =
-        request -> request instanceof CompleteJob && isLost.getAndSet(false) ? new Reply.Refused(Reply.Reason.INTERRUPTED, "", -1) : null;
+        request ->
+            request instanceof CompleteJob && isLost.getAndSet(false)
+                ? new Reply.Refused(Reply.Reason.INTERRUPTED, "", -1)
+                : null;
 
     assertInstanceOf(CompleteJob.class, rig.run(job("{}")));
     assertEquals(1, server.requests().size());
@@ -218,7 +233,11 @@ class ConnectorWorkerTest {
 
   @Test
   void shouldRaiseAnIncidentForAResultThatTheEngineRefuses() {
-    rig.replies = request -> request instanceof CompleteJob ? rejection(Rejection.Reason.INVALID_STATE, "no room") : null;
+    rig.replies =
+        request ->
+            request instanceof CompleteJob
+                ? rejection(Rejection.Reason.INVALID_STATE, "no room")
+                : null;
 
     var failure = assertInstanceOf(FailJob.class, rig.run(job("{}")));
 
@@ -228,7 +247,11 @@ class ConnectorWorkerTest {
 
   @Test
   void shouldLeaveTheJobOfASuspendedInstanceAlone() {
-    rig.replies = request -> request instanceof JobCommand ? rejection(Rejection.Reason.INVALID_STATE, "suspended") : null;
+    rig.replies =
+        request ->
+            request instanceof JobCommand
+                ? rejection(Rejection.Reason.INVALID_STATE, "suspended")
+                : null;
 
     rig.offer(job("{}"));
 
@@ -256,7 +279,8 @@ class ConnectorWorkerTest {
 
   @Test
   void shouldCallNothingWhoseResultCouldNotBeMapped() {
-    assertEquals(0, assertInstanceOf(FailJob.class, runWith("resultExpression", "={a: ")).retries());
+    assertEquals(
+        0, assertInstanceOf(FailJob.class, runWith("resultExpression", "={a: ")).retries());
     assertEquals(List.of(), server.requests());
   }
 
@@ -272,7 +296,9 @@ class ConnectorWorkerTest {
   }
 
   private double backoffMs(String expression) {
-    return (double) ((FailJob) runWith("errorExpression", "=jobError(\"m\", {}, 1, %s)".formatted(expression))).backoffMs();
+    return (double)
+        ((FailJob) runWith("errorExpression", "=jobError(\"m\", {}, 1, %s)".formatted(expression)))
+            .backoffMs();
   }
 
   @Test
@@ -289,8 +315,11 @@ class ConnectorWorkerTest {
     ObjectNode variables = Trees.of(((CompleteJob) outcome).variables());
     assertEquals("hi", rig.content(variables.path("a")));
     assertEquals("ho", rig.content(variables.path("b")));
-    assertEquals(json("{'contentType': 'text/plain', 'fileName': 'b.txt', 'size': 2}"), variables.at("/b/metadata"));
-    assertInstanceOf(FailJob.class, runWith("resultExpression", "={a: createDocument(\"no Base64!\")}"));
+    assertEquals(
+        json("{'contentType': 'text/plain', 'fileName': 'b.txt', 'size': 2}"),
+        variables.at("/b/metadata"));
+    assertInstanceOf(
+        FailJob.class, runWith("resultExpression", "={a: createDocument(\"no Base64!\")}"));
   }
 
   @Test
@@ -308,7 +337,8 @@ class ConnectorWorkerTest {
       tenants.passTime();
 
       // then
-      assertEquals(List.of(Tenants.DEFAULT, "north"), take(tenants.polls(REST)).command().tenantIds());
+      assertEquals(
+          List.of(Tenants.DEFAULT, "north"), take(tenants.polls(REST)).command().tenantIds());
       assertTrue(tenants.polls(SEND_MESSAGE).isEmpty());
     }
   }

@@ -35,7 +35,8 @@ final class MemoryDocuments implements DocumentStore {
       public Document keep(DocumentMetadata given, TenantScope uploader) {
         String name = given.fileName().isEmpty() ? id : given.fileName();
         var metadata =
-            new DocumentMetadata(given.contentType(), name, given.expiresAtMs(), "", 0, given.properties());
+            new DocumentMetadata(
+                given.contentType(), name, given.expiresAtMs(), "", 0, given.properties());
         var kept = new Content(id, contents.get(id).length, "hash");
         documents.put(id, new Document(id, kept, metadata, uploader.tenantIds(), List.of()));
         return documents.get(id);

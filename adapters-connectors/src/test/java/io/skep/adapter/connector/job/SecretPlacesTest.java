@@ -65,16 +65,37 @@ class SecretPlacesTest {
   @Test
   void shouldTakeAnyTextAndNeverFillAnotherTarget() {
     List<String> pieces =
-        List.of("{", "}", "[", "]", "(", ")", ",", ":", ".", "\"", "\\", "`", "//", "/*", " ", "a", "for", " in ", "\"" + REFERENCE + "\"");
+        List.of(
+            "{",
+            "}",
+            "[",
+            "]",
+            "(",
+            ")",
+            ",",
+            ":",
+            ".",
+            "\"",
+            "\\",
+            "`",
+            "//",
+            "/*",
+            " ",
+            "a",
+            "for",
+            " in ",
+            "\"" + REFERENCE + "\"");
     Seeds.of(
         2_000,
         random -> {
           var source = new StringBuilder("=");
-          for (int i = random.nextInt(16); i > 0; i--) source.append(pieces.get(random.nextInt(pieces.size())));
+          for (int i = random.nextInt(16); i > 0; i--)
+            source.append(pieces.get(random.nextInt(pieces.size())));
 
           SecretPlaces places = SecretPlaces.NONE.with("a", source.toString()).with("b", "=data");
 
-          assertFalse(places.fill(json("{'b': '" + REFERENCE + "'}"), secrets).toString().contains("!"));
+          assertFalse(
+              places.fill(json("{'b': '" + REFERENCE + "'}"), secrets).toString().contains("!"));
         });
   }
 

@@ -113,10 +113,16 @@ public final class WorkerRig implements AutoCloseable {
   public WorkerRig(boolean isMultiTenant, List<String> disabledTypes, String allowedHost) {
     var http =
         new HttpSettings(
-            List.of(AllowedHost.parse(allowedHost)), MAX_BODY_BYTES, Duration.ofMinutes(5), null, null, List.of());
+            List.of(AllowedHost.parse(allowedHost)),
+            MAX_BODY_BYTES,
+            Duration.ofMinutes(5),
+            null,
+            null,
+            List.of());
     var webhooks = new WebhookSettings(1, 1, Duration.ZERO);
     var cluster =
-        new Cluster((request, _, _, listener) -> listener.onReply(reply(request)), access(isMultiTenant));
+        new Cluster(
+            (request, _, _, listener) -> listener.onReply(reply(request)), access(isMultiTenant));
     InstantSource time = () -> Instant.ofEpochMilli(nowMs.get());
     core =
         new ConnectorCore(
@@ -128,7 +134,8 @@ public final class WorkerRig implements AutoCloseable {
             secrets);
     worker =
         new ConnectorWorker(
-            List.of(new RestConnector(core.http(), core.documents(), time), new SendMessage(cluster)),
+            List.of(
+                new RestConnector(core.http(), core.documents(), time), new SendMessage(cluster)),
             core,
             (command, _, _, receiver) -> {
               polls(command.type()).add(new Poll(command, receiver));
@@ -192,7 +199,9 @@ public final class WorkerRig implements AutoCloseable {
 
   public static String mappings(ObjectNode input) {
     var mappings = new StringBuilder();
-    input.properties().forEach(field -> mappings.append(mapping(field.getKey(), "=" + field.getValue())));
+    input
+        .properties()
+        .forEach(field -> mappings.append(mapping(field.getKey(), "=" + field.getValue())));
     return mappings.toString();
   }
 
@@ -209,8 +218,22 @@ public final class WorkerRig implements AutoCloseable {
         </serviceTask></process></definitions>"""
             .formatted(mappings));
     return new ActivatedJob(
-        key, type, 1, "p", 1, key, "t", 2, Trees.variables(headers), Cluster.NAME, 3, 0,
-        Trees.variables(variables), tenantId, JobKind.BPMN_ELEMENT, List.of());
+        key,
+        type,
+        1,
+        "p",
+        1,
+        key,
+        "t",
+        2,
+        Trees.variables(headers),
+        Cluster.NAME,
+        3,
+        0,
+        Trees.variables(variables),
+        tenantId,
+        JobKind.BPMN_ELEMENT,
+        List.of());
   }
 
   /// Hands jobs of one type to the worker as soon as it asks.
@@ -248,7 +271,8 @@ public final class WorkerRig implements AutoCloseable {
   /// The reference of a new text file.
   public JsonNode document(String content, String tenantId) {
     return core.documents()
-        .keep(new ByteArrayInputStream(content.getBytes(UTF_8)), "text/plain", "note.txt", tenantId);
+        .keep(
+            new ByteArrayInputStream(content.getBytes(UTF_8)), "text/plain", "note.txt", tenantId);
   }
 
   public String content(JsonNode reference) {

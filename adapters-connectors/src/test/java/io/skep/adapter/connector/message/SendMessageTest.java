@@ -22,7 +22,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class SendMessageTest {
-  private static final String CORRELATE = "{'messageName': 'paid', 'correlationType': {'type': 'correlate'}}";
+  private static final String CORRELATE =
+      "{'messageName': 'paid', 'correlationType': {'type': 'correlate'}}";
 
   @AutoClose private final WorkerRig rig = new WorkerRig();
 
@@ -50,7 +51,9 @@ class SendMessageTest {
               'correlationType': {'type': 'publish', 'timeToLive': 'PT2M', 'messageId': 'm1'}}"""));
 
     JsonObject variables = Trees.variables(json("{'sum': 1}"));
-    assertEquals(new PublishMessage("paid", "42", 120_000, "m1", variables, Tenants.DEFAULT), rig.sent.get(1));
+    assertEquals(
+        new PublishMessage("paid", "42", 120_000, "m1", variables, Tenants.DEFAULT),
+        rig.sent.get(1));
   }
 
   @Test
@@ -64,7 +67,8 @@ class SendMessageTest {
 
     // then
     assertEquals(
-        new PublishMessage("paid", "", 3_600_000, "job-" + job.key(), JsonObject.empty(), Tenants.DEFAULT),
+        new PublishMessage(
+            "paid", "", 3_600_000, "job-" + job.key(), JsonObject.empty(), Tenants.DEFAULT),
         rig.sent.get(1));
   }
 
@@ -72,7 +76,8 @@ class SendMessageTest {
   void shouldTellWithWhichInstanceItCorrelated() {
     answer(CorrelateAtOnce.class, new Answer.MessageTaken(7, 8, Tenants.DEFAULT));
 
-    assertResult("{'messageKey': 7, 'tenantId': '<default>', 'processInstanceKey': 8}", job(CORRELATE));
+    assertResult(
+        "{'messageKey': 7, 'tenantId': '<default>', 'processInstanceKey': 8}", job(CORRELATE));
   }
 
   @Test
@@ -87,7 +92,9 @@ class SendMessageTest {
 
   @Test
   void shouldSendNothingToAnotherTenant() {
-    var failure = assertInstanceOf(FailJob.class, rig.run(job("{'messageName': 'paid', 'tenantId': 'south'}")));
+    var failure =
+        assertInstanceOf(
+            FailJob.class, rig.run(job("{'messageName': 'paid', 'tenantId': 'south'}")));
 
     assertEquals(0, failure.retries());
     assertTrue(rig.sent.stream().noneMatch(PublishMessage.class::isInstance));

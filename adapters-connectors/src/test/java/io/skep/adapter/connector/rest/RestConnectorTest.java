@@ -38,8 +38,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What is beyond one job of [RestRowsTest], or newer than the connector that its rows were compared
-/// with.
+/// What is beyond one job of [RestRowsTest], or newer than the connector that its rows were
+/// compared with.
 class RestConnectorTest {
   private static final String RESULT = "{'resultVariable': 'r'}";
 
@@ -60,7 +60,8 @@ class RestConnectorTest {
   }
 
   private static MockServer.Response token(String token, String more) {
-    return response(200, json("{'access_token': '%s', 'expires_in': 100%s}".formatted(token, more)).toString());
+    return response(
+        200, json("{'access_token': '%s', 'expires_in': 100%s}".formatted(token, more)).toString());
   }
 
   private ObjectNode withClientCredentials() {
@@ -71,7 +72,9 @@ class RestConnectorTest {
   }
 
   private List<String> linesWithTokens() {
-    return server.requests().stream().map(each -> (each.line() + " " + each.header("Authorization")).strip()).toList();
+    return server.requests().stream()
+        .map(each -> (each.line() + " " + each.header("Authorization")).strip())
+        .toList();
   }
 
   @Test
@@ -87,14 +90,20 @@ class RestConnectorTest {
 
     // then
     assertEquals(
-        List.of("POST /token", "GET /a Bearer one", "GET /a Bearer one", "POST /token", "GET /a Bearer two"),
+        List.of(
+            "POST /token",
+            "GET /a Bearer one",
+            "GET /a Bearer one",
+            "POST /token",
+            "GET /a Bearer two"),
         linesWithTokens());
   }
 
   @Test
   void shouldFetchAnotherTokenOnceIfAKeptOneIsRefused() {
     // given
-    server.answer(token("first-token", ""), response(200, ""), response(401, ""), token("second-token", ""));
+    server.answer(
+        token("first-token", ""), response(200, ""), response(401, ""), token("second-token", ""));
     server.answer(response(401, "first-token or second-token"));
     rig.rest(withClientCredentials(), "{}");
 
@@ -148,21 +157,24 @@ class RestConnectorTest {
     // given
     try (var endpoint = new MockServer();
         var narrow = new WorkerRig(false, List.of(), "127.0.0.1:" + server.port())) {
-    ObjectNode input = withClientCredentials();
-    input.withObjectProperty("authentication").put("oauthTokenEndpoint", endpoint.url("/token"));
+      ObjectNode input = withClientCredentials();
+      input.withObjectProperty("authentication").put("oauthTokenEndpoint", endpoint.url("/token"));
 
-    // when
-    JsonNode error = error(narrow.rest(input, "{}"));
+      // when
+      JsonNode error = error(narrow.rest(input, "{}"));
 
-    // then
-    assertEquals("HOST_NOT_ALLOWED", error.path("code").asText());
-    assertEquals(List.of(), endpoint.requests());
+      // then
+      assertEquals("HOST_NOT_ALLOWED", error.path("code").asText());
+      assertEquals(List.of(), endpoint.requests());
     }
   }
 
   @Test
   void shouldTakeAStoredCredential() {
-    rig.rest(input("{'authenticationConfiguration': {'authentication': {'type': 'bearer', 'token': 't'}}}"), "{}");
+    rig.rest(
+        input(
+            "{'authenticationConfiguration': {'authentication': {'type': 'bearer', 'token': 't'}}}"),
+        "{}");
 
     assertEquals(List.of("GET /a Bearer t"), linesWithTokens());
   }
@@ -170,14 +182,28 @@ class RestConnectorTest {
   @Test
   void shouldGiveTheBodyInTheFormatThatIsChosen() {
     // given
-    server.answer(response(200, "42"), response(200, "{}"), response(200, "ü".getBytes(UTF_16LE), List.of()), response(200, "<a/>"));
+    server.answer(
+        response(200, "42"),
+        response(200, "{}"),
+        response(200, "ü".getBytes(UTF_16LE), List.of()),
+        response(200, "<a/>"));
     String choice = "{'documentReturnFormat': {'choice': '%s', 'encoding': '%s'}}";
 
     // when, then
-    assertEquals("42", result(rig.rest(input(choice.formatted("JSON", "")), RESULT)).path("body").toString());
-    assertEquals("{}", result(rig.rest(input(choice.formatted("TEXT", "")), RESULT)).path("body").textValue());
-    assertEquals("ü", result(rig.rest(input(choice.formatted("TEXT", "UTF-16LE")), RESULT)).path("body").textValue());
-    assertEquals("UNREADABLE_RESPONSE", error(rig.rest(input(choice.formatted("JSON", "")), RESULT)).path("code").asText());
+    assertEquals(
+        "42",
+        result(rig.rest(input(choice.formatted("JSON", "")), RESULT)).path("body").toString());
+    assertEquals(
+        "{}",
+        result(rig.rest(input(choice.formatted("TEXT", "")), RESULT)).path("body").textValue());
+    assertEquals(
+        "ü",
+        result(rig.rest(input(choice.formatted("TEXT", "UTF-16LE")), RESULT))
+            .path("body")
+            .textValue());
+    assertEquals(
+        "UNREADABLE_RESPONSE",
+        error(rig.rest(input(choice.formatted("JSON", "")), RESULT)).path("code").asText());
   }
 
   @Test
@@ -190,13 +216,15 @@ class RestConnectorTest {
     // when
     JsonNode refused = error(rig.rest(input("{}"), RESULT));
     JsonNode stored = result(rig.rest(input("{'storeResponse': true}"), RESULT));
-    JsonNode chosen = result(rig.rest(input("{'documentReturnFormat': {'choice': 'DOCUMENT'}}"), RESULT));
+    JsonNode chosen =
+        result(rig.rest(input("{'documentReturnFormat': {'choice': 'DOCUMENT'}}"), RESULT));
 
     // then
     assertEquals("BODY_TOO_LARGE", refused.path("code").asText());
     assertTrue(stored.path("body").isNull());
     assertEquals(
-        json("{'contentType': 'text/csv', 'fileName': 'd1', 'size': 200001}"), stored.at("/document/metadata"));
+        json("{'contentType': 'text/csv', 'fileName': 'd1', 'size': 200001}"),
+        stored.at("/document/metadata"));
     assertEquals(large, rig.content(stored.path("document")));
     assertEquals(large, rig.content(chosen.path("document")));
   }
@@ -237,7 +265,8 @@ class RestConnectorTest {
 
   @Test
   void shouldSendNoDocumentOfAnotherTenant() {
-    JsonNode error = error(rig.rest(input("{'method': 'PUT'}").set("body", rig.document("x", "north")), "{}"));
+    JsonNode error =
+        error(rig.rest(input("{'method': 'PUT'}").set("body", rig.document("x", "north")), "{}"));
 
     assertEquals("DOCUMENT_NOT_FOUND", error.path("code").asText());
     assertEquals(List.of(), server.requests());
@@ -247,7 +276,8 @@ class RestConnectorTest {
   void shouldFailWith408IfNoAnswerComes() {
     server.answer(MockServer.SILENCE);
 
-    JobCommand outcome = rig.rest(input("{'readTimeoutInSeconds': 0.05}"), "{'retryBackoff': 'PT30S'}");
+    JobCommand outcome =
+        rig.rest(input("{'readTimeoutInSeconds': 0.05}"), "{'retryBackoff': 'PT30S'}");
 
     assertEquals("408", error(outcome).path("code").asText());
     assertEquals(2, ((FailJob) outcome).retries());
@@ -267,23 +297,31 @@ class RestConnectorTest {
     // given
     var own = Certificates.make(directory, "own");
     String certificate = Files.readString(own.chainFile());
-    ObjectNode tls = Trees.object().put("trustedCertificate", certificate).put("clientCertificate", certificate);
+    ObjectNode tls =
+        Trees.object().put("trustedCertificate", certificate).put("clientCertificate", certificate);
     tls.put("clientPrivateKey", Files.readString(own.keyFile()).replace("\n", "\\n"));
     ObjectNode locked = tls.deepCopy().put("clientPrivateKey", encrypted(own, "sesame"));
-    try (var secure = new MockServer(new ClientTls(new Input("", tls)).context(false).getServerSocketFactory())) {
+    try (var secure =
+        new MockServer(new ClientTls(new Input("", tls)).context(false).getServerSocketFactory())) {
       ObjectNode input = input("{}").put("url", "https://127.0.0.1:" + secure.port());
 
       // when, then
-      assertEquals(200, result(rig.rest(input.set("clientTls", tls), RESULT)).path("status").asInt());
+      assertEquals(
+          200, result(rig.rest(input.set("clientTls", tls), RESULT)).path("status").asInt());
       input.set("clientTls", locked.put("privateKeyPassword", "sesame"));
       assertEquals(200, result(rig.rest(input, RESULT)).path("status").asInt());
       input.set("clientTls", locked.put("privateKeyPassword", "wrong"));
-      assertTrue(error(rig.rest(input, RESULT)).path("message").asText().contains("clientTls.clientPrivateKey"));
+      assertTrue(
+          error(rig.rest(input, RESULT))
+              .path("message")
+              .asText()
+              .contains("clientTls.clientPrivateKey"));
       // Without the own certificate, and without trust in the server's.
       for (String lacking : List.of("client.*", "trusted.*")) {
         ObjectNode rest = tls.deepCopy();
         rest.properties().removeIf(field -> field.getKey().matches(lacking));
-        assertEquals("408", error(rig.rest(input.set("clientTls", rest), RESULT)).path("code").asText());
+        assertEquals(
+            "408", error(rig.rest(input.set("clientTls", rest), RESULT)).path("code").asText());
       }
       assertEquals(2, secure.requests().size());
     }
@@ -292,12 +330,17 @@ class RestConnectorTest {
   private static String encrypted(Certificates identity, String password) throws Exception {
     String algorithm = "PBEWithHmacSHA256AndAES_256";
     var cipher = Cipher.getInstance(algorithm);
-    cipher.init(Cipher.ENCRYPT_MODE, SecretKeyFactory.getInstance(algorithm).generateSecret(new PBEKeySpec(password.toCharArray())));
+    cipher.init(
+        Cipher.ENCRYPT_MODE,
+        SecretKeyFactory.getInstance(algorithm)
+            .generateSecret(new PBEKeySpec(password.toCharArray())));
     byte[] sealed = cipher.doFinal(identity.key().getEncoded());
     var parameters = AlgorithmParameters.getInstance("PBES2");
     parameters.init(cipher.getParameters().getEncoded());
     return "-----BEGIN ENCRYPTED PRIVATE KEY-----\n%s\n-----END ENCRYPTED PRIVATE KEY-----"
-        .formatted(Base64.getMimeEncoder().encodeToString(new EncryptedPrivateKeyInfo(parameters, sealed).getEncoded()));
+        .formatted(
+            Base64.getMimeEncoder()
+                .encodeToString(new EncryptedPrivateKeyInfo(parameters, sealed).getEncoded()));
   }
 
   @Test
@@ -308,7 +351,8 @@ class RestConnectorTest {
           // given
           var text = new StringBuilder();
           String signs = "a1 /\\&=+:@[]{}\"<>|^`\r\n\0üč€";
-          for (int i = random.nextInt(12); i > 0; i--) text.append(signs.charAt(random.nextInt(signs.length())));
+          for (int i = random.nextInt(12); i > 0; i--)
+            text.append(signs.charAt(random.nextInt(signs.length())));
           var input = new Input("", Trees.object().put("url", "http://shop/" + text + "."));
 
           // when

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.TestFactory;
 /// send, and what must come of it. What a line leaves out is a `GET /a` that gets `{"count":3}` and
 /// completes.
 ///
-/// All were also run through Camunda's REST connector 8.8.7. It did the same, but for the wording of
-/// messages about inputs, and for what `unlikeCamunda` names: docs/connectors.md says why.
+/// All were also run through Camunda's REST connector 8.8.7. It did the same, but for the wording
+/// of messages about inputs, and for what `unlikeCamunda` names: docs/connectors.md says why.
 class RestRowsTest {
   private static final String OF_THE_CLIENT =
       "(?i)(host|connection|user-agent|accept-encoding|content-length):.*";
@@ -79,8 +79,13 @@ class RestRowsTest {
   private static MockServer.Response response(JsonNode given) {
     var headers = new ArrayList<String>();
     for (var header : given.path("headers").properties())
-      Addresses.itemsOf(header.getValue()).forEach(value -> headers.add(header.getKey() + ": " + value.asText()));
-    byte[] body = given.path("body").asText().getBytes(Charset.forName(given.path("encoding").asText("UTF-8")));
+      Addresses.itemsOf(header.getValue())
+          .forEach(value -> headers.add(header.getKey() + ": " + value.asText()));
+    byte[] body =
+        given
+            .path("body")
+            .asText()
+            .getBytes(Charset.forName(given.path("encoding").asText("UTF-8")));
     return MockServer.response(given.path("status").asInt(), body, headers);
   }
 
@@ -88,10 +93,17 @@ class RestRowsTest {
     ArrayNode requests = Trees.MAPPER.createArrayNode();
     for (var request : server.requests()) {
       var lines = new ArrayList<>(List.of(request.line()));
-      request.headers().stream().filter(header -> !header.matches(OF_THE_CLIENT)).sorted().map(String::strip).forEach(lines::add);
+      request.headers().stream()
+          .filter(header -> !header.matches(OF_THE_CLIENT))
+          .sorted()
+          .map(String::strip)
+          .forEach(lines::add);
       if (!request.body().isEmpty()) lines.add(request.body());
       ArrayNode shown = requests.addArray();
-      lines.forEach(text -> shown.add(text.replaceAll("\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}", "UUID")));
+      lines.forEach(
+          text ->
+              shown.add(
+                  text.replaceAll("\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}", "UUID")));
     }
     return requests;
   }
@@ -101,17 +113,24 @@ class RestRowsTest {
     JsonObject variables =
         switch (outcome) {
           case FailJob fail -> {
-            description.putObject("fails").put("retries", fail.retries()).put("message", fail.errorMessage());
+            description
+                .putObject("fails")
+                .put("retries", fail.retries())
+                .put("message", fail.errorMessage());
             yield fail.variables();
           }
           case ThrowError error -> {
-            description.putObject("throws").put("code", error.errorCode()).put("message", error.errorMessage());
+            description
+                .putObject("throws")
+                .put("code", error.errorCode())
+                .put("message", error.errorMessage());
             yield error.variables();
           }
           default -> ((CompleteJob) outcome).variables();
         };
     if (!variables.isEmpty())
-      description.set("variables", parse(variables.toString().replace("io.camunda.connector.api.error.", "")));
+      description.set(
+          "variables", parse(variables.toString().replace("io.camunda.connector.api.error.", "")));
     return description;
   }
 }

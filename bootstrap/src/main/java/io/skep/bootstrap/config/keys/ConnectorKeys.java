@@ -71,10 +71,11 @@ public final class ConnectorKeys {
   private static final ProxyKeys HTTPS_PROXY = ProxyKeys.of("https");
   static final Key<List<String>> NON_PROXY_HOSTS =
       Key.optional(
-          PREFIX + "http.nonProxyHosts",
-          texts(),
-          "none",
-          "Hosts that are called without a proxy; `*` stands for any characters").alias("connector.http.non.proxy.hosts", "");
+              PREFIX + "http.nonProxyHosts",
+              texts(),
+              "none",
+              "Hosts that are called without a proxy; `*` stands for any characters")
+          .alias("connector.http.non.proxy.hosts", "");
 
   static final Key<Integer> WEBHOOK_BODY =
       Key.of(
@@ -114,7 +115,9 @@ public final class ConnectorKeys {
     static ProxyKeys of(String scheme) {
       String prefix = PREFIX + scheme + ".proxy.";
       return new ProxyKeys(
-          aliased(Key.optional(prefix + "host", name(), "none", "The proxy for `" + scheme + ":` addresses")),
+          aliased(
+              Key.optional(
+                  prefix + "host", name(), "none", "The proxy for `" + scheme + ":` addresses")),
           aliased(Key.of(prefix + "port", number(1, 65_535), "3128", "Its port")),
           aliased(Key.of(prefix + "scheme", choice("http", "https"), "http", "How it is reached")),
           aliased(Key.optional(prefix + "user", name(), "none", "The user, if it asks for one")),

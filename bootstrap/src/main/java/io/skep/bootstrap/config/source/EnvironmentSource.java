@@ -58,7 +58,8 @@ public final class EnvironmentSource {
   /// The other variables of Camunda's connector runtime stay its own, as it may run beside us.
   private static boolean isOfProxy(String path) {
     return path.startsWith("connector.")
-        && path.matches("connector\\.(https?\\.proxy\\.(host|port|scheme|user|password)|http\\.non\\.proxy\\.hosts)");
+        && path.matches(
+            "connector\\.(https?\\.proxy\\.(host|port|scheme|user|password)|http\\.non\\.proxy\\.hosts)");
   }
 
   private static boolean isForeign(String name, String value) {
