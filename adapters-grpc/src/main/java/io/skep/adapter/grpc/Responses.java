@@ -157,14 +157,15 @@ final class Responses {
     var properties =
         UserTaskProperties.newBuilder()
             .setAction(task.action())
-            .setAssignee(task.assignee())
-            .setDueDate(task.dueDate())
-            .setFollowUpDate(task.followUpDate())
             .addAllCandidateGroups(task.candidateGroups())
             .addAllCandidateUsers(task.candidateUsers())
             .addAllChangedAttributes(task.changedAttributes())
             .setPriority(task.priority())
             .setUserTaskKey(task.userTaskKey());
+    // These fields tell absent from empty, and the Java client fails on an empty date.
+    if (!task.assignee().isEmpty()) properties.setAssignee(task.assignee());
+    if (!task.dueDate().isEmpty()) properties.setDueDate(task.dueDate());
+    if (!task.followUpDate().isEmpty()) properties.setFollowUpDate(task.followUpDate());
     if (task.formKey() != 0) properties.setFormKey(task.formKey());
     return properties.build();
   }
