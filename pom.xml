@@ -86,6 +86,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <logback.version>1.6.8</logback.version>
+    <mcp.version>2.2.0</mcp.version>
     <micrometer.version>1.18.1</micrometer.version>
     <netty.version>4.2.22.Final</netty.version>
     <nimbus.version>10.11.1</nimbus.version>
@@ -97,6 +98,7 @@
     <ratis.version>3.3.0</ratis.version>
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
     <re2j.version>1.9</re2j.version>
+    <reactor.version>3.9.0</reactor.version>
     <sbe.version>1.38.1</sbe.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -120,6 +122,29 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-fileupload2-core</artifactId>
         <version>${fileupload.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.modelcontextprotocol.sdk</groupId>
+        <artifactId>mcp-core</artifactId>
+        <version>${mcp.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.modelcontextprotocol.sdk</groupId>
+        <artifactId>mcp-json-jackson2</artifactId>
+        <version>${mcp.version}</version>
+        <exclusions>
+          <!-- The routes that the tools call check their own input. -->
+          <exclusion>
+            <groupId>com.networknt</groupId>
+            <artifactId>json-schema-validator</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <!-- The MCP SDK asks for a release candidate. -->
+      <dependency>
+        <groupId>io.projectreactor</groupId>
+        <artifactId>reactor-core</artifactId>
+        <version>${reactor.version}</version>
       </dependency>
       <dependency>
         <groupId>io.grpc</groupId>

@@ -192,6 +192,19 @@
                     <exclude>org/postgresql/translation/**</exclude>
                   </excludes>
                 </filter>
+                <!-- Skep is no client, and has a transport of its own. -->
+                <filter>
+                  <artifact>io.modelcontextprotocol.sdk:*</artifact>
+                  <excludes>
+                    <exclude>io/modelcontextprotocol/client/**</exclude>
+                    <exclude>io/modelcontextprotocol/modern/**</exclude>
+                    <exclude>io/modelcontextprotocol/server/transport/**</exclude>
+                    <!-- It needs a library that is left out. -->
+                    <exclude>io/modelcontextprotocol/json/schema/jackson2/**</exclude>
+                    <exclude>META-INF/services/*JsonSchemaValidatorSupplier</exclude>
+                    <exclude>OSGI-INF/**</exclude>
+                  </excludes>
+                </filter>
                 <!-- The rest is for Google's own services. -->
                 <filter>
                   <artifact>com.google.api.grpc:proto-google-common-protos</artifact>

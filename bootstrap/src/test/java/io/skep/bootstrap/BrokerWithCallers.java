@@ -134,7 +134,8 @@ final class BrokerWithCallers implements AutoCloseable {
     return new Api(callers.size() - 1);
   }
 
-  /// The calls of one caller. Paths are below `/v2/`, and bodies have ' for ".
+  /// The calls of one caller. Paths are below `/v2/` unless they begin with a slash, and bodies
+  /// have ' for ".
   final class Api {
     private final int caller;
 
@@ -148,6 +149,10 @@ final class BrokerWithCallers implements AutoCloseable {
 
     Answer post(String path, String body) {
       return send("POST", path, "application/json", body.replace('\'', '"'));
+    }
+
+    Answer mcp(String message) {
+      return post("/mcp/cluster", message);
     }
 
     Answer search(String entity, String filter) {
@@ -168,7 +173,8 @@ final class BrokerWithCallers implements AutoCloseable {
 
     private Answer send(String method, String path, String type, String body) {
       try {
-        URI address = URI.create("http://127.0.0.1:%d/v2/%s".formatted(server.port(), path));
+        String root = path.startsWith("/") ? "" : "/v2/";
+        URI address = URI.create("http://127.0.0.1:" + server.port() + root + path);
         var call = (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
         call.setRequestMethod(method);
         call.setReadTimeout((int) PATIENCE.toMillis());

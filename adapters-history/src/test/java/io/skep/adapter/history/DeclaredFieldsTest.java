@@ -76,7 +76,6 @@ class DeclaredFieldsTest {
       unwritten.removeIf(field -> field.endsWith(".bytes"));
       // Clients expect it, and no agent is an actor.
       unwritten.remove("AUDIT_LOG.agentElementId");
-      unwritten.removeIf(field -> field.startsWith("AUDIT_LOG.inboundChannel"));
       // SubscriptionFieldsTest and BusinessIdsTest give these.
       unwritten.removeIf(
           field ->

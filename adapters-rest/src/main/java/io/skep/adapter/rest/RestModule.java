@@ -21,6 +21,7 @@ import io.skep.adapter.rest.command.UserTaskRoutes;
 import io.skep.adapter.rest.console.ConsoleRoutes;
 import io.skep.adapter.rest.document.DocumentRoutes;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.mcp.McpRoutes;
 import io.skep.adapter.rest.search.SearchModule;
 import io.skep.adapter.rest.session.SessionRoutes;
 import io.skep.adapter.rest.v1.V1Routes;
@@ -129,6 +130,10 @@ public interface RestModule {
   @Binds
   @IntoSet
   RouteTable.Source v1(V1Routes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source mcp(McpRoutes routes);
 
   @Provides
   @Singleton

@@ -25,6 +25,7 @@ import java.util.List;
 /// @param idleTimeout how long a connection may be without a request
 /// @param formHosts origins from which forms in the console may show images and frames, such as
 ///   `https://*.example.com`; empty for none
+/// @param mcpEnabled whether `/mcp/cluster` is served
 public record RestSettings(
     boolean enabled,
     String host,
@@ -39,13 +40,17 @@ public record RestSettings(
     String contextPath,
     List<String> allowedHosts,
     Duration idleTimeout,
-    List<String> formHosts) {
+    List<String> formHosts,
+    boolean mcpEnabled) {
 
   /// What sets the port.
   public static final String PORT_KEY = "server.port";
 
   /// What sets the names by which browsers may reach the server.
   public static final String HOSTS_KEY = "skep.gateway.allowedHosts";
+
+  /// What switches the MCP server on.
+  public static final String MCP_KEY = "camunda.mcp.enabled";
 
   /// What is kept free in an answer for all but its jobs.
   private static final int ROOM_FOR_THE_REST = 8 * 1024;

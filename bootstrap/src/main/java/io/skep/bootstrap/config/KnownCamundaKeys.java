@@ -167,7 +167,7 @@ final class KnownCamundaKeys {
                 "persistent.sessions.*")),
         harmless("Tokens are taken by skep.access.oidc.*", "camunda.identity.*"),
         harmless("Documents are kept by the brokers: skep.documents.*", "camunda.document.*"),
-        harmless("There is no MCP server", "camunda.mcp.*"),
+        harmless("The MCP server has no setting but camunda.mcp.enabled", "camunda.mcp.*"),
         refused(
             OFF,
             "Skep has no store in AWS or GCP, and one only, with the id default. Mount the secrets as files, and set"

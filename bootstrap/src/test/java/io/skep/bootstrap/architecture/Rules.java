@@ -57,6 +57,8 @@ record Rules(String root) {
     LIBRARIES.put("software.amazon..", new String[] {"adapter.backup.."});
     LIBRARIES.put("com.nimbusds..", new String[] {"adapter.access..", "adapter.connector.."});
     LIBRARIES.put("org.apache.hc..", new String[] {"adapter.connector.."});
+    LIBRARIES.put("io.modelcontextprotocol..", new String[] {"adapter.rest.mcp.."});
+    LIBRARIES.put("reactor..", new String[] {"adapter.rest.mcp.."});
     LIBRARIES.put("org.snakeyaml..", new String[] {"bootstrap.."});
   }
 

@@ -239,8 +239,14 @@ public final class Engine {
     Command asked = command;
     if (command
         instanceof
-        AttributedCommand(Command attributed, String username, boolean isClient, int audited)) {
+        AttributedCommand(
+            Command attributed,
+            String username,
+            boolean isClient,
+            int audited,
+            String tool)) {
       turn.sender().name(username, isClient, audited, 0);
+      turn.sender().through(tool);
       turn.refer(0);
       asked = attributed;
     }

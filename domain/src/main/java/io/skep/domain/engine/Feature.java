@@ -238,6 +238,8 @@ public enum Feature {
   /// Input mappings name secrets, and the engine keeps their places. Cluster variables have a kind
   /// and metadata, and a client's expression may have a scope.
   SECRETS(7),
+  /// Commands and refused attempts may name the MCP tool that they came by.
+  AUDITED_TOOLS(7),
   ;
 
   private final int sinceLogic;

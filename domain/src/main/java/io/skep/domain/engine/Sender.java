@@ -13,6 +13,7 @@ public final class Sender {
   private List<String> tenantIds = List.of();
 
   private String username = "";
+  private String tool = "";
   private boolean isClient;
   private int audited;
   private long batchKey;
@@ -44,6 +45,16 @@ public final class Sender {
     this.isClient = isClient;
     this.audited = audited;
     this.batchKey = batchKey;
+    tool = "";
+  }
+
+  void through(String tool) {
+    this.tool = tool;
+  }
+
+  /// The MCP tool by which it acts, empty if there is none.
+  public String tool() {
+    return tool;
   }
 
   /// Whether its name is an application's, not a person's.

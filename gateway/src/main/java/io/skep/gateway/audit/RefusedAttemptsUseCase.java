@@ -68,7 +68,7 @@ final class RefusedAttemptsUseCase implements RefusedAttempts, ForbiddenCommands
     Caller caller = refusal.caller();
     if (caller.name() == null) return;
     note(
-        new Actor(caller.name(), caller.isClient(), caller.tenants()),
+        new Actor(caller.name(), caller.isClient(), caller.tenants(), named(caller.tool())),
         RefusedActs.of(refusal),
         Failure.FORBIDDEN);
   }
@@ -85,9 +85,16 @@ final class RefusedAttemptsUseCase implements RefusedAttempts, ForbiddenCommands
     List<String> tenantIds =
         inner instanceof RestrictedCommand restricted ? restricted.tenantIds() : List.of();
     note(
-        new Actor(sent.username(), sent.isClient(), tenantIds),
+        new Actor(sent.username(), sent.isClient(), tenantIds, named(sent.tool())),
         Acts.tried(inner.itself()),
         Failure.FORBIDDEN);
+  }
+
+  /// While a cluster is upgraded, a tool's name would have a broker refuse all attempts beside it.
+  private String named(String tool) {
+    return Feature.AUDITED_TOOLS.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION))
+        ? tool
+        : "";
   }
 
   private synchronized void note(Actor actor, Act act, Failure failure) {

@@ -129,12 +129,13 @@ final class CommandGatewayUseCase implements CommandGateway {
   /// brokers may know neither that, nor that commands can have names with them.
   private PartitionRequest understood(PartitionRequest command) {
     if (!(command
-        instanceof AttributedCommand(Command own, String name, boolean isClient, int audited)))
+        instanceof
+        AttributedCommand(Command own, String name, boolean isClient, int audited, String tool)))
       return command;
     int version = membership.commonLogicVersion(Engine.LOGIC_VERSION);
     if (version < FIRST_WITH_NAMES) return own;
     return Feature.AUDIT_LOG.isIn(version)
-        ? new AttributedCommand(own, name, isClient, audited & settings.audit().of(isClient))
+        ? new AttributedCommand(own, name, isClient, audited & settings.audit().of(isClient), tool)
         : new AttributedCommand(own, name);
   }
 

@@ -59,6 +59,8 @@ public final class ClusterLogicVersion {
   private int logicNeeded(Command command, byte[] encoded) {
     // Each version takes files that those before refuse.
     if (command.itself() instanceof DeployResources) return Engine.LOGIC_VERSION;
+    if (command instanceof AttributedCommand attributed && !attributed.tool().isEmpty())
+      return Math.max(Feature.AUDITED_TOOLS.sinceLogic(), command.kind().sinceLogic());
     if (PermittedCommand.in(command) != null)
       return Math.max(Feature.PERMISSIONS.sinceLogic(), command.kind().sinceLogic());
     if (command instanceof AttributedCommand attributed && attributed.needsAuditLog())

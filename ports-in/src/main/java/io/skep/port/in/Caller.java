@@ -15,13 +15,15 @@ import java.util.Set;
 /// @param isClient whether the name is an application's, not a person's
 /// @param grants what authorizations allow, beside the roles
 /// @param principal as who the caller has proved to be; `null` if nobody was asked
+/// @param tool the MCP tool by which the caller acts; empty if there is none
 public record Caller(
     String name,
     Set<Role> roles,
     List<String> tenants,
     boolean isClient,
     Grants grants,
-    Principal principal) {
+    Principal principal,
+    String tool) {
   /// The tenants of a caller who has none. No tenant can have this id.
   public static final List<String> NO_TENANTS = List.of("<none>");
 
@@ -34,6 +36,16 @@ public record Caller(
   }
 
   public Caller(
+      String name,
+      Set<Role> roles,
+      List<String> tenants,
+      boolean isClient,
+      Grants grants,
+      Principal principal) {
+    this(name, roles, tenants, isClient, grants, principal, "");
+  }
+
+  public Caller(
       String name, Set<Role> roles, List<String> tenants, boolean isClient, Grants grants) {
     this(name, roles, tenants, isClient, grants, null);
   }
@@ -41,6 +53,11 @@ public record Caller(
   /// A user who has nothing but roles.
   public Caller(String name, Set<Role> roles, List<String> tenants) {
     this(name, roles, tenants, false, Grants.NONE);
+  }
+
+  /// The same caller, acting by an MCP tool that the audit log names.
+  public Caller through(String mcpTool) {
+    return new Caller(name, roles, tenants, isClient, grants, principal, mcpTool);
   }
 
   /// Whether the other one is the same caller, and may do just the same.
@@ -56,7 +73,7 @@ public record Caller(
   ///
   /// @param command restricted to the caller's scope
   public Command attribute(Command command) {
-    return AttributedCommand.ofProved(command, name, isClient);
+    return AttributedCommand.ofProved(command, name, isClient, tool);
   }
 
   public boolean may(Role role) {

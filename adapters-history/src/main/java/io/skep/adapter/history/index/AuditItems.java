@@ -76,6 +76,9 @@ final class AuditItems {
   }
 
   private static void setActor(Row row, Actor actor) {
+    if (!actor.tool().isEmpty())
+      row.set(AuditLogFields.INBOUND_CHANNEL_TYPE, "MCP")
+          .set(AuditLogFields.INBOUND_CHANNEL_TOOL_NAME, actor.tool());
     if (actor.name().isEmpty()) row.set(AuditLogFields.ACTOR_TYPE, ActorType.UNKNOWN);
     else
       row.set(AuditLogFields.ACTOR_TYPE, actor.isClient() ? ActorType.CLIENT : ActorType.USER)

@@ -26,6 +26,7 @@ public final class Dispatcher implements Service {
   private final Supplier<RouteTable> table;
   private final BrowserGuard browsers;
   private final CommandRoom room;
+  private final Access access;
   private final Authorizer gate;
 
   /// For a server without sessions.
@@ -42,6 +43,7 @@ public final class Dispatcher implements Service {
       BrowserGuard browsers,
       CommandRoom room) {
     this.room = room;
+    this.access = access;
     this.table = table;
     this.browsers = browsers;
     gate = new Authorizer(access, sessions);
@@ -99,6 +101,7 @@ public final class Dispatcher implements Service {
           new Request(head, match.parameters(), query, body, caller, scope(client))
               .streaming(stream)
               .within(room)
+              .admittedBy(access)
               .tellingRefusals(reason -> gate.refused(caller, match.route(), head, reason));
       boolean hasSession = caller.name() != null && head.header("authorization") == null;
       Client answered =

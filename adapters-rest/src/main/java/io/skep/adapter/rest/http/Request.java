@@ -4,6 +4,7 @@ import io.skep.http.Headers;
 import io.skep.http.Problem;
 import io.skep.http.PublicAddress;
 import io.skep.http.RequestHead;
+import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.CommandRoom;
 import io.skep.port.in.TenantScope;
@@ -30,6 +31,7 @@ public final class Request {
   private @Nullable InputStream stream;
 
   private @Nullable CommandRoom room;
+  private @Nullable Access access;
   private Consumer<String> refusals = _ -> {};
 
   /// Of somebody who may do everything.
@@ -143,6 +145,16 @@ public final class Request {
   Request within(CommandRoom room) {
     this.room = room;
     return this;
+  }
+
+  Request admittedBy(Access access) {
+    this.access = access;
+    return this;
+  }
+
+  /// What has identified the caller; `null` for a request that came over no server.
+  @Nullable Access access() {
+    return access;
   }
 
   Request tellingRefusals(Consumer<String> refusals) {

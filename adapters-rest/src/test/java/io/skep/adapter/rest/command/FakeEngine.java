@@ -49,7 +49,8 @@ final class FakeEngine implements CommandGateway, JobActivation {
             "",
             List.of(),
             Duration.ofMinutes(2),
-            List.of());
+            List.of(),
+            false);
     new DeploymentRoutes(
             this,
             (key, _, _, _) ->

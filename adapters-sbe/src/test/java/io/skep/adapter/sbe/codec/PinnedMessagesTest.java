@@ -253,6 +253,15 @@ class PinnedMessagesTest {
     assertPinned(name, again);
   }
 
+  /// Brokers without an MCP server read what names no tool.
+  @ParameterizedTest
+  @ValueSource(strings = {"AttributedCommand@6", "NoteAttempts@6"})
+  void shouldWriteAsBeforeWhatNamesNoTool(String name) {
+    byte[] former = HexFormat.of().parseHex(PINNED.get(name));
+
+    assertPinned(name, codec.encode(codec.decode(former)));
+  }
+
   private static void assertPinned(String name, byte[] bytes) {
     String hex = HexFormat.of().formatHex(bytes);
     assertNotNull(PINNED.get(name), () -> "Add to " + FILE + ": " + name + " " + hex);

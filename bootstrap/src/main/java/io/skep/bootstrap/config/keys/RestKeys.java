@@ -67,6 +67,13 @@ public final class RestKeys {
           "none",
           "The hosts from which [forms](console.md#forms) in the console may show images and frames. Such a host learns who opens a form, and what the form puts into the address");
 
+  static final Key<Boolean> MCP_ENABLED =
+      Key.of(
+          RestSettings.MCP_KEY,
+          bool(),
+          "false",
+          "Whether AI agents can use the [MCP server](mcp.md) on the port of the REST API");
+
   static final Key<String> HOST =
       Key.optional(
           "server.address",
@@ -83,7 +90,8 @@ public final class RestKeys {
           MONITORING_PATH,
           ALLOWED_HOSTS,
           IDLE_TIMEOUT,
-          FORM_HOSTS);
+          FORM_HOSTS,
+          MCP_ENABLED);
 
   private RestKeys() {}
 
@@ -126,7 +134,8 @@ public final class RestKeys {
         Objects.requireNonNullElse(configuration.of(CONTEXT_PATH), ""),
         Objects.requireNonNullElse(configuration.of(ALLOWED_HOSTS), List.of()),
         configuration.of(IDLE_TIMEOUT),
-        Objects.requireNonNullElse(configuration.of(FORM_HOSTS), List.of()));
+        Objects.requireNonNullElse(configuration.of(FORM_HOSTS), List.of()),
+        configuration.of(MCP_ENABLED));
   }
 
   /// Bodies lie on the heap, where those of gRPC wait outside of it. So a small heap has room for

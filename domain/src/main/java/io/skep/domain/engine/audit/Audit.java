@@ -185,7 +185,7 @@ public final class Audit {
   private void write(Act tried, Context where, @Nullable Failure failure) {
     Sender sender = turn.sender();
     if (!tried.subject().isIn(sender.audited())) return;
-    var actor = new Actor(sender.username(), sender.isClient(), sender.tenantIds());
+    var actor = new Actor(sender.username(), sender.isClient(), sender.tenantIds(), sender.tool());
     turn.append(new AuditEvent(new Attempt(actor, tried, failure, 1), where, batchKey, batchType));
   }
 

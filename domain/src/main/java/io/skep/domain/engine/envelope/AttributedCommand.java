@@ -14,9 +14,16 @@ import io.skep.domain.engine.audit.Subject;
 /// @param audited what of its changes the audit log keeps: bits of
 ///   [io.skep.domain.engine.audit.Subject]. The gateway has decided that, so the settings of
 ///   replicas do not matter
-public record AttributedCommand(Command command, String username, boolean isClient, int audited)
+/// @param tool the MCP tool that has sent it, for the audit log; empty if none has
+public record AttributedCommand(
+    Command command, String username, boolean isClient, int audited, String tool)
     implements Envelope {
   private static final CommandKind KIND = CommandKind.ofMembers();
+
+  /// A command that no tool has sent.
+  public AttributedCommand(Command command, String username, boolean isClient, int audited) {
+    this(command, username, isClient, audited, "");
+  }
 
   /// A command with a name for the records alone, as brokers without an audit log read it.
   public AttributedCommand(Command command, String username) {
@@ -40,8 +47,15 @@ public record AttributedCommand(Command command, String username, boolean isClie
   ///
   /// @param command if it has a name already, this one takes its place
   public static Command ofProved(Command command, String username, boolean isClient) {
+    return ofProved(command, username, isClient, "");
+  }
+
+  /// The same for a command that an MCP tool may have sent.
+  ///
+  /// @param tool empty if none has
+  public static Command ofProved(Command command, String username, boolean isClient, String tool) {
     return isWanted(command, username)
-        ? new AttributedCommand(withoutName(command), username, isClient, Subject.ALL)
+        ? new AttributedCommand(withoutName(command), username, isClient, Subject.ALL, tool)
         : command;
   }
 
@@ -54,7 +68,7 @@ public record AttributedCommand(Command command, String username, boolean isClie
 
   /// Another command from the same sender.
   public AttributedCommand with(Command other) {
-    return new AttributedCommand(other, username, isClient, audited);
+    return new AttributedCommand(other, username, isClient, audited, tool);
   }
 
   /// The same without a name.

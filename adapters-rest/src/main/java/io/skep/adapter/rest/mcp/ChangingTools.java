@@ -1,0 +1,115 @@
+package io.skep.adapter.rest.mcp;
+
+import static io.skep.adapter.rest.mcp.InputSchema.list;
+import static io.skep.adapter.rest.mcp.InputSchema.value;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.http.Problem;
+import java.util.List;
+
+/// Tools that send commands.
+final class ChangingTools {
+  private ChangingTools() {}
+
+  static List<Tool> all() {
+    return List.of(
+        new Tool(
+            "createProcessInstance",
+            Tool.Effect.ADDS,
+            "Starts a process, named by processDefinitionId or by processDefinitionKey, and gives"
+                + " the key of the new instance. Each call starts another one, also a call that ends"
+                + " with a time-out.",
+            new InputSchema()
+                .with("processDefinitionId", "string", "The id of the process in its model")
+                .with("processDefinitionVersion", "integer", "With an id; the latest by default")
+                .with("processDefinitionKey", "string", "The key of one version, in place of an id")
+                .with("variables", "object", "The variables that the instance begins with")
+                .with(
+                    "awaitCompletion",
+                    "boolean",
+                    "Wait for its end and give its variables. Only for processes that end in"
+                        + " seconds")
+                .with("requestTimeout", "integer", "How long to wait, in milliseconds")
+                .with("fetchVariables", list(value("string", ""), "Which to give; all by default"))
+                .with("businessId", "string", "Your own name for the case, such as an order number")
+                .with("tags", list(value("string", ""), "Labels to search by"))
+                .with("tenantId", "string", "Only where tenants are kept apart"),
+            ChangingTools::create),
+        new Tool(
+            "resolveIncident",
+            Tool.Effect.CHANGES,
+            "Resolves an incident, so that the step that failed is tried again. A job without"
+                + " retries gets one. If the cause is still there, a new incident follows.",
+            new InputSchema().key("incidentKey"),
+            ChangingTools::resolve),
+        new Tool(
+            "assignUserTask",
+            Tool.Effect.CHANGES,
+            "Assigns a user task to somebody. Without an assignee the task is unassigned.",
+            new InputSchema()
+                .key("userTaskKey")
+                .with("assignee", "string", "A username")
+                .with(
+                    "allowOverride",
+                    "boolean",
+                    "Whether a task that is assigned already may be reassigned; true by default")
+                .with("action", "string", "A name for this change, which task listeners see"),
+            ChangingTools::assign));
+  }
+
+  private static JsonNode create(Arguments arguments, Api api) {
+    byte[] answer = api.send("POST", "process-instances", arguments.without());
+    var instance = (ObjectNode) Trees.read(answer);
+    if (AnswerLimit.fits(answer)) return instance;
+    // To cut the answer would lose the key.
+    instance.remove("variables");
+    return instance.put(
+        "note", "The instance has ended. Its variables are too large: use searchVariables.");
+  }
+
+  private static JsonNode resolve(Arguments arguments, Api api) {
+    long key = arguments.key("incidentKey");
+    String resolution = "incidents/%d/resolution".formatted(key);
+    ObjectNode result = Trees.object().put("incidentKey", Long.toString(key));
+    // A caller who cannot resolve the incident is to leave its job as it is.
+    if (api.isAdmitted("POST", resolution)) retryJobOf(key, api, result);
+    api.send("POST", resolution);
+    return result.put("state", "RESOLVED");
+  }
+
+  /// By searches, since these find nothing where a get would be refused.
+  private static void retryJobOf(long incidentKey, Api api, ObjectNode result) {
+    if (!api.isAdmitted("POST", "incidents/search")) return;
+    ObjectNode filter =
+        Trees.object().put("incidentKey", Long.toString(incidentKey)).put("state", "ACTIVE");
+    JsonNode jobKey = first(api, "incidents", filter).path("jobKey");
+    if (!jobKey.isTextual()) return;
+    JsonNode job = first(api, "jobs", Trees.object().set("jobKey", jobKey));
+    if (job.isMissingNode() || job.path("retries").asInt() > 0) return;
+    ObjectNode update = Trees.object();
+    update.putObject("changeset").put("retries", 1);
+    api.send("PATCH", "jobs/" + jobKey.asText(), update);
+    result.put("jobKey", jobKey.asText()).put("retries", 1);
+  }
+
+  /// A missing node if there is none, or no history to ask.
+  private static JsonNode first(Api api, String entity, ObjectNode filter) {
+    try {
+      return api.search(entity, filter, 1).path("items").path(0);
+    } catch (Problem problem) {
+      if (problem.status() != 501) throw problem;
+      return MissingNode.getInstance();
+    }
+  }
+
+  private static JsonNode assign(Arguments arguments, Api api) {
+    long key = arguments.key("userTaskKey");
+    String assignee = arguments.text("assignee");
+    if (assignee == null) api.send("DELETE", "user-tasks/%d/assignee".formatted(key));
+    else
+      api.send("POST", "user-tasks/%d/assignment".formatted(key), arguments.without("userTaskKey"));
+    return Trees.object().put("userTaskKey", Long.toString(key)).put("assignee", assignee);
+  }
+}

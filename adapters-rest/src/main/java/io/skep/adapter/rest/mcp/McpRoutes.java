@@ -1,0 +1,65 @@
+package io.skep.adapter.rest.mcp;
+
+import dagger.Lazy;
+import io.skep.adapter.rest.RestSettings;
+import io.skep.adapter.rest.http.InnerCalls;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.search.ReadCall;
+import io.skep.http.Client;
+import io.skep.http.Problem;
+import io.skep.http.Response;
+import io.skep.port.in.access.Operation;
+import io.skep.port.out.history.Cancellation;
+import jakarta.inject.Inject;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// The routes under `/mcp`. The SDK is loaded by the first request, and only if they are switched
+/// on. What a tool may do is decided by the routes that it calls.
+public final class McpRoutes implements RouteTable.Source {
+  private final RestSettings settings;
+  private final Lazy<RouteTable> routes;
+  private @Nullable McpEndpoint cluster;
+
+  @Inject
+  McpRoutes(RestSettings settings, Lazy<RouteTable> routes) {
+    this.settings = settings;
+    this.routes = routes;
+  }
+
+  @Override
+  public void addTo(RouteTable table) {
+    table
+        .requiring(Operation.IDENTIFIED)
+        .post("/mcp/cluster", this::handle)
+        .notBuilt("POST", "/mcp/processes");
+  }
+
+  private void handle(Request request, Client client) {
+    if (!settings.mcpEnabled()) {
+      throw Problem.notFound(
+          "Expected the MCP server to be switched on, but it is off: set %s to true"
+              .formatted(RestSettings.MCP_KEY));
+    }
+    var gone = new Cancellation();
+    client.onGone(gone::cancel);
+    // A message is parsed into a tree, as a search is, and takes room in the heap likewise.
+    ReadCall.of(
+            _ ->
+                CompletableFuture.supplyAsync(
+                    () -> answer(request, gone), Thread::startVirtualThread))
+        .handle(request, client);
+  }
+
+  private Response answer(Request request, Cancellation gone) {
+    return cluster().answer(request, tool -> new InnerCalls(routes.get(), request, tool, gone));
+  }
+
+  private synchronized McpEndpoint cluster() {
+    if (cluster == null)
+      cluster =
+          new McpEndpoint(settings.gatewayVersion(), ClusterTools.INSTRUCTIONS, ClusterTools.all());
+    return cluster;
+  }
+}

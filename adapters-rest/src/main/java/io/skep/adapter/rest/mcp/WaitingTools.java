@@ -1,0 +1,157 @@
+package io.skep.adapter.rest.mcp;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.domain.view.Entity;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Tools that tell why something waits. Camunda has none of them.
+final class WaitingTools {
+  /// Of wait states, incidents and called instances, so many each.
+  private static final int MOST_ITEMS = 20;
+
+  private static final int MOST_JOB_TYPES = 5;
+  private static final int MOST_POLLERS = 5;
+  private static final int MOST_MESSAGE_CHARS = 500;
+
+  private WaitingTools() {}
+
+  static List<Tool> all() {
+    return List.of(
+        new Tool(
+            "getProcessInstanceWaitStates",
+            Tool.Effect.READS,
+            "Tells what a process instance waits for: jobs and whether any worker asks for them,"
+                + " messages, timers, signals, conditions, user tasks, open incidents and called"
+                + " instances. Use it first when an instance seems stuck.",
+            new InputSchema().key("processInstanceKey"),
+            WaitingTools::waitStates),
+        new Tool(
+            "getWorkers",
+            Tool.Effect.READS,
+            "Tells for each job type how many jobs wait (backlog), whether a worker asks for them"
+                + " (isAskedFor), and the nearest type that one does ask for. Unserved types come"
+                + " first.",
+            new InputSchema().with("jobType", "string", "Only this type"),
+            (arguments, api) -> workers(api, arguments.text("jobType"))),
+        Searches.of(
+            "searchMessageSubscriptions",
+            Entity.MESSAGE_SUBSCRIPTION,
+            "Finds elements that wait or have waited for a message, with its name and correlation"
+                + " key."),
+        Searches.of(
+            "searchMessages",
+            Entity.MESSAGE,
+            "Finds published messages, and whether each is kept, was correlated or has expired."),
+        new Tool(
+            "getMessageDiagnosis",
+            Tool.Effect.READS,
+            "Tells which instances have had a message. If none has, it names the nearest"
+                + " subscription and what differs: name, correlation key, tenant or time.",
+            new InputSchema().key("messageKey"),
+            (arguments, api) ->
+                api.get("messages/%d/diagnosis".formatted(arguments.key("messageKey")))),
+        Searches.of(
+            "searchTimers", Entity.TIMER, "Finds timers that are set, with their due dates."));
+  }
+
+  private static JsonNode waitStates(Arguments arguments, Api api) {
+    String key = Long.toString(arguments.key("processInstanceKey"));
+    JsonNode instance = api.get("process-instances/" + key);
+    ObjectNode report = Trees.object().put("processInstanceKey", key);
+    report.set("processDefinitionId", instance.get("processDefinitionId"));
+    report.set("state", instance.get("state"));
+    if (instance.hasNonNull("endDate"))
+      return report.put("summary", "The instance has ended, and waits for nothing.");
+
+    ObjectNode own = Trees.object().put("processInstanceKey", key);
+    JsonNode waits = api.search(Entity.WAIT_STATE.path(), own, MOST_ITEMS);
+    JsonNode incidents = api.search("incidents", own.deepCopy().put("state", "ACTIVE"), MOST_ITEMS);
+    ObjectNode children = Trees.object().put("parentProcessInstanceKey", key);
+    children.putObject("endDate").put("$exists", false);
+    JsonNode called = api.search("process-instances", children, MOST_ITEMS);
+
+    report.put("summary", summary(instance, total(waits), total(incidents), total(called)));
+    report.set(
+        "waitStates", only(waits, "elementId", "elementType", "elementInstanceKey", "details"));
+    report.set(
+        "incidents",
+        shortened(
+            only(incidents, "incidentKey", "elementId", "errorType", "errorMessage", "jobKey")));
+    report.set(
+        "calledInstances",
+        only(called, "processInstanceKey", "processDefinitionId", "state", "hasIncident"));
+    if (api.isAdmitted("GET", "workers"))
+      report.set("workers", workersOf(waits, instance.path("tenantId"), api));
+    return report;
+  }
+
+  private static long total(JsonNode page) {
+    return page.path("page").path("totalItems").asLong();
+  }
+
+  private static String summary(JsonNode instance, long waits, long incidents, long called) {
+    var text = new StringBuilder();
+    if (instance.path("state").asText().equals("SUSPENDED"))
+      text.append("The instance is suspended: nothing goes on until it is resumed. ");
+    text.append(
+        "Wait states: %d. Open incidents: %d. Called instances that run: %d."
+            .formatted(waits, incidents, called));
+    if (Math.max(waits, Math.max(incidents, called)) > MOST_ITEMS)
+      text.append(" At most %d of each are listed.".formatted(MOST_ITEMS));
+    if (incidents > 0) text.append(" An element with an incident waits until that is resolved.");
+    if (called > 0) text.append(" Ask what the called instances wait for.");
+    if (waits + incidents + called == 0)
+      text.append(
+          " It waits at a joining gateway for a branch that does not come, or for a called"
+              + " instance that you may not read.");
+    return text.toString();
+  }
+
+  /// The items of a page, with some of their fields.
+  private static ArrayNode only(JsonNode page, String... fields) {
+    ArrayNode items = Trees.MAPPER.createArrayNode();
+    for (JsonNode item : page.path("items")) items.add(((ObjectNode) item).retain(fields));
+    return items;
+  }
+
+  /// Workers put whole stack traces there.
+  private static ArrayNode shortened(ArrayNode incidents) {
+    for (JsonNode incident : incidents) {
+      String message = incident.path("errorMessage").asText();
+      if (message.codePointCount(0, message.length()) <= MOST_MESSAGE_CHARS) continue;
+      String beginning = message.substring(0, message.offsetByCodePoints(0, MOST_MESSAGE_CHARS));
+      ((ObjectNode) incident).put("errorMessage", beginning + "... [getIncident has the rest]");
+    }
+    return incidents;
+  }
+
+  private static ArrayNode workersOf(JsonNode waits, JsonNode tenantId, Api api) {
+    ArrayNode all = Trees.MAPPER.createArrayNode();
+    for (String type :
+        waits.findValuesAsText("jobType").stream().distinct().limit(MOST_JOB_TYPES).toList()) {
+      for (JsonNode row : workers(api, type).path("items"))
+        if (row.path("tenantId").equals(tenantId)) all.add(row);
+    }
+    return all;
+  }
+
+  private static JsonNode workers(Api api, @Nullable String jobType) {
+    var overview =
+        (ObjectNode)
+            api.get(jobType == null ? "workers" : "workers?jobType=" + Api.encoded(jobType));
+    keepFirst(overview, "items", Searches.USUAL_ITEMS);
+    for (JsonNode type : overview.path("items"))
+      keepFirst((ObjectNode) type, "pollers", MOST_POLLERS);
+    return overview;
+  }
+
+  /// Shortens a list, and tells beside it by how much.
+  private static void keepFirst(ObjectNode parent, String name, int most) {
+    var list = (ArrayNode) parent.path(name);
+    if (list.size() > most) parent.put(name + "LeftOut", list.size() - most);
+    while (list.size() > most) list.remove(list.size() - 1);
+  }
+}
