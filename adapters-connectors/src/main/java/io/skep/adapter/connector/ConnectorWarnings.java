@@ -16,7 +16,6 @@ import io.skep.port.in.query.Workers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -74,8 +73,6 @@ public final class ConnectorWarnings implements DeploymentWarnings {
 
   /// Spares most deployments a second reading of their models.
   private static boolean mayHaveConnectors(Resource file) {
-    String name = file.name().toLowerCase(Locale.ROOT);
-    if (!name.endsWith(".bpmn") && !name.endsWith(".xml")) return false;
     String text = new String(file.content(), ISO_8859_1);
     return text.contains("io.camunda") || text.contains("inbound.type");
   }

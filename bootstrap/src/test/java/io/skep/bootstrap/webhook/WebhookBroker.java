@@ -1,5 +1,6 @@
 package io.skep.bootstrap.webhook;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -17,6 +18,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,8 @@ final class WebhookBroker implements AutoCloseable {
           .proxy(HttpClient.Builder.NO_PROXY)
           .build();
 
+  private String authorization;
+
   /// @param more settings, as `key=value`
   WebhookBroker(Path directory, String... more) {
     var settings = new HashMap<String, String>();
@@ -46,6 +50,12 @@ final class WebhookBroker implements AutoCloseable {
     settings.put("zeebe.broker.gateway.cluster.requestTimeout", PATIENCE.toSeconds() + "s");
     for (String each : more) settings.put(each.split("=", 2)[0], each.split("=", 2)[1]);
     broker = EmbeddedBroker.start(directory, settings);
+  }
+
+  /// Calls of `/v2` come from this user from now on. Those of webhooks never do.
+  void signIn(String user, String password) {
+    authorization =
+        "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8));
   }
 
   EmbeddedBroker embedded() {
@@ -73,6 +83,8 @@ final class WebhookBroker implements AutoCloseable {
             .timeout(PATIENCE)
             .header("content-type", "application/json")
             .method(words[0], BodyPublishers.ofString(body));
+    if (authorization != null && words[1].startsWith("/v2/"))
+      request.header("authorization", authorization);
     for (String header : headers)
       request.setHeader(header.split(": ", 2)[0], header.split(": ", 2)[1]);
     try {

@@ -226,7 +226,7 @@ class WebhooksTest {
   @ValueSource(strings = {"MISSING", "EMPTY"})
   void shouldRefuseEverybodyWithoutTheSecret(String name) {
     // given
-    String key = "{{secrets.%s}}".formatted(name);
+    String key = "key-secrets." + name;
     Deployed deployed =
         broker.deploy(
             process(
@@ -240,8 +240,20 @@ class WebhooksTest {
 
     // then
     assertTrue(deployed.warnings().getFirst().contains(name));
-    for (String body : List.of("{}", "{'key':''}", "{'key':'%s'}".formatted(key)))
+    for (String body : List.of("{}", "{'key':'key-'}", "{'key':'%s'}".formatted(key)))
       assertEquals(500, broker.status(name, body));
+  }
+
+  @Test
+  void shouldLeaveASecretThatARequestNamesAsText() {
+    // given
+    broker.deploy(process("echoing", noneStart("echo", "echo", AMOUNT)));
+
+    // when
+    broker.json("POST /inbound/echo", "{'amount':'{{secrets.KEY}}'}");
+
+    // then
+    assertEquals("{'amount':'{{secrets.KEY}}'}", broker.variables("echo"));
   }
 
   @Test
@@ -431,12 +443,17 @@ class WebhooksTest {
                 Models.task("served", "io.camunda:served:1"),
                 Models.task("mail", "io.camunda:sendgrid:1"),
                 messageStart("kafka", "", "inbound.type io.camunda:connector-kafka-inbound:1"),
+                messageStart(
+                    "keys",
+                    "keys",
+                    "inbound.auth.type JWT",
+                    "inbound.auth.jwt.jwkUrl https://localhost/keys"),
                 messageStart("broken", "broken", "inbound.auth.type BASIC"),
                 messageStart("beside", "broken")));
 
     // then
     assertEquals(
-        List.of("mail", "kafka", "broken", "beside"),
+        List.of("mail", "kafka", "keys", "broken", "beside"),
         deployed.warnings().stream().map(warning -> warning.split(":", 2)[0]).toList());
     var answer = broker.send("POST /inbound/broken", "");
     assertEquals(500, answer.statusCode());

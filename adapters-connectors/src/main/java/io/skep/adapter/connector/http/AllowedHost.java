@@ -44,6 +44,13 @@ public record AllowedHost(
         "Expected a host, an address or a network, but got '%s'".formatted(text));
   }
 
+  /// Whether it can allow a call, as far as that is known without looking the host up.
+  ///
+  /// @param host in lower case
+  public boolean mayAllow(String host, int port) {
+    return hasPort(port) && (network != null || hasName(host));
+  }
+
   boolean hasPort(int other) {
     return port == 0 || port == other;
   }

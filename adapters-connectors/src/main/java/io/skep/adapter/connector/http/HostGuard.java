@@ -25,10 +25,7 @@ public record HostGuard(List<AllowedHost> allowed, MemberPorts members, Resolver
   public List<InetAddress> addresses(String host, int port) throws UnknownHostException {
     String name = host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
     List<AllowedHost> entries =
-        allowed.stream()
-            .filter(
-                entry -> entry.hasPort(port) && (entry.network() != null || entry.hasName(name)))
-            .toList();
+        allowed.stream().filter(entry -> entry.mayAllow(name, port)).toList();
     // A lookup tells the owner of the name something, so there is none without a need.
     if (entries.isEmpty()) throw unlisted(host, port);
     List<InetAddress> resolved;

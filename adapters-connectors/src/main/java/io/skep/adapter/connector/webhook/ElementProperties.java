@@ -67,9 +67,14 @@ final class ElementProperties {
   }
 
   /// A text that has to be there, and may name secrets.
-  String credential(String name) {
+  String unfilled(String name) {
     Matcher reference = SECRET_IN_FEEL.matcher(element.property(name));
-    String text = reference.matches() ? Formulas.reference(reference.group(1)) : required(name);
+    return reference.matches() ? Formulas.reference(reference.group(1)) : required(name);
+  }
+
+  /// The same for one of [#withSecrets].
+  String credential(String name) {
+    String text = unfilled(name);
     if (!SecretText.names(text).isEmpty()) withSecrets.add(text);
     return text;
   }

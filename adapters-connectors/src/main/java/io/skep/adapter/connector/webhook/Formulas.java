@@ -56,17 +56,26 @@ record Formulas(JsonFeel feel, SecretStore secrets, String tenantId) {
     }
   }
 
-  /// A text of the model with its secrets filled in.
+  /// A credential of the model with its secrets filled in.
   ///
-  /// @throws Unusable if one cannot be had, or the text is blank then: anybody can send that
+  /// @throws Unusable if one of them is missing or empty: anybody could guess what is left
   String fill(String text) {
-    String filled;
+    for (String name : SecretText.names(text)) {
+      if (fillAddress(reference(name)).isBlank())
+        throw new Unusable(
+            "Expected the secret '%s' to have a value, but it is empty".formatted(name));
+    }
+    return fillAddress(text);
+  }
+
+  /// The same for an address, whose host may be named like `secrets.example.com`.
+  ///
+  /// @throws Unusable if a secret cannot be had
+  String fillAddress(String text) {
     try {
-      filled = new SecretText(secrets, tenantId, new Redaction()).fill(text, _ -> true);
+      return new SecretText(secrets, tenantId, new Redaction()).fill(text, _ -> true);
     } catch (ConnectorException e) {
       throw new Unusable(String.valueOf(e.getMessage()));
     }
-    if (!filled.isBlank()) return filled;
-    throw new Unusable("Expected '%s' to have a value, but the secret is empty".formatted(text));
   }
 }

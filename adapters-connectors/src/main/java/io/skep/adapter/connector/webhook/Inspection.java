@@ -2,6 +2,7 @@ package io.skep.adapter.connector.webhook;
 
 import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.core.InputException;
+import io.skep.adapter.connector.http.HttpSettings;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Reach;
 import io.skep.domain.access.ResourceType;
@@ -10,10 +11,13 @@ import io.skep.domain.engine.element.model.ConnectorElement;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.Webhooks.Item;
 import io.skep.port.in.query.Webhooks.State;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -101,10 +105,35 @@ record Inspection(ConnectorCore core, Registry registry, WebhookReader reader) {
       webhook = reader.read(element);
       var formulas = new Formulas(core.feel(), core.secrets(), version.tenantId());
       webhook.withSecrets().forEach(formulas::fill);
+      if (webhook.authentication() instanceof Authentication.Jwt jwt)
+        checkKeysAddress(formulas.fillAddress(jwt.jwkUrl()));
       return new Reading(element, webhook, "");
     } catch (InputException | Unusable e) {
       return new Reading(element, webhook, String.valueOf(e.getMessage()));
     }
+  }
+
+  /// Calls nothing, and does not quote the address: it may be a secret.
+  private void checkKeysAddress(String url) {
+    String name = "inbound.auth.jwt.jwkUrl";
+    URI address;
+    try {
+      address = new URI(url);
+    } catch (URISyntaxException _) {
+      throw ElementProperties.wrong(name, "to be an address", "it is none");
+    }
+    boolean isTls = "https".equalsIgnoreCase(address.getScheme());
+    if (!isTls && !"http".equalsIgnoreCase(address.getScheme()))
+      throw ElementProperties.wrong(name, "to begin with https: or http:", "it does not");
+    // The JDK finds no host in a name with an underscore.
+    if (address.getHost() == null) return;
+    String host = address.getHost().toLowerCase(Locale.ROOT);
+    int port = address.getPort() >= 0 ? address.getPort() : isTls ? 443 : 80;
+    if (core.settings().http().allowedHosts().stream().noneMatch(each -> each.mayAllow(host, port)))
+      throw ElementProperties.wrong(
+          name,
+          "to have a host of " + HttpSettings.ALLOWED_HOSTS_KEY,
+          "it has another: add it there");
   }
 
   /// Why an element cannot work beside the others of its context; empty if it can.

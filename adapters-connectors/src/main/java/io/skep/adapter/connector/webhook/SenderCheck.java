@@ -84,7 +84,7 @@ final class SenderCheck {
   }
 
   private void check(Authentication.Jwt jwt) {
-    ObjectNode claims = tokens.claims(authorization("Bearer"), formulas.fill(jwt.jwkUrl()));
+    ObjectNode claims = tokens.claims(authorization("Bearer"), formulas.fillAddress(jwt.jwkUrl()));
     if (claims == null)
       throw unauthorized("a valid bearer token").with("www-authenticate", "Bearer");
     if (!jwt.required().isEmpty()) {

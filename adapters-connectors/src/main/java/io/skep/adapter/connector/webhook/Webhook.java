@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param signature `null` if requests are not signed
 /// @param consumesUnmatched whether a request that meets no condition gets 200
 /// @param ttlMs how long its message is kept
-/// @param withSecrets all texts whose secrets a request may need
+/// @param withSecrets the credentials and the references in expressions that name secrets
 record Webhook(
     String elementId,
     Trigger trigger,

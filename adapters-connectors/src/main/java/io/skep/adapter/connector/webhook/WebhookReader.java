@@ -127,8 +127,7 @@ final class WebhookReader {
     Formula permissions = properties.formula(AUTH + "jwt.permissionsExpression");
     if (!required.isEmpty() && !permissions.isSet())
       throw wrong(permissions.property(), "to find the required permissions", "there is none");
-    return new Authentication.Jwt(
-        properties.credential(AUTH + "jwt.jwkUrl"), permissions, required);
+    return new Authentication.Jwt(properties.unfilled(AUTH + "jwt.jwkUrl"), permissions, required);
   }
 
   private static @Nullable Signature signature(ElementProperties properties) {
