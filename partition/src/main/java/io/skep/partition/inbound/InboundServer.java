@@ -27,7 +27,7 @@ public final class InboundServer {
   /// A page ends with the version that brings it to so many characters.
   static final int PAGE_CHARACTERS = 128 * 1024;
 
-  private static final int CHARACTERS_OF_A_RECORD = 64;
+  private static final long CHARACTERS_OF_A_RECORD = 64;
 
   private final boolean takesDeployments;
   private final Sequencer sequencer;

@@ -16,6 +16,8 @@ import java.util.function.Consumer;
 public interface DeploymentWarnings {
   DeploymentWarnings NONE = (_, _) -> CompletableFuture.completedFuture(List.of());
 
+  /// About one element.
+  ///
   /// @param message what is wrong, and what to do
   record Warning(String bpmnProcessId, String elementId, String message) {}
 

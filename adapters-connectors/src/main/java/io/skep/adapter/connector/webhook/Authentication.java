@@ -20,9 +20,13 @@ sealed interface Authentication {
 
   record Basic(String username, String password) implements Authentication {}
 
+  /// A key anywhere in the request.
+  ///
   /// @param locator finds the key in the request
   record ApiKey(String key, Formula locator) implements Authentication {}
 
+  /// A bearer token that a key of a JWK set has signed.
+  ///
   /// @param permissions makes a list of the token's claims; set if any are required
   record Jwt(String jwkUrl, Formula permissions, List<String> required) implements Authentication {}
 }

@@ -126,24 +126,24 @@ final class Delivery {
   /// The `correlation`; `null` if no instance waits for a synchronous message.
   private @Nullable ObjectNode send(Command command) {
     String tenantId = formulas.tenantId();
-    switch (core.cluster().send(command, tenantId, 0).join()) {
+    return switch (core.cluster().send(command, tenantId, 0).join()) {
       case Reply.Answered(Rejection rejection) -> {
         if (command instanceof PublishMessage
-            && rejection.reason() == Rejection.Reason.ALREADY_EXISTS) return Trees.object();
+            && rejection.reason() == Rejection.Reason.ALREADY_EXISTS) yield Trees.object();
         if (!(command instanceof CorrelateAtOnce)
             || rejection.reason() != Rejection.Reason.NOT_FOUND) throw Replies.of(rejection);
         note(Problem.of(422, "Expected an instance that waits for this request, but none does"));
-        return null;
+        yield null;
       }
       case Reply.Answered answered -> {
         mayBeTaken = true;
-        return Triggers.correlation(answered.answer(), tenantId);
+        yield Triggers.correlation(answered.answer(), tenantId);
       }
       case Reply.Refused refused -> {
         mayBeTaken |= !refused.reason().isCertainlyNotRun();
         throw Replies.ofRefusal(mayBeTaken);
       }
-    }
+    };
   }
 
   /// The request is in the log, so a fault of the expression must not make its sender repeat it.

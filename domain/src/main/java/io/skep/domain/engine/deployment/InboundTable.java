@@ -72,6 +72,8 @@ public final class InboundTable implements Journal.Undoable {
     return changes;
   }
 
+  /// Follows deployments and deletions.
+  ///
   /// @param keepsClaims whether a claim keeps its age when its first version is deleted
   public void apply(DeploymentEvent event, boolean keepsClaims) {
     if (event instanceof ProcessDeployed(ProcessDefinition definition)) {
