@@ -24,7 +24,13 @@ export const CompleteJob = ({ job }: { job: Job }) => (
 
 export function SendMessage({ subscription }: { subscription: MessageSubscription }) {
   const { messageName: name, correlationKey, businessId, tenantId } = subscription;
-  const message = { name, correlationKey: correlationKey ?? '', timeToLive: 0, tenantId, ...(businessId ? { businessId } : {}) };
+  const message = {
+    name,
+    correlationKey: correlationKey ?? '',
+    timeToLive: 0,
+    tenantId,
+    ...(businessId ? { businessId } : {}),
+  };
   return (
     <Dialog
       title={`Send the message “${name}”`}

@@ -30,7 +30,7 @@ class MainTest {
     assertTrue(out().startsWith("Usage: skep COMMAND"));
     assertEquals(ExitCodes.OK, run(Map.of(), "version"));
     assertTrue(
-        out().matches("(?s).*Skep \\d+\\.\\d+\\.\\d+\\S*, speaks Zeebe 8\\.9\\.0\\R"), out());
+        out().matches("(?s).*Skep \\d+\\.\\d+\\.\\d+\\S*, speaks Zeebe 8\\.10\\.0\\R"), out());
     assertEquals("", err());
   }
 

@@ -49,6 +49,7 @@ class JobRecordFieldsTest {
           "hasFailedWithRetriesLeft",
           "isDenied",
           "deniedReason",
+          "businessId",
           "rootProcessInstanceKey");
 
   private static final Set<String> NOT_SEARCHED =

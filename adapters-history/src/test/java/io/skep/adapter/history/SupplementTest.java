@@ -42,7 +42,10 @@ class SupplementTest {
   }
 
   private static List<List<Map<String, Object>>> added(HistoryFixture fixture) {
-    return ADDED.stream().map(fixture::all).toList();
+    var added = ADDED.stream().map(fixture::all).toList();
+    // It is the definition's, and the state does not know it.
+    added.forEach(items -> items.forEach(item -> item.remove("deploymentTime")));
+    return added;
   }
 
   private void change(HistoryFixture fixture, String... statements) throws SQLException {

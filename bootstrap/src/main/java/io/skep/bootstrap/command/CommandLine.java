@@ -55,7 +55,7 @@ public record CommandLine(Task task, Role role, Path configFile, List<String> se
         start PROCESS     Starts an instance
         instances         Lists instances
         instance KEY      Shows one: what it waits for, its incidents and variables
-        set KEY           Sets variables
+        set KEY           Sets variables; business-id KEY ID gives it a business id
         history KEY       Shows what has happened in it, in order
         cancel KEY..      Cancels instances; likewise suspend, resume, and delete for those that have ended
         operations        Lists and steers what acts on many instances: cancel, suspend, resume, delete,

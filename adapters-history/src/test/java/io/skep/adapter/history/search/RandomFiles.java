@@ -1,5 +1,6 @@
 package io.skep.adapter.history.search;
 
+import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.BatchWriter;
 import io.skep.adapter.history.store.Row;
@@ -64,7 +65,7 @@ public record RandomFiles(RandomSearch draw) {
       if (!table.hasColumn(field.name()) || random.nextInt(4) == 0) continue;
       int column = table.column(field);
       switch (field.type()) {
-        case TEXT, JSON -> row.set(column, draw.text(field));
+        case TEXT, JSON -> row.set(column, field.equals(ProcessDefinitionFields.EVENT_PROPERTIES) ? eventProperties() : draw.text(field));
         case TEXTS -> row.set(column, texts(random.nextInt(3)));
         case CHOICE -> row.set(column, random.nextInt(field.choices().size()));
         case KEY, INTEGER, DATE -> row.set(column, draw.number(field));
@@ -72,6 +73,14 @@ public record RandomFiles(RandomSearch draw) {
       }
     }
     if (table.hasColumn(Table.PLACE)) row.setPlace(random.nextInt(PLACES));
+  }
+
+  /// SQL reads these as JSON.
+  private String eventProperties() {
+    var json = new StringBuilder("{");
+    Json.appendQuoted(json, draw.text());
+    Json.appendQuoted(json.append(":{\"toolName\":"), draw.text());
+    return json.append("}}").toString();
   }
 
   private String texts(int count) {
