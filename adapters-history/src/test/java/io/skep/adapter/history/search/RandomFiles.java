@@ -1,6 +1,5 @@
 package io.skep.adapter.history.search;
 
-import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.BatchWriter;
 import io.skep.adapter.history.store.Row;
@@ -9,6 +8,7 @@ import io.skep.domain.json.Json;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
@@ -65,7 +65,12 @@ public record RandomFiles(RandomSearch draw) {
       if (!table.hasColumn(field.name()) || random.nextInt(4) == 0) continue;
       int column = table.column(field);
       switch (field.type()) {
-        case TEXT, JSON -> row.set(column, field.equals(ProcessDefinitionFields.EVENT_PROPERTIES) ? eventProperties() : draw.text(field));
+        case TEXT, JSON ->
+            row.set(
+                column,
+                field.equals(ProcessDefinitionFields.EVENT_PROPERTIES)
+                    ? eventProperties()
+                    : draw.text(field));
         case TEXTS -> row.set(column, texts(random.nextInt(3)));
         case CHOICE -> row.set(column, random.nextInt(field.choices().size()));
         case KEY, INTEGER, DATE -> row.set(column, draw.number(field));
