@@ -220,7 +220,7 @@ class V1ApisTest {
         "{'value':'1','draft':{'value':'2','isValueTruncated':false,'previewValue':'2'}}",
         variables.get(0));
     assertHas(
-        "{'value':null,'draft':{'value':'3'}}",
+        "{'value':'null','draft':{'value':'3'}}",
         api.ok("GET /v1/variables/" + variables.get(1).get("id").asText(), ""));
     api.ok("PATCH " + task + "/complete", "");
     assertEquals(List.of("null"), each("draft", api.ok("POST " + task + "/variables/search", "")));

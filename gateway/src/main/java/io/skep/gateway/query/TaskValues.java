@@ -110,7 +110,8 @@ record TaskValues(Queries queries, TenantScope parts) {
           for (Hit each : found.hits()) whole.put(each.id(), each);
           var byScope = new HashMap<Long, List<Value>>();
           for (Hit each : variables) {
-            String json = VariableFields.VALUE.of(whole.getOrDefault(each.id(), each));
+            String json =
+                requireNonNull(VariableFields.VALUE.of(whole.getOrDefault(each.id(), each)));
             String tenantId = requireNonNull(VariableFields.TENANT_ID.of(each));
             byScope
                 .computeIfAbsent(VariableFields.SCOPE_KEY.of(each), _ -> new ArrayList<>())
@@ -164,7 +165,8 @@ record TaskValues(Queries queries, TenantScope parts) {
                 String name = values.name(i);
                 if (!names.isEmpty() && !names.contains(name)) continue;
                 String json = new String(values.value(i), UTF_8);
-                Value now = byName.getOrDefault(name, new Value(name, tenantId, null, false, null));
+                Value now =
+                    byName.getOrDefault(name, new Value(name, tenantId, "null", false, null));
                 byName.put(
                     name,
                     isOpen

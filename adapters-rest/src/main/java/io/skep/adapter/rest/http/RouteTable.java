@@ -151,21 +151,6 @@ public final class RouteTable {
       return this;
     }
 
-    /// A call that is not here, and for which there is another.
-    ///
-    /// @param advice a sentence that names the other
-    public Routes replaced(String method, String path, String advice) {
-      Handler handler =
-          (request, _) -> {
-            throw new Problem(
-                501,
-                "NOT_IMPLEMENTED",
-                "%s %s is not supported. %s".formatted(method, request.path(), advice));
-          };
-      add(new Route(method, path, operation, handler, false));
-      return this;
-    }
-
     /// A route of another table, at another path with the same names in it.
     public Routes alias(String path, Route route) {
       return built(route.method(), path, route.handler());

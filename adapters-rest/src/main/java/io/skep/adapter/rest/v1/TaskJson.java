@@ -113,12 +113,11 @@ final class TaskJson {
   }
 
   /// `value` is all of it or nothing: clients parse it.
-  private static JsonWriter preview(
-      @Nullable String json, boolean isCut, boolean isWhole, JsonWriter out) {
-    boolean isLong = isCut || (json != null && Field.isLong(json));
+  private static JsonWriter preview(String json, boolean isCut, boolean isWhole, JsonWriter out) {
+    boolean isLong = isCut || Field.isLong(json);
     return out.text("value", isCut || (isLong && !isWhole) ? null : json)
         .bool("isValueTruncated", isLong)
-        .text("previewValue", json == null ? null : Field.cut(json));
+        .text("previewValue", Field.cut(json));
   }
 
   static Response variable(long taskKey, Value value) {

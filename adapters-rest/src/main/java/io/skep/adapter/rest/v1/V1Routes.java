@@ -75,19 +75,19 @@ public final class V1Routes implements RouteTable.Source {
 
   private static void addReplaced(RouteTable.Routes routes, String base) {
     String ofPages =
-        "It served the pages of Operate or Tasklist. Use the searches and commands under /v2, see /openapi.yaml";
+        "It served the pages of Operate or Tasklist. Use the searches and commands under /v2, see /openapi.yaml.";
     for (String method : List.of("GET", "POST", "PUT", "PATCH", "DELETE")) {
       routes
-          .replaced(
+          .notBuilt(
               method,
               base + "/graphql",
-              "Use POST /v1/tasks/search and the other calls under /v1/tasks, or /v2/user-tasks")
-          .replaced(method, base + "/api/{rest...}", ofPages)
-          .replaced(method, base + "/v1/internal/{rest...}", ofPages)
-          .replaced(
+              "Use POST /v1/tasks/search and the other calls under /v1/tasks, or /v2/user-tasks.")
+          .notBuilt(method, base + "/api/{rest...}", ofPages)
+          .notBuilt(method, base + "/v1/internal/{rest...}", ofPages)
+          .notBuilt(
               method,
               base + "/v1/external/{rest...}",
-              "There are no public start forms. Use GET /v2/process-definitions/KEY/form and POST /v2/process-instances");
+              "There are no public start forms. Use GET /v2/process-definitions/KEY/form and POST /v2/process-instances.");
     }
   }
 }

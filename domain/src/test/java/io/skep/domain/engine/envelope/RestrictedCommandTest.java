@@ -53,6 +53,7 @@ import io.skep.domain.engine.secret.SecretCommand.Withheld;
 import io.skep.domain.engine.secret.SecretCommand.WithholdJobs;
 import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.engine.usertask.UserTaskCommand.SaveTaskDraft;
 import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import java.util.ArrayList;
@@ -131,6 +132,7 @@ class RestrictedCommandTest {
         new ResolveIncident(incident),
         new AssignUserTask(task, "ada", true, ""),
         new UpdateUserTask(task, json("{\"priority\":7}"), ""),
+        new SaveTaskDraft(task, json("{\"n\":1}")),
         new CompleteUserTask(task, json("{}"), ""),
         new ActivateActivities(adHoc, List.of(new Activity("tell", json("{}"))), false),
         new ChangeBatch(1, batch, BatchStatus.CANCELED),

@@ -29,11 +29,10 @@ public interface Worklist {
 
   /// A variable that a task sees, or that its draft has.
   ///
-  /// @param json canonical; `null` if only the draft has it
+  /// @param json canonical; the text `null` if only the draft has it, since clients parse it
   /// @param isCut whether `json` is only the beginning
   /// @param draft canonical; `null` if the draft does not have it
-  record Value(
-      String name, String tenantId, @Nullable String json, boolean isCut, @Nullable String draft) {}
+  record Value(String name, String tenantId, String json, boolean isCut, @Nullable String draft) {}
 
   /// Which variables are asked for.
   ///
