@@ -16,6 +16,8 @@ public final class TaskDrafts {
 
   private TaskDrafts() {}
 
+  /// Replaces the draft of a task.
+  ///
   /// @param task a user task, or the job of one
   /// @return whether it is saved; else the command is rejected
   static boolean save(Part task, JsonObject variables, Turn turn) {

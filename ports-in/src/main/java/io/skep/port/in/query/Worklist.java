@@ -23,6 +23,8 @@ public interface Worklist {
   /// @param formVersion `null` unless the form is deployed
   record Entry(Hit task, @Nullable String formId, @Nullable Long formVersion) {}
 
+  /// A page of tasks.
+  ///
   /// @param beginsList whether no task comes before these
   /// @param variables by the keys of the tasks
   record Listing(List<Entry> entries, boolean beginsList, Map<Long, List<Value>> variables) {}
@@ -63,6 +65,8 @@ public interface Worklist {
       long version,
       Tasks.ModelReader reader);
 
+  /// Gives a task to somebody.
+  ///
   /// @param assignee `null` for the caller
   /// @param allowOverride whether it may have an assignee already
   CompletionStage<Entry> assign(
