@@ -121,7 +121,12 @@ final class WorkersUseCase implements Workers {
             since(JobFields.END_TIME, fromMs),
             JobFields.STATE.equalTo(JobState.COMPLETED));
     var failed = count(scope, wanted, since(JobFields.FAILURE_TIME, fromMs));
-    var leased = count(scope, wanted, backlog(nowMs), JobFields.IS_LEASED.equalTo(true));
+    // Brokers of the version before refuse the field, and have no leases. Other failures show in
+    // the
+    // counts above.
+    var leased =
+        count(scope, wanted, backlog(nowMs), JobFields.IS_LEASED.equalTo(true))
+            .exceptionally(_ -> Map.of());
     var counts = List.of(backlog, active, incidents, created, completed, failed, leased);
     return CompletableFuture.allOf(counts.toArray(CompletableFuture[]::new))
         .thenApply(

@@ -113,4 +113,15 @@ class WorkersTest {
     assertEquals(List.of(new Poller("a", "pay", "gone", false, 0, nowMs)), pay.pollers());
     assertEquals(new Nearest("b", "pay", Likeness.SAME), pay.nearest());
   }
+
+  @Test
+  void shouldCountTheLeasedJobsOfTheBacklog() {
+    // given
+    job("pay", 1);
+    job("pay", 1, "isLeased", true, "isReleased", true);
+    job("pay", 1, "isLeased", true, "deadline", nowMs + 1);
+
+    // then
+    assertEquals(new Jobs(2, 1, 0, 3, 0, 0, 1), types(null).getFirst().jobs());
+  }
 }

@@ -39,7 +39,7 @@ final class JobItems {
       case JobEvent.JobCreated(JobOrigin origin, int retries) -> begin(origin, retries, timeMs);
       // A worker has it, which is no state of its own outside.
       case JobEvent.JobActivated(JobOrigin origin, String worker, long deadlineMs) ->
-          withLease(origin, changed(origin, timeMs))
+          withDetails(origin, changed(origin, timeMs))
               .set(JobFields.WORKER, worker)
               .set(JobFields.DEADLINE, deadlineMs)
               .clear(JobFields.IS_RELEASED);
@@ -124,13 +124,14 @@ final class JobItems {
         .set(JobFields.HAS_FAILED_WITH_RETRIES_LEFT, false)
         .set(JobFields.ELEMENT_INSTANCE_KEY, origin.elementInstanceKey())
         .set(JobFields.PROCESS_INSTANCE_KEY, origin.place().processInstanceKey());
-    if (origin.priority() != 0) row.set(JobFields.PRIORITY, origin.priority());
-    withLease(origin, row);
+    withDetails(origin, row);
     JsonObject headers = origin.headers();
     if (!headers.isEmpty()) row.set(JobFields.CUSTOM_HEADERS, headers.toString());
   }
 
-  private static Row withLease(JobOrigin origin, Row row) {
+  /// Also at each activation: rows that an earlier version has begun lack the priority.
+  private static Row withDetails(JobOrigin origin, Row row) {
+    if (origin.priority() != 0) row.set(JobFields.PRIORITY, origin.priority());
     return origin.isLeased() ? row.set(JobFields.IS_LEASED, true) : row;
   }
 
