@@ -73,13 +73,7 @@ final class JobRecordMapper {
               "TIMEOUT_UPDATED",
               new Activation(before.retries(), before.worker(), deadlineMs),
               _ -> {});
-      case JobEvent.JobPriorityUpdated _ ->
-          job(
-              "PRIORITY_UPDATED",
-              before,
-              to -> {
-                if (origin.priority() == 0) to.number("priority", 0);
-              });
+      case JobEvent.JobPriorityUpdated _ -> job("PRIORITY_UPDATED", before.retries());
       case JobEvent.JobAssigned _ -> job("UPDATED", before, _ -> {});
       case JobEvent.JobBlocked _ -> null;
     };
@@ -135,8 +129,7 @@ final class JobRecordMapper {
         .json("customHeaders", origin.headers())
         .text("jobKind", ApiJobKind.of(origin.kind()).name())
         .text("jobListenerEventType", JobListenerEventType.of(origin.kind()).name());
-    // Left out for nearly all jobs: exporters read what is missing as 0 and empty.
-    if (origin.priority() != 0) to.number("priority", origin.priority());
+    to.number("priority", origin.priority());
     lease(origin.leaseToken(), to);
     InstanceRecordMapper.root(context, to);
     InstanceRecordMapper.details(context, origin.key(), to);

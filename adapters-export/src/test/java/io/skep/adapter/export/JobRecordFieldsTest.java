@@ -1,5 +1,6 @@
 package io.skep.adapter.export;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.adapter.export.stream.PackedJson;
@@ -77,7 +78,15 @@ class JobRecordFieldsTest {
     return names;
   }
 
-  private static Set<String> exported() {
+  @Test
+  void shouldExportThePriorityAndTheLeaseOfAJob() {
+    JsonObject value = created();
+    assertEquals("5", new String(value.value(value.indexOf("priority")), UTF_8));
+    assertEquals(
+        "\"0000000000000006\"", new String(value.value(value.indexOf("jobLeaseToken")), UTF_8));
+  }
+
+  private static JsonObject created() {
     var definition =
         new ProcessDefinition(
             new DeployedProcess("order", 1, 1, null, "<default>", false), null, 1);
@@ -103,7 +112,11 @@ class JobRecordFieldsTest {
     var created = new JobEvent.JobCreated(new JobOrigin(4, "work", place, details), 3);
     JsonLine line = new JsonLine().begin();
     JobRecordMapper.of(created, null, null).value().accept(line);
-    JsonObject value = JsonObject.parse(PackedJson.text(line.end()));
+    return JsonObject.parse(PackedJson.text(line.end()));
+  }
+
+  private static Set<String> exported() {
+    JsonObject value = created();
     var names = new TreeSet<String>();
     for (int i = 0; i < value.size(); i++)
       names.add(SEARCHED_AS.getOrDefault(value.name(i), value.name(i)));

@@ -84,6 +84,8 @@ final class ItemWriter {
       // Rows of former versions have none, and are all of instances.
       if (value == null && field.equals(MessageSubscriptionFields.MESSAGE_SUBSCRIPTION_TYPE))
         value = MessageSubscriptionType.PROCESS_EVENT.name();
+      // Rows that an earlier version has moved to PostgreSQL, or an older broker has found.
+      if (value == null && field.equals(JobFields.PRIORITY)) value = 0L;
       if (TRUNCATION.contains(field) && hasLongText(hit)) value = false;
       if (value == null) writeAbsent(field, out);
       else write(field, value, out);
