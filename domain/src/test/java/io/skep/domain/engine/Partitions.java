@@ -8,6 +8,7 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.deployment.Resource;
 import io.skep.domain.engine.element.ElementInstance;
+import io.skep.domain.engine.element.ElementState;
 import io.skep.domain.engine.element.PartKind;
 import io.skep.domain.engine.element.model.ProcessModel;
 import io.skep.domain.engine.outbox.Mailbox;
@@ -134,6 +135,10 @@ public final class Partitions {
         for (long subscriptionKey : instance.parts(PartKind.MESSAGE_SUBSCRIPTION)) {
           var start = state.processSubscriptions().get(subscriptionKey).start();
           State there = ofCorrelationKey(start.correlationKey()).state();
+          // An incident may hold up an element that ends. It refuses messages, and after the first
+          // the other partition forgets it.
+          boolean isKnown = there.messageSubscriptions().get(subscriptionKey) != null;
+          if (!isKnown && instance.state() == ElementState.COMPLETING) continue;
           assertNotNull(
               there.messageSubscriptions().get(subscriptionKey),
               "a subscription that the other partition does not know");

@@ -39,6 +39,7 @@ import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.instance.SuspensionCommand.ResumeProcessInstance;
 import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
+import io.skep.domain.engine.job.JobChanges;
 import io.skep.domain.engine.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.job.JobCommand.Activation;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
@@ -118,6 +119,7 @@ class RestrictedCommandTest {
         new UpdateJobRetries(job, 3),
         new UpdateJobTimeout(job, 60_000),
         new UpdateJob(job, 3, 60_000),
+        JobChanges.NONE.withPriority(1).of(job, ""),
         new SetVariables(instance, json("{\"x\":1}"), false),
         new ModifyProcessInstance(instance, List.of(), List.of(), List.of(), List.of()),
         new MigrateProcessInstance(instance, definition, List.of()),
