@@ -70,9 +70,13 @@ class UpgradeIT {
     Path home = kept == null ? directory : Files.createDirectories(Path.of(kept));
 
     // when
+    try (var skep = SkepProcess.broker(home).start()) {
+      jobs(skep).keepAssigned();
+      assertEquals(0, skep.terminate(), skep::log);
+    }
     var records = new RecordLogFile(home.resolve("records.jsonl"));
     try (var skep =
-            SkepProcess.broker(home)
+            StoredJobs.configured(SkepProcess.broker(home))
                 .with("SKEP_BROKER_RECORDLOG_FILE", records.path().toAbsolutePath())
                 .with("ZEEBE_BROKER_DATA_SNAPSHOTPERIOD", "1m")
                 .start();
@@ -81,18 +85,22 @@ class UpgradeIT {
       work.begin(records);
       upload(skep, "early");
       identities(skep).keep("early");
+      jobs(skep).keep("early");
       if (kept != null) awaitSnapshot(home);
       work.goOn();
       upload(skep, "late");
       identities(skep).keep("late");
+      jobs(skep).keep("late");
       assertEquals(0, skep.terminate(), skep::log);
     }
 
     // then
     if (kept != null) return;
-    try (var skep = SkepProcess.broker(home).start();
+    try (var skep = StoredJobs.configured(SkepProcess.broker(home)).start();
         ZeebeClient client = skep.client()) {
       expectDocumentsAndHistory(skep);
+      jobs(skep).expectAssigned();
+      List.of("early", "late").forEach(jobs(skep)::expect);
       List.of("early", "late").forEach(identities(skep)::expect);
       new StoredWork(client).end();
     }
@@ -100,6 +108,10 @@ class UpgradeIT {
 
   private static StoredIdentities identities(SkepProcess skep) {
     return new StoredIdentities(new RestApi(skep.ports.rest()));
+  }
+
+  private static StoredJobs jobs(SkepProcess skep) {
+    return new StoredJobs(new RestApi(skep.ports.rest()));
   }
 
   private static void upload(SkepProcess skep, String id) {
