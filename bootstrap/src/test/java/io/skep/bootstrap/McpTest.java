@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// `/mcp/cluster` of a broker with three partitions. JSON has ' for ".
+/// The MCP servers of a broker with three partitions. JSON has ' for ".
 @Timeout(300)
 class McpTest {
   private static final String MODEL =
@@ -267,6 +267,58 @@ class McpTest {
     assertEquals(1, page.get("items").size());
     assertEquals(5, page.at("/page/totalItems").asInt());
     assertEquals('"' + value + '"', first[0] + second.get("value").asText());
+  }
+
+  private static JsonNode askProcesses(Api api, String method, String parameters) {
+    String message = "{'jsonrpc':'2.0','id':1,'method':'%s','params':%s}";
+    return api.post("/mcp/processes", message.formatted(method, parameters)).json().get("result");
+  }
+
+  private static void deployTool(String process, String name, String purpose) {
+    String start =
+        """
+        <endEvent id='step'/><startEvent id='asked'><extensionElements><zeebe:properties>
+          <zeebe:property name='io.camunda.tool:name' value='%s'/><zeebe:property name='io.camunda.tool:purpose' value='%s'/>
+        </zeebe:properties></extensionElements><messageEventDefinition messageRef='m'/></startEvent>
+        """;
+    String model =
+        MODEL
+            .formatted(process, start.formatted(name, purpose))
+            .replace("<process", "<message id='m' name='%s'/><process".formatted(process));
+    admin.upload("deployments", "resources", Map.of("a.bpmn", model)).json();
+  }
+
+  @Test
+  void shouldOfferTheNewestVersionsOfProcessesAsTools() {
+    // given
+    deployTool("refund", "refundOrder", "Old");
+    deployTool("refund", "refundOrder", "Pays back");
+    deployTool("clash", "searchVariables", "Clashes");
+    deployTool("blank", "no name", "Is left out");
+    Api red = broker.as(new Caller("red", Set.of(Role.ADMINISTER), List.of("red")));
+
+    // when
+    var offered = new ArrayList<String>();
+    for (JsonNode tool : askProcesses(admin, "tools/list", "{}").get("tools"))
+      if (!tool.at("/annotations/readOnlyHint").asBoolean())
+        offered.add(
+            tool.get("name").asText().replaceAll("\\d+", "KEY")
+                + " "
+                + tool.get("description").asText());
+    JsonNode started =
+        askProcesses(admin, "tools/call", "{'name':'refundOrder','arguments':{'order':7}}");
+
+    // then
+    assertEquals(
+        List.of("refundOrder purpose: Pays back", "searchVariables_KEY purpose: Clashes"),
+        offered.stream().sorted().toList());
+    String instance =
+        new Answer("", 200, started.at("/content/0/text").asText())
+            .json()
+            .get("processInstanceKey")
+            .asText();
+    assertEquals("7", keyOf("searchVariables", instance, "value"));
+    assertFalse(askProcesses(red, "tools/list", "{}").toString().contains("refundOrder"));
   }
 
   @ParameterizedTest

@@ -188,7 +188,8 @@ class DeclaredFieldsTest {
           AuditLogTest.byAda(new AssignUserTask((long) task.get("userTaskKey"), "bob", true, "")));
     engine.process(AuditLogTest.byAda(new EvaluateDecision("pick", 0, json("{}"), TENANT)));
     var check = engine.activate("check");
-    engine.process(AuditLogTest.byAda(new UpdateJobRetries(check.key(), 2)));
+    engine.process(
+        AttributedCommand.ofProved(new UpdateJobRetries(check.key(), 2), "ada", false, "someTool"));
     engine.process(
         new CompleteJob(check.key(), json("{}"), new JobResult(true, "too dear", json("{}"))));
     return check.processInstanceKey();

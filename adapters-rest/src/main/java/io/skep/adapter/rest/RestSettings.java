@@ -25,7 +25,7 @@ import java.util.List;
 /// @param idleTimeout how long a connection may be without a request
 /// @param formHosts origins from which forms in the console may show images and frames, such as
 ///   `https://*.example.com`; empty for none
-/// @param mcpEnabled whether `/mcp/cluster` is served
+/// @param mcpEnabled whether the routes under `/mcp` are served
 public record RestSettings(
     boolean enabled,
     String host,

@@ -51,6 +51,11 @@ final class AnswerLimit {
             .formatted(to, text.length(), to);
   }
 
+  /// The same text if it is short enough, else its beginning and an ellipsis.
+  static String beginning(String text, int chars) {
+    return text.length() <= chars ? text : text.substring(0, boundary(text, chars)) + "...";
+  }
+
   /// The same place, or the one before if it is within a character.
   private static int boundary(String text, int at) {
     return at > 0 && at < text.length() && Character.isLowSurrogate(text.charAt(at)) ? at - 1 : at;

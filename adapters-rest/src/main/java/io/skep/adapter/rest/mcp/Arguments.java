@@ -13,7 +13,7 @@ final class Arguments {
   /// @throws Problem if one is unknown: a misspelt filter must not find everything
   Arguments(ObjectNode given, InputSchema schema) {
     for (var each : given.properties()) {
-      if (schema.names().contains(each.getKey())) continue;
+      if (schema.takes(each.getKey())) continue;
       throw Problem.invalid(
           "Expected only the arguments %s, but there is '%s'"
               .formatted(schema.names(), each.getKey()));

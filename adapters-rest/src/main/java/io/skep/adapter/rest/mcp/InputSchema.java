@@ -10,6 +10,7 @@ import java.util.Set;
 final class InputSchema {
   private final Map<String, Object> properties = new LinkedHashMap<>();
   private final List<String> required = new ArrayList<>();
+  private boolean isOpen;
 
   /// The schema of a value.
   ///
@@ -53,6 +54,16 @@ final class InputSchema {
     return this;
   }
 
+  /// Takes properties of any name.
+  InputSchema open() {
+    isOpen = true;
+    return this;
+  }
+
+  boolean takes(String name) {
+    return isOpen || properties.containsKey(name);
+  }
+
   Set<String> names() {
     return properties.keySet();
   }
@@ -64,6 +75,7 @@ final class InputSchema {
   Map<String, Object> toMap(String description) {
     Map<String, Object> schema = value("object", description);
     schema.put("properties", properties);
+    if (isOpen) schema.put("additionalProperties", true);
     if (!required.isEmpty()) schema.put("required", required);
     return schema;
   }

@@ -32,11 +32,11 @@ public final class McpRoutes implements RouteTable.Source {
   public void addTo(RouteTable table) {
     table
         .requiring(Operation.IDENTIFIED)
-        .post("/mcp/cluster", this::handle)
-        .notBuilt("POST", "/mcp/processes");
+        .post("/mcp/cluster", (request, client) -> handle(request, client, false))
+        .post("/mcp/processes", (request, client) -> handle(request, client, true));
   }
 
-  private void handle(Request request, Client client) {
+  private void handle(Request request, Client client, boolean offersProcesses) {
     if (!settings.mcpEnabled()) {
       throw Problem.notFound(
           "Expected the MCP server to be switched on, but it is off: set %s to true"
@@ -48,12 +48,21 @@ public final class McpRoutes implements RouteTable.Source {
     ReadCall.of(
             _ ->
                 CompletableFuture.supplyAsync(
-                    () -> answer(request, gone), Thread::startVirtualThread))
+                    () -> answer(request, gone, offersProcesses), Thread::startVirtualThread))
         .handle(request, client);
   }
 
-  private Response answer(Request request, Cancellation gone) {
-    return cluster().answer(request, tool -> new InnerCalls(routes.get(), request, tool, gone));
+  private Response answer(Request request, Cancellation gone, boolean offersProcesses) {
+    McpEndpoint.Calls calls = tool -> new InnerCalls(routes.get(), request, tool, gone);
+    return (offersProcesses ? processes(calls) : cluster()).answer(request, calls);
+  }
+
+  /// Made for each request, since its tools depend on the caller and on what is deployed.
+  private McpEndpoint processes(McpEndpoint.Calls calls) {
+    return new McpEndpoint(
+        settings.gatewayVersion(),
+        ProcessTools.INSTRUCTIONS,
+        ProcessTools.of(new Api(calls.through(""))));
   }
 
   private synchronized McpEndpoint cluster() {

@@ -121,9 +121,8 @@ final class WaitingTools {
   private static ArrayNode shortened(ArrayNode incidents) {
     for (JsonNode incident : incidents) {
       String message = incident.path("errorMessage").asText();
-      if (message.codePointCount(0, message.length()) <= MOST_MESSAGE_CHARS) continue;
-      String beginning = message.substring(0, message.offsetByCodePoints(0, MOST_MESSAGE_CHARS));
-      ((ObjectNode) incident).put("errorMessage", beginning + "... [getIncident has the rest]");
+      ((ObjectNode) incident)
+          .put("errorMessage", AnswerLimit.beginning(message, MOST_MESSAGE_CHARS));
     }
     return incidents;
   }

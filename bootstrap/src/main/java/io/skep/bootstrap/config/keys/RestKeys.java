@@ -72,7 +72,7 @@ public final class RestKeys {
           RestSettings.MCP_KEY,
           bool(),
           "false",
-          "Whether AI agents can use the [MCP server](mcp.md) on the port of the REST API");
+          "Whether AI agents can use the [MCP servers](mcp.md) on the port of the REST API");
 
   static final Key<String> HOST =
       Key.optional(
