@@ -36,6 +36,8 @@ public final class ReadCall {
 
   private ReadCall() {}
 
+  /// A handler that answers with what a stage gives.
+  ///
   /// @param read may throw a [Problem], or give a stage that fails with one
   public static Handler of(Function<Request, CompletionStage<Response>> read) {
     return (request, client) ->
