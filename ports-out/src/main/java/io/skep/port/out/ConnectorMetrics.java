@@ -15,9 +15,13 @@ public interface ConnectorMetrics {
     DROPPED
   }
 
+  /// A job was taken.
+  ///
   /// @param type of a connector that Skep has
   void jobBegan(String type);
 
+  /// The work on a job is over.
+  ///
   /// @param nanos since it began
   void jobEnded(String type, Outcome outcome, long nanos);
 }

@@ -23,6 +23,8 @@ public record HttpSettings(
   public static final String MAX_BODY_KEY = "skep.connectors.http.maxBodySize";
   public static final String MAX_DURATION_KEY = "skep.connectors.http.maxDuration";
 
+  /// A proxy that calls go through.
+  ///
   /// @param scheme `http` or `https`, by which the proxy itself is reached
   /// @param user empty if the proxy asks for none
   public record Proxy(String scheme, String host, int port, String user, String password) {

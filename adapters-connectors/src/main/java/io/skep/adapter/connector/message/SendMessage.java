@@ -67,12 +67,12 @@ public final class SendMessage implements Outbound {
           result
               .put("messageKey", taken.messageKey())
               .put("processInstanceKey", taken.processInstanceKey());
-      case Reply.Answered(Rejection(var reason, String message)) ->
-          switch (reason) {
+      case Reply.Answered(Rejection rejection) ->
+          switch (rejection.reason()) {
             // It is there, which is all that the job is for.
             case ALREADY_EXISTS -> result;
-            case INVALID_ARGUMENT -> throw new InputException(message);
-            default -> throw new ConnectorException(reason.name(), message);
+            case INVALID_ARGUMENT -> throw new InputException(rejection.message());
+            default -> throw new ConnectorException(rejection.reason().name(), rejection.message());
           };
       default -> throw new ConnectorException("UNAVAILABLE", Cluster.reasonOf(reply));
     };

@@ -39,6 +39,8 @@ public final class MockServer implements AutoCloseable {
     void write(OutputStream out) throws IOException, InterruptedException;
   }
 
+  /// A request as it came.
+  ///
   /// @param line without the protocol
   public record Request(String line, List<String> headers, String body) {
     /// Empty if there is none.

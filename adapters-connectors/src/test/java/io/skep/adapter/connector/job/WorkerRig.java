@@ -281,7 +281,7 @@ public final class WorkerRig implements AutoCloseable {
 
   /// Runs all that is scheduled.
   void passTime() {
-    for (Runnable task : scheduled) if (scheduled.remove(task)) task.run();
+    for (Runnable task : List.copyOf(scheduled)) if (scheduled.remove(task)) task.run();
   }
 
   @Override

@@ -14,6 +14,8 @@ public final class Pkcs8 {
 
   private Pkcs8() {}
 
+  /// The key in PKCS #8.
+  ///
   /// @param publicKey of the certificate; its encoding begins with the algorithm, curve included
   public static byte[] of(byte[] privateKey, PublicKey publicKey) {
     byte[] info = publicKey.getEncoded();
