@@ -256,8 +256,9 @@ class SecretsIT {
           List.of("", "/sequence-flows", "/call-hierarchy", "/statistics/wait-states"))
         all.append(api.get("/v2/process-instances/" + key + part).json());
       String expression =
-          "{\"expression\":\"=[note, camunda.secrets.FILE, camunda.vars.env.shop]\",\"scopeKey\":\"%s\"}";
-      all.append(api.send("POST", "/v2/expression/evaluation", expression.formatted(key)).body());
+          "{\"expression\":\"=[note, camunda.secrets.FILE, camunda.vars.env.shop]\",\"scopeKey\":\"%s\"}"
+              .formatted(key);
+      all.append(api.send("POST", "/v2/expression/evaluation", expression).body());
     }
     all.append(api.post("/v2/secrets/list", "{}"));
     return all.append(

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.camunda.feel.syntaxtree.Val;
 import org.camunda.feel.syntaxtree.ValContext;
 import org.camunda.feel.syntaxtree.ValList;
@@ -30,7 +29,7 @@ final class SecretTrail {
   private final Budget budget;
 
   /// Positions are in characters. Only ever looked up, so its order does not matter.
-  private final Map<ValString, List<SecretSlot>> marks = new IdentityHashMap<>();
+  private final IdentityHashMap<ValString, List<SecretSlot>> marks = new IdentityHashMap<>();
 
   private final List<SecretPlace> places = new ArrayList<>();
   private int references;
