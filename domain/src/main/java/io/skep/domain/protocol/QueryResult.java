@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 /// and grow only at their end, as those of [io.skep.domain.engine.Answer] do.
 public sealed interface QueryResult extends PartitionResponse {
 
-  /// @param file as it was deployed
+  /// The file of a process definition, as it was deployed.
   @SuppressWarnings("ArrayRecordComponent") // nobody compares them
   record DefinitionRead(byte[] file) implements QueryResult {}
 
-  /// @param tenantIds sorted
+  /// The tenants that have such jobs, sorted.
   record JobTenantsFound(List<String> tenantIds) implements QueryResult {}
 
   /// Bytes whose form the request says.
