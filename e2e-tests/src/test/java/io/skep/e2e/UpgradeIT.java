@@ -62,6 +62,15 @@ class UpgradeIT {
     }
   }
 
+  @Test
+  void shouldKeepTheLeasesBusinessIdsAndSecretReferencesOfAFormerVersion() throws IOException {
+    // given
+    PackedData.resource("/data-of-8d03cdea.zip", directory.resolve("data"));
+
+    // then
+    expectAll(directory);
+  }
+
   /// In a directory that is kept a snapshot holds the first part, and the log the rest.
   @Test
   void shouldGoOnWithWhatThisVersionHasStored() throws IOException {
@@ -95,7 +104,10 @@ class UpgradeIT {
     }
 
     // then
-    if (kept != null) return;
+    if (kept == null) expectAll(home);
+  }
+
+  private static void expectAll(Path home) {
     try (var skep = StoredJobs.configured(SkepProcess.broker(home)).start();
         ZeebeClient client = skep.client()) {
       expectDocumentsAndHistory(skep);
