@@ -140,10 +140,13 @@ record StoredJobs(RestApi rest) {
   }
 
   private JsonNode activate(String type, boolean withLease) {
-    String request =
-        "{'type':'%s','timeout':%d,'maxJobsToActivate':9,'withLease':%b,'requestTimeout':30000}";
     JsonNode jobs =
-        send("POST", "jobs/activation", request.formatted(type, YEARS_MS, withLease)).path("jobs");
+        send(
+                "POST",
+                "jobs/activation",
+                "{'type':'%s','timeout':%d,'maxJobsToActivate':9,'withLease':%b,'requestTimeout':30000}"
+                    .formatted(type, YEARS_MS, withLease))
+            .path("jobs");
     assertEquals(1, jobs.size(), jobs::toString);
     return jobs.get(0);
   }

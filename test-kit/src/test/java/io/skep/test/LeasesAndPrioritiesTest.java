@@ -116,10 +116,12 @@ class LeasesAndPrioritiesTest {
   }
 
   private List<Map<?, ?>> activate(boolean withLease) throws Exception {
-    String body =
-        "{'type':'pay','timeout':3600000,'maxJobsToActivate':9,'requestTimeout':%d,'withLease':%b}";
     return items(
-        post("jobs/activation", body.formatted(withLease ? 60_000 : -1, withLease)), "jobs");
+        post(
+            "jobs/activation",
+            "{'type':'pay','timeout':3600000,'maxJobsToActivate':9,'requestTimeout':%d,'withLease':%b}"
+                .formatted(withLease ? 60_000 : -1, withLease)),
+        "jobs");
   }
 
   private static List<Map<?, ?>> items(HttpResponse<String> response, String name) {

@@ -70,7 +70,7 @@ final class OfferedJobs {
     var taken = new HashMap<Long, Integer>();
     while (keys.size() < most && !isEmpty()) {
       var highest = others.lastEntry();
-      if (highest == null || highest.getKey() < 0 && !ordinary.isEmpty()) {
+      if (highest == null || (highest.getKey() < 0 && !ordinary.isEmpty())) {
         move(ordinary, keys, most);
       } else {
         Long key = highest.getValue().getFirst();

@@ -2,7 +2,6 @@ package io.skep.partition.jobs;
 
 import static io.skep.partition.replica.SimulatedPartition.TENANT;
 import static io.skep.partition.replica.SimulatedPartition.activate;
-import static io.skep.partition.replica.SimulatedPartition.create;
 import static io.skep.partition.replica.SimulatedPartition.oneTask;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -50,7 +49,7 @@ class LeasedJobsTest {
     partition = new SimulatedPartition(world, 1, 0, 1);
     partition.elect(0);
     partition.deploy(oneTask());
-    partition.run(create("order"));
+    partition.run(SimulatedPartition.create("order"));
     leased = ask(0, activate("work").leasing(), leasing).getFirst();
   }
 
@@ -139,7 +138,7 @@ class LeasedJobsTest {
     // given: the stream's only request has come back
     var streaming = new FakeSession();
     partition.submit(0, stream(true), streaming);
-    partition.run(create("order"));
+    partition.run(SimulatedPartition.create("order"));
     giveUp();
 
     // when
@@ -153,7 +152,7 @@ class LeasedJobsTest {
   void shouldPushJobsThatWaitForAStreamByPriority() {
     // given: three wait while the stream's only request is on its way
     Asker first = partition.submit(0, stream(false), plain);
-    for (int i = 0; i < 4; i++) partition.run(create("order"));
+    for (int i = 0; i < 4; i++) partition.run(SimulatedPartition.create("order"));
     long step = jobs(first).getFirst().key() - leased.key();
     long last = leased.key() + 4 * step;
 
