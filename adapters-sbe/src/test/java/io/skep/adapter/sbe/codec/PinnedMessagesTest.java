@@ -253,6 +253,15 @@ class PinnedMessagesTest {
     assertPinned(name, again);
   }
 
+  /// Brokers of former versions read messages and subscriptions without a business id.
+  @ParameterizedTest
+  @ValueSource(strings = {"PublishMessage@6", "OpenSubscription@6", "CorrelateAtOnce@6"})
+  void shouldWriteAsBeforeWhatHasNoBusinessId(String name) {
+    byte[] former = HexFormat.of().parseHex(PINNED.get(name));
+
+    assertPinned(name, codec.encode(codec.decode(former)));
+  }
+
   /// Brokers without an MCP server read what names no tool.
   @ParameterizedTest
   @ValueSource(strings = {"AttributedCommand@6", "NoteAttempts@6"})
