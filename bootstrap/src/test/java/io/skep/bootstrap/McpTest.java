@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The MCP servers of a broker with three partitions. JSON has ' for ".
 @Timeout(300)
+@SuppressWarnings("AnnotateFormatMethod") // Its annotation is not on the class path.
 class McpTest {
   private static final String MODEL =
       """
@@ -258,7 +259,10 @@ class McpTest {
         call(admin, "searchVariables", "{'filter':{'processInstanceKey':'%s'}}", instance);
     String key = page.at("/items/0/variableKey").asText();
     String[] first =
-        call(admin, "getVariable", "{'variableKey':'%s'}", key).get("value").asText().split("\n");
+        call(admin, "getVariable", "{'variableKey':'%s'}", key)
+            .get("value")
+            .asText()
+            .split("\n", -1);
     String offset = first[1].replaceAll(".*offset (\\d+).*", "$1");
     JsonNode second = call(admin, "getVariable", "{'variableKey':'%s','offset':%s}", key, offset);
 
@@ -270,8 +274,9 @@ class McpTest {
   }
 
   private static JsonNode askProcesses(Api api, String method, String parameters) {
-    String message = "{'jsonrpc':'2.0','id':1,'method':'%s','params':%s}";
-    return api.post("/mcp/processes", message.formatted(method, parameters)).json().get("result");
+    String message =
+        "{'jsonrpc':'2.0','id':1,'method':'%s','params':%s}".formatted(method, parameters);
+    return api.post("/mcp/processes", message).json().get("result");
   }
 
   private static void deployTool(String process, String name, String purpose) {
@@ -280,10 +285,11 @@ class McpTest {
         <endEvent id='step'/><startEvent id='asked'><extensionElements><zeebe:properties>
           <zeebe:property name='io.camunda.tool:name' value='%s'/><zeebe:property name='io.camunda.tool:purpose' value='%s'/>
         </zeebe:properties></extensionElements><messageEventDefinition messageRef='m'/></startEvent>
-        """;
+        """
+            .formatted(name, purpose);
     String model =
         MODEL
-            .formatted(process, start.formatted(name, purpose))
+            .formatted(process, start)
             .replace("<process", "<message id='m' name='%s'/><process".formatted(process));
     admin.upload("deployments", "resources", Map.of("a.bpmn", model)).json();
   }

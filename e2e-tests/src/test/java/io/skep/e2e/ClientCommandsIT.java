@@ -44,13 +44,6 @@ class ClientCommandsIT {
   private static final Map<String, Object> VARIABLES = Map.of("a", 1);
   private static final OffsetDateTime DATE = OffsetDateTime.parse("2100-01-01T00:00+01:00");
 
-  private static final String DECISION =
-      """
-      <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="%1$s-all" name="d" namespace="test">
-        <decision id="%1$s" name="d"><variable name="d"/><literalExpression><text>7</text></literalExpression></decision>
-      </definitions>
-      """;
-
   @TempDir static Path directory;
   @AutoClose private static SkepProcess broker;
   @AutoClose private static CamundaClient rest;
@@ -96,6 +89,15 @@ class ClientCommandsIT {
         .formatted(step)
         .replace("\"ID\"", '"' + id + '"')
         .replace("'ID'", "'" + id + "'");
+  }
+
+  private String decision() {
+    return """
+      <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="%1$s-all" name="d" namespace="test">
+        <decision id="%1$s" name="d"><variable name="d"/><literalExpression><text>7</text></literalExpression></decision>
+      </definitions>
+      """
+        .formatted(id);
   }
 
   private long deploy(String step) {
@@ -169,7 +171,7 @@ class ClientCommandsIT {
         client
             .newDeployResourceCommand()
             .addResourceStringUtf8(model("<endEvent id='step'/>"), "blob")
-            .addResourceStringUtf8(DECISION.formatted(id), "a.dmn")
+            .addResourceStringUtf8(decision(), "a.dmn")
             .addResourceStringUtf8("{\"id\":\"%s\"}".formatted(id), "a.form")
             .addResourceStringUtf8("# Notes", id + ".md")
             .tenantId(TENANT)

@@ -165,9 +165,10 @@ final class McpEndpoint {
     } catch (McpError e) {
       return error(200, id, e.getJsonRpcError().code(), e.getJsonRpcError().message());
     } catch (IllegalArgumentException e) {
-      String detail = "Expected the parameters of %s, but they cannot be read";
-      return error(
-          200, id, ErrorCodes.INVALID_PARAMS, detail.formatted(message.path("method").asText()));
+      String detail =
+          "Expected the parameters of %s, but they cannot be read"
+              .formatted(message.path("method").asText());
+      return error(200, id, ErrorCodes.INVALID_PARAMS, detail);
     }
   }
 

@@ -17,6 +17,8 @@ record Tool(String name, Effect effect, String description, InputSchema input, A
 
   @FunctionalInterface
   interface Action {
+    /// Does what the tool is for.
+    ///
     /// @return a text node is passed on as its text, all else as JSON
     /// @throws io.skep.http.Problem if it is refused or fails
     JsonNode run(Arguments arguments, Api api);
