@@ -90,7 +90,8 @@ class CamundaExamplesTest {
     List<String> names =
         Lists.concat(catalogue.names(), catalogue.known().stream().map(KnownKey::name).toList())
             .stream()
-            .filter(name -> !name.startsWith("skep."))
+            // Names below "connector." are those of Camunda's runtime, of which only some are read.
+            .filter(name -> !name.startsWith("skep.") && !name.startsWith("connector."))
             .toList();
     List<String> words = List.of("password", "enabled", "ssl", "limit", "0", "security", "x");
     Seeds.of(

@@ -122,8 +122,7 @@ final class WorkersUseCase implements Workers {
             JobFields.STATE.equalTo(JobState.COMPLETED));
     var failed = count(scope, wanted, since(JobFields.FAILURE_TIME, fromMs));
     // Brokers of the version before refuse the field, and have no leases. Other failures show in
-    // the
-    // counts above.
+    // the counts above.
     var leased =
         count(scope, wanted, backlog(nowMs), JobFields.IS_LEASED.equalTo(true))
             .exceptionally(_ -> Map.of());

@@ -1,5 +1,6 @@
 package io.skep.adapter.rest.http;
 
+import io.skep.domain.engine.Tenants;
 import io.skep.http.Problem;
 import java.util.List;
 
@@ -7,7 +8,7 @@ import java.util.List;
 /// name it in front of a path or in a query.
 public final class PhysicalTenant {
   /// Its id.
-  public static final String ID = "default";
+  public static final String ID = Tenants.PHYSICAL;
 
   private PhysicalTenant() {}
 
