@@ -108,6 +108,8 @@ class CamundaExamplesTest {
           Way way = List.of(Way.values()).get(random.nextInt(Way.values().length));
           // A client's variables are no keys.
           if (way == Way.VARIABLE && name.contains(".client.")) return;
+          // As a variable it is the key key-store-password.
+          if (way == Way.VARIABLE && name.endsWith(".ssl.key-store.password")) return;
           Key<?> key = catalogue.key(Paths.ofName(name));
 
           // when
