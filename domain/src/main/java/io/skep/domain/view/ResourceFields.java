@@ -31,7 +31,8 @@ public final class ResourceFields {
 
   public static final DeploymentFields DEPLOYMENT = DeploymentFields.addTo(FIELDS);
 
-  public static final TypedField<Long> DEPLOYMENT_KEY = FIELDS.key("deploymentKey", FILTER, SORT);
+  public static final TypedField<Long> DEPLOYMENT_KEY =
+      FIELDS.key("deploymentKey", FILTER, SORT, SHOW);
 
   private ResourceFields() {}
 
