@@ -19,6 +19,7 @@ import io.skep.domain.json.JsonObject;
 import io.skep.port.out.ConnectorMetrics;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
+import io.skep.port.out.secret.SecretStore;
 import java.util.Arrays;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -126,8 +127,7 @@ final class JobRun {
         () -> {
           JsonObject variables = declared.among(job.variables());
           room.claim(variables.text().length);
-          var secrets = new SecretText(shared.core().secrets(), job.tenantId(), redaction);
-          Input input = declared.fill(variables, secrets);
+          Input input = declared.fill(variables, secrets());
           try {
             return connector.run(new Work(job.key(), job.tenantId(), input, redaction, room));
           } catch (RuntimeException e) {
@@ -136,6 +136,14 @@ final class JobRun {
             throw e;
           }
         });
+  }
+
+  /// What fills the secrets of this job in, or refuses them.
+  private SecretText secrets() {
+    SecretStore store = shared.core().secrets();
+    if (!connector.storesInput()) return new SecretText(store, job.tenantId(), redaction);
+    if (!job.secrets().isEmpty()) throw NoSecrets.refusal(job.secrets().getFirst().name());
+    return new SecretText(new NoSecrets(store), job.tenantId(), redaction);
   }
 
   private void renewLater() {

@@ -11,6 +11,11 @@ public interface Outbound {
   /// The names of the variables that it reads.
   List<String> inputs();
 
+  /// Whether its input ends up in the log, so that a job with a secret has to be refused.
+  default boolean storesInput() {
+    return false;
+  }
+
   /// Does one job, on a thread that may wait and is interrupted when the gateway stops.
   ///
   /// @return the result

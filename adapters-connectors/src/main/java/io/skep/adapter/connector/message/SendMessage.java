@@ -51,6 +51,11 @@ public final class SendMessage implements Outbound {
   }
 
   @Override
+  public boolean storesInput() {
+    return true;
+  }
+
+  @Override
   public JsonNode run(Work work) {
     Input input = work.input();
     // Who may deploy for one tenant has no rights in another.

@@ -2,10 +2,14 @@ package io.skep.adapter.connector.message;
 
 import static io.skep.adapter.connector.ConnectorSettings.SEND_MESSAGE;
 import static io.skep.adapter.connector.job.WorkerRig.json;
+import static io.skep.adapter.connector.job.WorkerRig.mapping;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.job.WorkerRig;
 import io.skep.domain.engine.Answer;
@@ -16,10 +20,14 @@ import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.job.JobCommand.FailJob;
 import io.skep.domain.engine.message.CorrelationCommand.CorrelateAtOnce;
 import io.skep.domain.engine.message.MessageCommand.PublishMessage;
+import io.skep.domain.engine.secret.SecretSlot;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.out.Reply;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SendMessageTest {
   private static final String CORRELATE =
@@ -88,6 +96,60 @@ class SendMessageTest {
 
     assertEquals(2, failure.retries());
     assertEquals("NOT_FOUND", Trees.of(failure.variables()).at("/error/code").asText());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'messageName': '{{secrets.A}}'}",
+        "{'messageName': 'paid', 'correlationKey': 'secrets.A'}",
+        "{'messageName': 'paid', 'variables': {'all': ['Bearer {{secrets.A}}']}}",
+        "{'messageName': 'paid', 'variables': {'{{secrets.A}}': 1}}",
+        "{'messageName': 'paid', 'correlationType': {'messageId': '{{secrets.A}}'}}",
+        "{'messageName': '{{secrets.A}}', 'correlationType': {'type': 'correlate'}}"
+      })
+  void shouldPutNoSecretIntoAMessage(String input) {
+    rig.secrets.put("A", "s3cret");
+
+    assertRefusedForSecret(job(input));
+  }
+
+  @Test
+  void shouldPutNoSecretThatTheGatewayHasFilledIntoAMessage() {
+    // given
+    ActivatedJob job = job("{'messageName': 'paid', 'variables': {'token': 's3cret'}}");
+    int at = new String(job.variables().text(), UTF_8).indexOf("s3cret");
+
+    // then
+    assertRefusedForSecret(job.withSecrets(job.variables(), List.of(new SecretSlot("A", at, 6))));
+  }
+
+  private void assertRefusedForSecret(ActivatedJob job) {
+    var failure = assertInstanceOf(FailJob.class, rig.run(job));
+    assertEquals(0, failure.retries());
+    assertTrue(failure.errorMessage().contains("the secret 'A'"), failure.errorMessage());
+    assertFalse(rig.sent.toString().contains("s3cret"));
+    assertTrue(
+        rig.sent.stream()
+            .noneMatch(c -> c instanceof PublishMessage || c instanceof CorrelateAtOnce));
+  }
+
+  @Test
+  void shouldSendTextsThatOnlyLookLikeSecrets() {
+    // given
+    rig.secrets.put("A", "s3cret");
+    ObjectNode input =
+        json("{'messageName': 'at secrets.example.com', 'correlationKey': '{{secrets.A}}'}");
+    String mappings =
+        mapping("messageName", "at secrets.example.com") + mapping("correlationKey", "=note");
+
+    // when
+    rig.run(rig.job(SEND_MESSAGE, Tenants.DEFAULT, mappings, input, json("{}")));
+
+    // then
+    var message = assertInstanceOf(PublishMessage.class, rig.sent.get(1));
+    assertEquals("at secrets.example.com", message.name());
+    assertEquals("{{secrets.A}}", message.correlationKey());
   }
 
   @Test
