@@ -78,6 +78,16 @@ final class CachedSecrets implements SecretStore {
     return List.copyOf(names);
   }
 
+  @Override
+  public String whyMissing(String name) {
+    String why = SecretStore.super.whyMissing(name);
+    if (!settings.isPerTenant() || settings.prefix() == null) return why;
+    return why
+        + " for this tenant. In the name of an environment variable the tenant's id ends at the"
+        + " first '_' before a capital, or else at the last '_'; for other ids and names use the"
+        + " directory";
+  }
+
   private Name nameOf(String tenantId, String name) {
     return new Name(settings.isPerTenant() ? tenantId : "", name);
   }

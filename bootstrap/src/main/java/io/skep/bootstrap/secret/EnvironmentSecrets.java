@@ -7,9 +7,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Secrets as the environment variables that have a prefix. No other variable can be reached.
 final class EnvironmentSecrets implements SecretStore {
+  private static final Pattern BEFORE_CAPITAL = Pattern.compile("_[A-Z]");
+
   private final Map<String, String> variables;
   private final String prefix;
   private final boolean isPerTenant;
@@ -29,7 +33,7 @@ final class EnvironmentSecrets implements SecretStore {
     String plain = name.replace('-', '_').replace('.', '_');
     for (String each : List.of(name, plain, plain.toUpperCase(Locale.ROOT))) {
       String value = variables.get(prefixOf(tenantId) + each);
-      if (value != null) return Optional.of(value);
+      if (value != null && isOwn(tenantId, each)) return Optional.of(value);
     }
     return Optional.empty();
   }
@@ -40,9 +44,19 @@ final class EnvironmentSecrets implements SecretStore {
     return variables.keySet().stream()
         .filter(variable -> variable.startsWith(own))
         .map(variable -> variable.substring(own.length()))
-        .filter(SecretReferences::isName)
+        .filter(name -> SecretReferences.isName(name) && isOwn(tenantId, name))
         .sorted()
         .toList();
+  }
+
+  /// Ids and names may both have `_`, so `a_b_X` could be `X` of `a_b` or `b_X` of `a`. The
+  /// variable alone decides, since no list has all tenants: the id ends at the first `_` before a
+  /// capital, or else at the last `_`.
+  private boolean isOwn(String tenantId, String name) {
+    if (!isPerTenant) return true;
+    String both = tenantId + "_" + name;
+    Matcher capital = BEFORE_CAPITAL.matcher(both);
+    return (capital.find() ? capital.start() : both.lastIndexOf('_')) == tenantId.length();
   }
 
   private String prefixOf(String tenantId) {

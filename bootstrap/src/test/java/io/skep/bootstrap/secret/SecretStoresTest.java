@@ -134,6 +134,29 @@ class SecretStoresTest {
   }
 
   @Test
+  void shouldGiveEachVariableToOneTenant() {
+    // given
+    var store =
+        new EnvironmentSecrets(
+            Map.of(
+                "S_a_b_X", "of a_b", "S_a_1_X", "of a_1", "S_a_DB_2_KEY", "of a", "S_a_low", "low"),
+            "S_",
+            true);
+
+    // then
+    for (String name : List.of("b_X", "b-X", "b.X", "1_X"))
+      assertEquals(Optional.empty(), store.find("a", name), name);
+    assertEquals(List.of("DB_2_KEY", "low"), store.names("a"));
+    assertEquals(Optional.of("of a"), store.find("a", "db-2-key"));
+    assertEquals(Optional.of("low"), store.find("a", "low"));
+    assertEquals(Optional.of("of a_b"), store.find("a_b", "X"));
+    assertEquals(Optional.of("of a_1"), store.find("a_1", "X"));
+    assertEquals(Optional.empty(), store.find("a_DB", "2_KEY"));
+    assertEquals(Optional.empty(), store.find("a_DB_2", "KEY"));
+    assertEquals(List.of(), store.names("a_DB"));
+  }
+
+  @Test
   void shouldReachOnlyVariablesWithPrefix() {
     // given
     var store = new EnvironmentSecrets(Map.of("SECRET_DB_KEY", "v", "HOME", "h"), "SECRET_", false);
