@@ -427,3 +427,18 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: "a cannot fetch the keys of the identity provider"
+
+  - name: a store of secrets that fails, and one that has recovered
+    interval: 1m
+    input_series:
+      - series: 'skep_secret_store_failures_total{instance="a"}'
+        values: "0x15 1+1x5"
+      - series: 'skep_secret_store_failures_total{instance="b"}'
+        values: "0 3x20"
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: SkepSecretStoreFails
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a cannot read secrets: its log says why"
