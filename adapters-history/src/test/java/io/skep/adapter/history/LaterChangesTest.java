@@ -107,6 +107,7 @@ class LaterChangesTest {
     assertEquals(List.of("ERROR_THROWN", "ERROR_THROWN"), of(Entity.JOB, "state"));
     assertNotNull(of(Entity.JOB, "endTime").getFirst());
     assertNull(of(Entity.JOB, "endTime").getLast());
+    assertEquals(true, of(Entity.JOB, "isReleased").getLast(), "its worker has it no more");
 
     // when
     engine.cancel(stuck);

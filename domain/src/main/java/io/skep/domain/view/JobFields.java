@@ -54,7 +54,7 @@ public final class JobFields {
       FIELDS.key("rootProcessInstanceKey", FILTER, SHOW);
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
 
-  /// Its worker has failed it or let it time out, and none has taken it since.
+  /// Its worker has failed it, thrown an error or let it time out, and none has taken it since.
   public static final TypedField<Boolean> IS_RELEASED = FIELDS.flag("isReleased");
 
   /// When a worker has last failed it.

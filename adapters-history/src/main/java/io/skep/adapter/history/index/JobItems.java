@@ -58,6 +58,7 @@ final class JobItems {
       // It ends with that, unless an incident follows.
       case JobEvent.JobErrorThrown(JobOrigin origin, String code, String message) ->
           end(origin, JobState.ERROR_THROWN, timeMs)
+              .set(JobFields.IS_RELEASED, true)
               .set(JobFields.ERROR_CODE, code)
               .set(JobFields.ERROR_MESSAGE, message);
       case JobEvent.JobTimedOut(JobOrigin origin) ->
