@@ -4,6 +4,7 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.out.Clock;
@@ -148,13 +149,24 @@ final class CommandDelivery {
             if (choice.canMoveOn()) attempt();
             else listener.onReply(refused);
           }
-          // The same bytes would be as malformed elsewhere; of the others nobody knows whether it
-          // was run.
-          case MALFORMED, INTERRUPTED, TIMEOUT, ANSWER_TOO_LARGE, INTERNAL ->
-              listener.onReply(refused);
+          // The same bytes would be as malformed elsewhere.
+          case MALFORMED -> listener.onReply(explained(refused));
+          // Nobody knows whether it was run.
+          case INTERRUPTED, TIMEOUT, ANSWER_TOO_LARGE, INTERNAL -> listener.onReply(refused);
         }
       }
     }
+  }
+
+  /// An older broker speaks of records and their fields, which mean nothing to a client.
+  private Refused explained(Refused malformed) {
+    if (membership.commonLogicVersion(Engine.LOGIC_VERSION) >= Engine.LOGIC_VERSION)
+      return malformed;
+    return new Refused(
+        Reason.MALFORMED,
+        "Expected all brokers to run this version of Skep before this call, but an older one cannot read it: upgrade them, then try again. It said: "
+            + malformed.message(),
+        -1);
   }
 
   private void redirect(int partitionId, int home) {

@@ -274,6 +274,11 @@ final class PartitionQueries {
     return new ReadingException(
         switch (reply) {
           case Reply.Refused refused -> refused.message();
+          // A history rejects so only what it cannot read.
+          case Reply.Answered(Rejection rejection)
+              when rejection.reason() == Rejection.Reason.INVALID_ARGUMENT ->
+              "Expected all brokers to run this version of Skep before this search, but an older one cannot read it: upgrade them, then try again. It said: "
+                  + rejection.message();
           case Reply.Answered(Rejection rejection) -> rejection.message();
           case Reply.Answered answered ->
               "Expected what the history knows, but the answer is a "

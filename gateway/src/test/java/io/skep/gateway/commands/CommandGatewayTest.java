@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.element.InstanceDetails;
 import io.skep.domain.engine.envelope.AttributedCommand;
@@ -338,6 +339,22 @@ class CommandGatewayTest {
     // then
     assertEquals(2, brokers.sent.size());
     assertEquals(List.of(reason, reason), fixture.reasons());
+  }
+
+  @Test
+  void shouldSayThatAnOlderBrokerCannotReadTheCommand() {
+    // given
+    var membership = FakeMembership.withLeaders(1, 3);
+    membership.commonLogicVersion = Engine.LOGIC_VERSION - 1;
+
+    // when
+    fixture.gateway(membership).send(CANCEL, 0, replies::add);
+    brokers.last().refuse(Reason.MALFORMED);
+
+    // then
+    var refused = (Refused) replies.getFirst();
+    assertEquals(Reason.MALFORMED, refused.reason());
+    assertTrue(refused.message().contains("upgrade them, then try again"), refused.message());
   }
 
   @Test

@@ -238,6 +238,20 @@ class PartitionQueriesTest {
   }
 
   @Test
+  void shouldSayThatAnOlderBrokerCannotReadTheSearch() {
+    // given
+    PartitionQueries queries = queries(FakeMembership.withLeaders(1, 1));
+
+    // when
+    var found = queries.search(ALL, Cancellation.NEVER).toCompletableFuture();
+    brokers.last().answer(new Rejection(Rejection.Reason.INVALID_ARGUMENT, "no such field"));
+
+    // then
+    String message = failure(found).getMessage();
+    assertTrue(message.endsWith("upgrade them, then try again. It said: no such field"), message);
+  }
+
+  @Test
   void shouldWaitForABrokerUntilTheTimeOut() {
     // given
     PartitionQueries queries = queries(new FakeMembership(1, 0));

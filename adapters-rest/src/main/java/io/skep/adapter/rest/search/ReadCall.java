@@ -105,6 +105,10 @@ public final class ReadCall {
       case Reply.Answered(Rejection(Rejection.Reason reason, String message))
           when reason == Rejection.Reason.FORBIDDEN ->
           new Problem(403, "FORBIDDEN", message);
+      // A broker is too old for a field or an entity of the search.
+      case Reply.Answered(Rejection rejection)
+          when rejection.reason() == Rejection.Reason.INVALID_ARGUMENT ->
+          new Problem(501, "NOT_IMPLEMENTED", refused.getMessage());
       default -> new Problem(500, "INTERNAL", refused.getMessage());
     };
   }

@@ -278,4 +278,17 @@ class TimeCountsTest {
     // then
     assertTrue(problem.getMessage().endsWith("finish the upgrade"), problem::getMessage);
   }
+
+  @Test
+  void shouldSayTheSameOfAnySearch() {
+    // given
+    api.cluster.refusal =
+        new Reply.Answered(new Rejection(Rejection.Reason.INVALID_ARGUMENT, "no such field"));
+
+    // when
+    var problem = assertThrows(Problem.class, () -> api.json("POST /v2/jobs/search", "{}"));
+
+    // then
+    assertEquals(501, problem.status());
+  }
 }
