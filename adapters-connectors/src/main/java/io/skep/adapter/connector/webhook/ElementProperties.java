@@ -21,7 +21,12 @@ import java.util.regex.Pattern;
 /// [InputException], which never quotes a credential.
 final class ElementProperties {
   private static final Pattern SECRET_IN_FEEL =
-      Pattern.compile("=\\s*camunda\\.secrets\\.`?([\\w-]+)`?\\s*");
+      Pattern.compile("=\\s*camunda\\.secrets\\.`?([\\w-]+|(?<=`)[\\w.-]+)`?\\s*");
+
+  /// What is meant as a secret, but would be a text that anybody can guess, or null, which equals
+  /// the header that a request leaves out.
+  private static final Pattern MISSPELT_SECRET =
+      Pattern.compile("(?i)(?<![\\w.])camunda\\.secrets\\.|\\{\\{\\s*secrets?\\.");
 
   private final ConnectorElement element;
   private final JsonFeel feel;
@@ -76,6 +81,8 @@ final class ElementProperties {
   String credential(String name) {
     String text = unfilled(name);
     if (!SecretText.names(text).isEmpty()) withSecrets.add(text);
+    else if (MISSPELT_SECRET.matcher(text).find())
+      throw misspelt(name, "{{secrets.NAME}} or =camunda.secrets.NAME");
     return text;
   }
 
@@ -124,13 +131,16 @@ final class ElementProperties {
     if (!has(name)) return new Formula(name, "");
     String text = element.property(name);
     for (String secret : Formulas.secretNames(text)) withSecrets.add(Formulas.reference(secret));
-    check(name, Formulas.withVariables(text));
+    String withVariables = Formulas.withVariables(text);
+    if (MISSPELT_SECRET.matcher(withVariables).find()) throw misspelt(name, "\"{{secrets.NAME}}\"");
+    check(name, withVariables);
     return new Formula(name, text);
   }
 
   /// FEEL whose value goes into the log.
   Formula loggedFormula(String name) {
-    if (!Formulas.secretNames(element.property(name)).isEmpty())
+    String text = element.property(name);
+    if (!Formulas.secretNames(text).isEmpty() || MISSPELT_SECRET.matcher(text).find())
       throw wrong(name, "to name no secret, since its value is stored", "it names one");
     return formula(name);
   }
@@ -149,6 +159,10 @@ final class ElementProperties {
     } catch (InputException _) {
       throw wrong(name, "to be FEEL that needs no variables", "it cannot be evaluated");
     }
+  }
+
+  private static InputException misspelt(String name, String spelling) {
+    return wrong(name, "to name a secret as " + spelling, "it has another spelling");
   }
 
   static InputException wrong(String name, String expected, String found) {

@@ -38,6 +38,14 @@ class WebhookReaderTest {
           NONE_START    | inbound.hmacSecret k;inbound.hmacHeader h;inbound.hmacScopes TIMESTAMP | hmacTimestampHeader
           NONE_START    | activationCondition =request.body.a ==                     | activationCondition
           NONE_START    | resultExpression ={a: "{{secrets.A}}"}                     | resultExpression
+          NONE_START    | resultExpression ={a: camunda.secrets.A}                   | to name no secret
+          NONE_START    | inbound.auth.type APIKEY;inbound.auth.apiKey camunda.secrets.A     | another spelling
+          NONE_START    | inbound.auth.type APIKEY;inbound.auth.apiKey ="camunda.secrets.A"  | another spelling
+          NONE_START    | inbound.auth.type APIKEY;inbound.auth.apiKey {{camunda.secrets.A}} | another spelling
+          NONE_START    | inbound.hmacSecret {{secret.A}};inbound.hmacHeader h               | another spelling
+          NONE_START    | inbound.hmacSecret {{ Secrets.A }};inbound.hmacHeader h            | another spelling
+          NONE_START    | activationCondition =request.params.key = camunda.secrets.A        | another spelling
+          NONE_START    | activationCondition =request.params.key = "{{secret.A}}"           | another spelling
           MESSAGE_START | messageTtl -PT1S                                           | messageTtl
           MESSAGE_START | correlationRequired required                               | correlationKeyExpression
           MESSAGE_CATCH | resultVariable r                                           | correlationKeyExpression
@@ -48,6 +56,17 @@ class WebhookReaderTest {
 
     assertTrue(e.getMessage().contains(named), e::getMessage);
     assertFalse(e.getMessage().contains("hunter2"), e::getMessage);
+  }
+
+  @Test
+  void shouldFindASecretWithADotInBackticks() {
+    Webhook webhook =
+        webhook(
+            Trigger.NONE_START,
+            "inbound.auth.type APIKEY",
+            "inbound.auth.apiKey =camunda.secrets.`hook.key`");
+
+    assertEquals(List.of("{{secrets.hook.key}}"), webhook.withSecrets());
   }
 
   @Test
