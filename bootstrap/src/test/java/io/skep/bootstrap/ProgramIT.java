@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -294,6 +295,21 @@ class ProgramIT {
       // then
       assertEquals(0, version.exitCode(), version.output());
       assertEquals(1, version.output().lines().count(), version.output());
+    }
+  }
+
+  /// It does so only while its heap is small, and each version allocates more as it starts.
+  @Test
+  void shouldGiveBackTheMemoryThatItsStartTook() throws Exception {
+    // given
+    var variables = new HashMap<>(variables());
+    variables.merge("JAVA_OPTS", "-Xlog:gc", (given, more) -> given + " " + more);
+
+    // when
+    try (Program broker = Program.script(directory, variables, "broker")) {
+
+      // then
+      assertTrue(broker.line("System.gc()").contains("Pause Full"), broker.output());
     }
   }
 

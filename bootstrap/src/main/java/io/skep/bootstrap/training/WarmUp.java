@@ -6,9 +6,9 @@ import io.skep.domain.expression.ProcessReader;
 /// that would be on a partition's thread, which everything else waits for. Then gives back the
 /// memory that starting took.
 public final class WarmUp {
-  /// Bytes. Measured: a start without state leaves 21 MB on the heap, 8 of them garbage, and
-  /// collecting takes 35 ms. It takes longer with a state that was read, which would then stand.
-  private static final long SMALL_HEAP = 40 << 20;
+  /// Bytes. Measured: a start without state leaves 45 MB on the heap, 30 of them garbage, and
+  /// collecting takes 45 ms. It takes longer with a state that was read, which would then stand.
+  private static final long SMALL_HEAP = 64 << 20;
 
   private final ProcessReader reader;
   private final boolean alone;
