@@ -77,6 +77,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikari.version>7.1.0</hikari.version>
     <httpclient.version>5.6.5</httpclient.version>
+    <httpcore.version>5.4.4</httpcore.version>
     <immutables.version>2.10.1</immutables.version>
     <jackson.version>2.23.1</jackson.version>
     <!-- Has no third number. -->
@@ -350,6 +351,17 @@
         <groupId>org.apache.httpcomponents.client5</groupId>
         <artifactId>httpclient5</artifactId>
         <version>${httpclient.version}</version>
+      </dependency>
+      <!-- The clients in tests name older ones, which do not fit that httpclient5. -->
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>${httpcore.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5-h2</artifactId>
+        <version>${httpcore.version}</version>
       </dependency>
       <dependency>
         <groupId>io.skep</groupId>
