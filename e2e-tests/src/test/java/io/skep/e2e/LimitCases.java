@@ -22,6 +22,19 @@ record LimitCases(RestApi rest, GatewayBlockingStub grpc) {
   /// A process with a service task named `task`.
   static final String PROCESS = "limited";
 
+  /// A process that the webhook `limited` starts.
+  static final String HOOKED =
+      """
+      <definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL'
+          xmlns:z='http://camunda.org/schema/zeebe/1.0' id='d' targetNamespace='t'>
+        <process id='hooked' isExecutable='true'><startEvent id='called'><extensionElements><z:properties>
+          <z:property name='inbound.type' value='io.camunda:webhook:1'/>
+          <z:property name='inbound.context' value='limited'/>
+          <z:property name='resultVariable' value='call'/>
+        </z:properties></extensionElements></startEvent></process>
+      </definitions>""";
+
+  private static final String WEBHOOK = "/inbound/limited";
   private static final String SEARCH = "/v2/process-instances/search";
 
   /// A row of the manual's table, which a test keeps the same as the code.
@@ -89,6 +102,18 @@ record LimitCases(RestApi rest, GatewayBlockingStub grpc) {
                   "{\"sort\":[%s]}".formatted(list(n, _ -> "{\"field\":\"startDate\"}"))));
       case "files and fields in a multipart form" ->
           List.of(restDeploy(Map.of("a.md", "text"), n - 1));
+      case "fields in a form that is sent to a webhook" ->
+          List.of(
+              rest(
+                  "POST",
+                  WEBHOOK,
+                  "application/x-www-form-urlencoded",
+                  IntStream.range(0, n).mapToObj("f%d=1"::formatted).collect(joining("&"))));
+      case "parts in a multipart request to a webhook" ->
+          List.of(
+              multipart(
+                  WEBHOOK,
+                  IntStream.range(0, n).mapToObj("name=\"f%d\"\r\n\r\n1"::formatted).toList()));
       case "files in a deployment" -> deploys(files(n));
       case "XML elements in a deployment" -> deploys(Map.of("elements.bpmn", elements(n)));
       case "XML attributes in a deployment" -> deploys(Map.of("attributes.bpmn", attributes(n)));
@@ -240,10 +265,14 @@ record LimitCases(RestApi rest, GatewayBlockingStub grpc) {
         (name, text) ->
             parts.add("name=\"resources\"; filename=\"%s\"\r\n\r\n%s".formatted(name, text)));
     for (int i = 0; i < fields; i++) parts.add("name=\"tenantId\"\r\n\r\n<default>");
+    return multipart("/v2/deployments", parts);
+  }
+
+  private Call multipart(String path, List<String> parts) {
     String form =
         all(parts.size(), i -> "--cut\r\ncontent-disposition: form-data; " + parts.get(i) + "\r\n")
             + "--cut--\r\n";
-    return rest("POST", "/v2/deployments", "multipart/form-data; boundary=cut", form);
+    return rest("POST", path, "multipart/form-data; boundary=cut", form);
   }
 
   private Call rest(String method, String path, String json) {

@@ -1,5 +1,6 @@
 package io.skep.e2e;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -51,7 +52,7 @@ class LimitsIT {
   void shouldTakeTheLargestAndRefuseTheNextWhileOthersAreServed() throws IOException {
     List<Limit> limits = Limit.stated();
     assertFalse(limits.isEmpty());
-    try (var skep = smallBroker().start();
+    try (var skep = smallBroker().with("SKEP_CONNECTORS_ENABLED", true).start();
         ZeebeClient client = skep.client()) {
       // given
       Models.deploy(client, Models.oneTask(LimitCases.PROCESS, "limited"));
@@ -61,6 +62,7 @@ class LimitsIT {
               .usePlaintext()
               .build();
       var rest = new RestApi(skep.ports.rest());
+      rest.upload("/v2/deployments", "resources", "hooked.bpmn", LimitCases.HOOKED.getBytes(UTF_8));
       var cases = new LimitCases(rest, GatewayGrpc.newBlockingStub(channel));
       var isOver = new AtomicBoolean();
       var served = new AtomicLong();
