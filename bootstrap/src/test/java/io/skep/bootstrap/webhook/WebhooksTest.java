@@ -448,12 +448,17 @@ class WebhooksTest {
                     "keys",
                     "inbound.auth.type JWT",
                     "inbound.auth.jwt.jwkUrl https://localhost/keys"),
+                messageStart(
+                    "container",
+                    "container",
+                    "inbound.auth.type JWT",
+                    "inbound.auth.jwt.jwkUrl http://key_server/keys"),
                 messageStart("broken", "broken", "inbound.auth.type BASIC"),
                 messageStart("beside", "broken")));
 
     // then
     assertEquals(
-        List.of("mail", "kafka", "keys", "broken", "beside"),
+        List.of("mail", "kafka", "keys", "container", "broken", "beside"),
         deployed.warnings().stream().map(warning -> warning.split(":", 2)[0]).toList());
     var answer = broker.send("POST /inbound/broken", "");
     assertEquals(500, answer.statusCode());

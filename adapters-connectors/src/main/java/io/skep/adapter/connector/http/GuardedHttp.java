@@ -148,7 +148,9 @@ public final class GuardedHttp implements AutoCloseable {
   }
 
   /// The scheme, host and port of an address, the last also if it is the default.
-  static HttpHost hostOf(URI uri) {
+  ///
+  /// @throws InputException if it is no address for HTTP; the message does not quote it
+  public static HttpHost hostOf(URI uri) {
     String scheme = String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT);
     if (!scheme.equals("http") && !scheme.equals("https"))
       throw new InputException("Expected an address that begins with http:// or https://");

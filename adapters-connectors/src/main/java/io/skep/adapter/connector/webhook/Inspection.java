@@ -2,6 +2,7 @@ package io.skep.adapter.connector.webhook;
 
 import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.core.InputException;
+import io.skep.adapter.connector.http.GuardedHttp;
 import io.skep.adapter.connector.http.HttpSettings;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Reach;
@@ -21,6 +22,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.apache.hc.core5.http.HttpHost;
 import org.jspecify.annotations.Nullable;
 
 /// Tells people which webhooks listen, and why others do not. Waits for the cluster, and throws a
@@ -116,19 +118,15 @@ record Inspection(ConnectorCore core, Registry registry, WebhookReader reader) {
   /// Calls nothing, and does not quote the address: it may be a secret.
   private void checkKeysAddress(String url) {
     String name = "inbound.auth.jwt.jwkUrl";
-    URI address;
+    HttpHost target;
     try {
-      address = new URI(url);
-    } catch (URISyntaxException _) {
-      throw ElementProperties.wrong(name, "to be an address", "it is none");
+      target = GuardedHttp.hostOf(new URI(url));
+    } catch (URISyntaxException | InputException _) {
+      throw ElementProperties.wrong(
+          name, "to be an address that begins with https:// or http://", "it is none");
     }
-    boolean isTls = "https".equalsIgnoreCase(address.getScheme());
-    if (!isTls && !"http".equalsIgnoreCase(address.getScheme()))
-      throw ElementProperties.wrong(name, "to begin with https: or http:", "it does not");
-    // The JDK finds no host in a name with an underscore.
-    if (address.getHost() == null) return;
-    String host = address.getHost().toLowerCase(Locale.ROOT);
-    int port = address.getPort() >= 0 ? address.getPort() : isTls ? 443 : 80;
+    String host = target.getHostName().toLowerCase(Locale.ROOT);
+    int port = target.getPort();
     if (core.settings().http().allowedHosts().stream().noneMatch(each -> each.mayAllow(host, port)))
       throw ElementProperties.wrong(
           name,
