@@ -213,31 +213,28 @@ public enum Feature {
   /// Commands say what the audit log keeps of them, and gateways note refused attempts.
   AUDIT_LOG(6),
 
-  // Logic version 7: jobs.
+  // Logic version 7.
 
   /// Jobs may be leased, and their priorities may be changed, also by a batch.
   JOB_LEASES(7),
-
-  // Logic version 7: business ids.
 
   /// Messages and subscriptions have business ids, running instances can be given one, and ids may
   /// have to be unique.
   BUSINESS_IDS(7),
 
-  // Logic version 7: secrets and cluster variables.
-
-  // Logic version 7: others.
   /// Files named `.txt` are deployed like other files.
   TEXT_FILES(7),
 
   /// The job of a user task can be assigned, and tasks of both kinds keep a draft.
   TASK_DRAFTS_AND_JOB_ASSIGNEES(7),
+
   /// A process keeps the age of its claim to a webhook's context when old versions are deleted.
   KEPT_CLAIMS(7),
 
   /// Input mappings name secrets, and the engine keeps their places. Cluster variables have a kind
   /// and metadata, and a client's expression may have a scope.
   SECRETS(7),
+
   /// Commands and refused attempts may name the MCP tool that they came by.
   AUDITED_TOOLS(7),
   ;

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.json.JsonSyntaxException;
+import io.skep.domain.limit.JsonLimits;
+import io.skep.domain.limit.Limit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
@@ -64,5 +66,14 @@ public final class Trees {
       throw new ConnectorException(
           "Expected a result that variables can hold, but: " + e.getMessage());
     }
+  }
+
+  /// Holds variables to the counts that the APIs take of any client.
+  ///
+  /// @throws io.skep.domain.limit.LimitExceededException if they are beyond one
+  public static void checkLimits(JsonObject variables) {
+    Limit.VARIABLES.check(variables.size());
+    JsonLimits.check(variables.text());
+    JsonLimits.checkNames(variables);
   }
 }

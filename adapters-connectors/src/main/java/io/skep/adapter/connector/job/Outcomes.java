@@ -15,8 +15,6 @@ import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.job.JobCommand.FailJob;
 import io.skep.domain.engine.job.JobCommand.ThrowError;
 import io.skep.domain.json.JsonObject;
-import io.skep.domain.limit.JsonLimits;
-import io.skep.domain.limit.Limit;
 import io.skep.domain.limit.LimitExceededException;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -182,9 +180,7 @@ final class Outcomes {
               .formatted(maxBytes, variables.text().length));
     }
     try {
-      Limit.VARIABLES.check(variables.size());
-      JsonLimits.check(variables.text());
-      JsonLimits.checkNames(variables);
+      Trees.checkLimits(variables);
     } catch (LimitExceededException e) {
       throw new InputException(String.valueOf(e.getMessage()));
     }

@@ -4,11 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.Redaction;
 import io.skep.adapter.connector.core.StoppedException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.skep.port.out.document.ContentDigest;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
@@ -43,17 +41,10 @@ final class Tokens {
 
   /// @param identity differs with the tenant and with all that a token is asked for with
   synchronized Grant of(byte[] identity) {
-    Grant grant = grants.computeIfAbsent(digest(identity), _ -> new Grant());
+    Grant grant =
+        grants.computeIfAbsent(new ContentDigest().add(identity).hash(), _ -> new Grant());
     if (grants.size() > MOST_KEPT) grants.remove(grants.keySet().iterator().next());
     return grant;
-  }
-
-  private static String digest(byte[] identity) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(identity));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Expected every JVM to have SHA-256", e);
-    }
   }
 
   /// The tokens of one client. Jobs that need a new one at the same time fetch it once.

@@ -17,8 +17,6 @@ import io.skep.domain.engine.message.CorrelationCommand.CorrelateAtOnce;
 import io.skep.domain.engine.message.MessageCommand.PublishMessage;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
-import io.skep.domain.limit.JsonLimits;
-import io.skep.domain.limit.Limit;
 import io.skep.http.Problem;
 import java.util.List;
 
@@ -78,9 +76,7 @@ record Triggers(ConnectorCore core, Formulas formulas) {
           "Expected variables of at most %d bytes, but those of this request have %d"
               .formatted(maxBytes, variables.text().length));
     }
-    Limit.VARIABLES.check(variables.size());
-    JsonLimits.check(variables.text());
-    JsonLimits.checkNames(variables);
+    Trees.checkLimits(variables);
     return variables;
   }
 
