@@ -1,6 +1,5 @@
 package io.skep.e2e;
 
-
 import io.camunda.client.CamundaClient;
 import io.camunda.client.api.response.ActivatedJob;
 import io.camunda.client.api.response.DeploymentEvent;
