@@ -7,6 +7,7 @@ import io.skep.adapter.sbe.schema.NamedCommandDecoder;
 import io.skep.adapter.sbe.schema.NamedCommandEncoder;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.PartitionResponse;
 import org.agrona.MutableDirectBuffer;
@@ -49,12 +50,23 @@ final class NamedCodec {
       throw message.unknown("a command by its name");
     PartitionRequest request =
         message.form(message.as(new NamedCommandDecoder())::wrapCommand, PartitionRequest.FORM);
-    if (request instanceof Command command && command.kind().isStep()) {
+    if (request instanceof Command command && kindOf(command).isStep()) {
       throw Message.malformed(
           "Expected a command that comes from outside, but it is a %s"
               .formatted(command.getClass().getSimpleName()));
     }
     return request;
+  }
+
+  /// A form reads any record or enum as `null`, also one that the command's kind follows from.
+  private static CommandKind kindOf(Command command) {
+    try {
+      return command.kind();
+    } catch (NullPointerException _) {
+      throw Message.malformed(
+          "Expected a %s that says what it is about, but that is missing"
+              .formatted(command.getClass().getSimpleName()));
+    }
   }
 
   static PartitionResponse decodeAnswer(Message message) {

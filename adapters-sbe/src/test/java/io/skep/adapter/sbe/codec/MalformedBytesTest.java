@@ -8,7 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import io.skep.adapter.sbe.codec.Message.Origin;
 import io.skep.adapter.sbe.schema.MessageHeaderDecoder;
+import io.skep.adapter.sbe.schema.MessageHeaderEncoder;
+import io.skep.adapter.sbe.schema.NamedCommandEncoder;
+import io.skep.domain.directory.Member;
+import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.directory.DirectoryCommand;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.out.LogCodec.Batch;
 import io.skep.port.out.LogCodec.MalformedCommandException;
 import java.lang.management.ManagementFactory;
@@ -132,6 +139,39 @@ class MalformedBytesTest {
       assertTrue(
           allocated < MOST_BYTES, () -> allocated + " bytes for " + bytes.length + ", " + REPEAT);
     }
+  }
+
+  static List<Command> lackingTheirSubject() {
+    return List.of(
+        new DirectoryCommand.AddMember(new Member(null, "sales", null, "ada"), false),
+        new DirectoryCommand.DeleteIdentity(null, "ada"),
+        new DirectoryCommand.AddMember(null, false),
+        new DirectoryCommand.RemoveMember(null));
+  }
+
+  @ParameterizedTest
+  @MethodSource("lackingTheirSubject")
+  void shouldRefuseCommandsThatLackWhatTellsTheirKind(Command command) {
+    // given
+    var form = new StateWriter();
+    PartitionRequest.FORM.write(command, form);
+    byte[] bytes =
+        Scratch.encode(
+            form.toBytes(),
+            (own, to, at) ->
+                new NamedCommandEncoder()
+                    .wrapAndApplyHeader(to, at, new MessageHeaderEncoder())
+                    .putCommand(own, 0, own.length)
+                    .limit());
+
+    // when
+    var refusal =
+        assertThrows(
+            MalformedCommandException.class, () -> CommandCodec.decode(bytes, Origin.PEER));
+
+    // then
+    assertTrue(
+        refusal.getMessage().contains(command.getClass().getSimpleName()), refusal::getMessage);
   }
 
   private static long allocatedBy(Kind kind, byte[] bytes) {
