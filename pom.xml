@@ -38,6 +38,9 @@
     <module>adapters-rest</module>
     <module>adapters-connectors</module>
     <module>adapters-history</module>
+    <module>converter</module>
+    <module>mover</module>
+    <module>adapters-tracing</module>
     <module>cli</module>
     <module>console</module>
     <module>load-generator</module>
@@ -366,6 +369,21 @@
       <dependency>
         <groupId>io.skep</groupId>
         <artifactId>adapters-history</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>converter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>mover</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>adapters-tracing</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -75,6 +75,10 @@
     </dependency>
     <dependency>
       <groupId>io.skep</groupId>
+      <artifactId>adapters-tracing</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
       <artifactId>http-server</artifactId>
     </dependency>
     <dependency>

@@ -14,6 +14,14 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>converter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>mover</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
