@@ -47,7 +47,7 @@
   more jobs in one answer than 16 bits count.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
-                   package="io.skep.adapter.sbe.schema" id="2650" version="7"
+                   package="io.skep.adapter.sbe.schema" id="2650" version="8"
                    semanticVersion="1" byteOrder="littleEndian"
                    description="Skep's Command API and the content of its logs">
   <types>

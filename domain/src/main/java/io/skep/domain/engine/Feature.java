@@ -237,7 +237,23 @@ public enum Feature {
 
   /// Commands and refused attempts may name the MCP tool that they came by.
   AUDITED_TOOLS(7),
-  ;
+
+  // Logic version 8: retries and timers.
+
+  /// Failed jobs wait as the retry policy of their task or type says, and keep their last errors.
+  RETRY_POLICIES(8),
+
+  /// A timer can be given another date or be triggered, and start timers can be paused.
+  TIMER_CONTROL(8),
+
+// Logic version 8: limits and pauses.
+
+// Logic version 8: export, import and restart of instances.
+
+// Logic version 8: traces.
+
+// Logic version 8: personal data.
+;
 
   private final int sinceLogic;
 

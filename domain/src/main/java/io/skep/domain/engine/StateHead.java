@@ -25,8 +25,8 @@ import java.util.List;
 /// were left, of which there may be many, never change and are written later, perhaps by another
 /// thread.
 final class StateHead {
-  /// Grows with each change of the format of heads and aggregates. The next is 19, and has all that
-  /// 9 to 18 have.
+  /// Grows with each change of the format of heads and aggregates. The next is 20, and has all that
+  /// 9 to 19 have.
   private static final int FORMAT = 8;
 
   /// With the setting of a clock that was moved. Others are written in the format before, which
@@ -59,6 +59,9 @@ final class StateHead {
 
   /// Of every state in which logic version 7 has had a part. It says whether a directory follows.
   private static final int WITH_LOGIC_7 = 18;
+
+  /// Of every state in which logic version 8 has had a part.
+  private static final int WITH_LOGIC_8 = 19;
 
   /// The oldest format that is still read.
   private static final int OLDEST_FORMAT = 5;
@@ -121,6 +124,7 @@ final class StateHead {
 
   /// The oldest one that has all there is.
   private int format(int logicVersion) {
+    if (logicVersion >= 8) return WITH_LOGIC_8;
     if (logicVersion >= 7 || !uniqueness.isNever()) return WITH_LOGIC_7;
     if (directory != null) return WITH_DIRECTORY;
     if (logicVersion >= 4 || restoredId != 0) return WITH_LOGIC_4;
@@ -164,7 +168,7 @@ final class StateHead {
     State state = engine.state();
     var in = new StateReader(bytes);
     int format = in.readInt();
-    check("state format", format, OLDEST_FORMAT, WITH_LOGIC_7);
+    check("state format", format, OLDEST_FORMAT, WITH_LOGIC_8);
     int logicVersion = in.readInt();
     check("logic version", logicVersion, OLDEST_LOGIC, Engine.LOGIC_VERSION);
     state.acted(logicVersion);

@@ -94,7 +94,7 @@ class EngineCheckpointTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"4,an older", "19,a newer"})
+  @CsvSource({"4,an older", "20,a newer"})
   void shouldRefuseFormatsOfOtherVersions(int format, String version) {
     // given
     List<byte[]> parts = parts();
@@ -105,7 +105,7 @@ class EngineCheckpointTest {
 
     // then
     assertEquals(
-        "Expected state format 5 to 18, but it is %d: it was written by %s version"
+        "Expected state format 5 to 19, but it is %d: it was written by %s version"
             .formatted(format, version),
         e.getMessage());
   }
@@ -122,10 +122,10 @@ class EngineCheckpointTest {
       assertEquals(1, read.processes().size());
       assertEquals(version, read.logicVersion());
     }
-    parts.getFirst()[1] = new StateWriter().writeInt(8).toBytes()[0];
+    parts.getFirst()[1] = new StateWriter().writeInt(9).toBytes()[0];
     var e = assertThrows(CorruptStateException.class, () -> read(parts, 1, reader));
     assertEquals(
-        "Expected logic version 1 to 7, but it is 8: it was written by a newer version",
+        "Expected logic version 1 to 8, but it is 9: it was written by a newer version",
         e.getMessage());
   }
 

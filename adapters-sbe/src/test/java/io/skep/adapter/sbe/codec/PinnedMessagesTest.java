@@ -280,7 +280,7 @@ class PinnedMessagesTest {
   /// Each message says in its header which version of the schema wrote it, whether or not that
   /// version changed anything about it.
   private static String withoutVersion(String hex) {
-    return hex.replaceAll("(?<=5a0a)0[1-7]00", "....");
+    return hex.replaceAll("(?<=5a0a)0[1-8]00", "....");
   }
 
   private static Map<String, String> pinned() {
