@@ -1,0 +1,35 @@
+package io.skep.mover;
+
+import io.skep.mover.source.MoveException;
+import io.skep.mover.source.SourceKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// All that can stand behind `skep import --from`.
+public final class Sources {
+  private Sources() {}
+
+  /// In the order of the help.
+  public static List<SourceKind> all() {
+    var all = new ArrayList<SourceKind>();
+    // Skep.
+
+    // Camunda 8.
+
+    // Camunda 7.
+
+    return List.copyOf(all);
+  }
+
+  /// @throws MoveException.Misuse if there is none of that name
+  public static SourceKind named(String name) {
+    for (SourceKind kind : all())
+      if (kind.names().contains(name.toLowerCase(Locale.ROOT))) return kind;
+    throw new MoveException.Misuse(
+        "Expected one of %s behind --from, but got '%s'"
+            .formatted(
+                String.join(", ", all().stream().flatMap(kind -> kind.names().stream()).toList()),
+                name));
+  }
+}

@@ -1,0 +1,25 @@
+package io.skep.mover;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.mover.http.Endpoint;
+import io.skep.mover.source.Evaluator;
+import io.skep.mover.source.Json;
+import java.util.Map;
+
+/// The cluster that is moved into.
+///
+/// @param api its REST API, at `/v2`
+/// @param tenants its tenants by the source's; one that is not named keeps its id
+public record Target(Endpoint api, Map<String, String> tenants) implements Evaluator {
+
+  public String tenant(String atSource) {
+    return tenants.getOrDefault(atSource, atSource);
+  }
+
+  @Override
+  public JsonNode evaluate(String expression, ObjectNode variables, String tenantId) {
+    ObjectNode body = Json.object().put("expression", expression).put("tenantId", tenant(tenantId));
+    return api.post("/expression/evaluation", body.set("variables", variables)).path("result");
+  }
+}

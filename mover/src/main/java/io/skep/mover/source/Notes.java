@@ -1,0 +1,45 @@
+package io.skep.mover.source;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// What a user should know of how one instance was read. Its elements, variables, jobs and the like
+/// are counted from the instance itself, and need no note.
+public final class Notes {
+  public enum Kind {
+    /// Told by the source, and worth a word.
+    READ,
+    /// Not told by the source, but derived.
+    WORKED_OUT,
+    /// There at the source, or possibly so, and not here.
+    LOST
+  }
+
+  /// @param elementId in the model; empty if the note is about the whole instance
+  /// @param text a sentence without its full stop
+  public record Note(Kind kind, String elementId, String text) {}
+
+  private final List<Note> all = new ArrayList<>();
+
+  public Notes read(String elementId, String text) {
+    return add(new Note(Kind.READ, elementId, text));
+  }
+
+  public Notes workedOut(String elementId, String text) {
+    return add(new Note(Kind.WORKED_OUT, elementId, text));
+  }
+
+  public Notes lost(String elementId, String text) {
+    return add(new Note(Kind.LOST, elementId, text));
+  }
+
+  public Notes add(Note note) {
+    all.add(note);
+    return this;
+  }
+
+  /// In the order in which they were made, without repeats.
+  public List<Note> of(Kind kind) {
+    return all.stream().filter(note -> note.kind() == kind).distinct().toList();
+  }
+}

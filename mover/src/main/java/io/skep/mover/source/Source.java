@@ -1,0 +1,59 @@
+package io.skep.mover.source;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.InputStream;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Where running instances come from. A source only reads, but for its [Control].
+///
+/// The calls come in this order: [#deployments], [#count], [#messages], [#instances], [#losses].
+/// [Candidate#read], [#document] and the control are called by several threads at once. All fail
+/// with [MoveException].
+public interface Source extends AutoCloseable {
+  /// For people, without credentials: "Operaton at http://old:8080/engine-rest".
+  String name();
+
+  /// The models, decisions and forms that the instances may need, the oldest first, so that the
+  /// versions of each id ascend. They are ready to be deployed: converted, if they need that.
+  List<Deployment> deployments();
+
+  /// About how many [#instances] there are, for the progress bar; -1 if that is not known.
+  default long count() {
+    return -1;
+  }
+
+  /// The running instances that no other has called, within the [Scope]; each once. The stream may
+  /// be lazy and is closed. It is read to its end before a [Control] changes anything, so paging by
+  /// offsets is safe from that.
+  Stream<Candidate> instances();
+
+  /// The messages that are kept for their time to live, the oldest first.
+  default Stream<BufferedMessage> messages() {
+    return Stream.empty();
+  }
+
+  /// The bytes of a document that a variable refers to. They are stored under the same id, and the
+  /// reference is brought up to date.
+  ///
+  /// @param reference as the variable has it; see [DocumentReferences]
+  /// @return `null` if the source does not have them, which is reported as lost
+  default @Nullable InputStream document(JsonNode reference) {
+    return null;
+  }
+
+  /// What is lost beside single instances, a sentence each: "Buffered messages are not told by
+  /// /v2". Asked for at the end.
+  default List<String> losses() {
+    return List.of();
+  }
+
+  /// `null` if instances cannot be suspended and deleted there.
+  default @Nullable Control control() {
+    return null;
+  }
+
+  @Override
+  default void close() {}
+}
