@@ -138,6 +138,11 @@ class PermissionTableTest {
     assertRefused(
         row,
         client.send(tokenOf(groups.withAllBut(row.permits(), row.goesById())), call, body, GLANCE));
+    if (row.needsAll()) {
+      assertRefused(row, send(groups.withOnly(row.permits().getFirst(), row.beside()), call, body));
+      assertPasses(row, send(groups.withAll(row.permits().getFirst()), call, body));
+      return;
+    }
     // On the same things, which shows that the refused call has left them as they were.
     assertPasses(row, send(groups.withOnly(row.permits().getFirst(), row.beside()), call, body));
     for (Permit other : row.permits().subList(1, row.permits().size()))

@@ -116,6 +116,7 @@ class RouteRolesTest {
       LOOK GET /v2/forms/{}
       LOOK GET /v2/global-task-listeners/{}
       LOOK GET /v2/incidents/{}
+      LOOK GET /v2/job-types
       LOOK GET /v2/jobs/statistics/global
       LOOK GET /v2/messages/{}
       LOOK GET /v2/messages/{}/diagnosis
@@ -197,6 +198,9 @@ class RouteRolesTest {
       OPEN GET /v2/topology
       OPERATE DELETE /v2/cluster-variables/global/{}
       OPERATE DELETE /v2/cluster-variables/tenants/{}/{}
+      OPERATE DELETE /v2/job-types/{}/limit
+      OPERATE DELETE /v2/job-types/{}/pause
+      OPERATE DELETE /v2/paused-processes/{}
       OPERATE POST /v2/batch-operations/{}/cancellation
       OPERATE POST /v2/batch-operations/{}/resumption
       OPERATE POST /v2/batch-operations/{}/suspension
@@ -228,6 +232,9 @@ class RouteRolesTest {
       OPERATE POST /v2/resources/{}/deletion
       OPERATE PUT /v2/cluster-variables/global/{}
       OPERATE PUT /v2/cluster-variables/tenants/{}/{}
+      OPERATE PUT /v2/job-types/{}/limit
+      OPERATE PUT /v2/job-types/{}/pause
+      OPERATE PUT /v2/paused-processes/{}
       WORK DELETE /v2/documents/{}
       WORK DELETE /v2/user-tasks/{}/assignee
       WORK PATCH /v2/jobs/{}

@@ -22,6 +22,7 @@ import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
 import io.skep.domain.engine.job.JobEvent;
+import io.skep.domain.engine.jobtype.JobTypeEvent;
 import io.skep.domain.engine.listener.GlobalListenersChanged;
 import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
@@ -67,6 +68,7 @@ final class EventVocabulary {
       case DeploymentEvent e -> DeploymentRecordMapper.of(e);
       case DecisionEvent e -> DecisionRecordMapper.of(e, context);
       case DirectoryEvent e -> DirectoryRecordMapper.of(e);
+      case JobTypeEvent e -> JobTypeRecordMapper.of(e);
       case DueEvent _,
           OutboxEvent _,
           UserTaskWaiting _,

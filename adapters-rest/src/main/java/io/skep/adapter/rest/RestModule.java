@@ -15,6 +15,7 @@ import io.skep.adapter.rest.command.ElementRoutes;
 import io.skep.adapter.rest.command.GlobalListenerRoutes;
 import io.skep.adapter.rest.command.InstanceRoutes;
 import io.skep.adapter.rest.command.JobRoutes;
+import io.skep.adapter.rest.command.JobTypeRoutes;
 import io.skep.adapter.rest.command.MessageRoutes;
 import io.skep.adapter.rest.command.SecretRoutes;
 import io.skep.adapter.rest.command.UserTaskRoutes;
@@ -82,6 +83,10 @@ public interface RestModule {
   @Binds
   @IntoSet
   RouteTable.Source jobs(JobRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source jobTypes(JobTypeRoutes routes);
 
   @Binds
   @IntoSet

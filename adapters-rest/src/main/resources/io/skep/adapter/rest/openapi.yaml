@@ -3137,6 +3137,98 @@ paths:
       responses:
         '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/job-types:
+    get:
+      tags: [jobs]
+      operationId: getJobTypes
+      summary: The job types that have a setting, and the processes whose jobs are paused
+      responses:
+        '200':
+          description: Those of the caller's tenants.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [isComplete, items, pausedProcesses]
+                properties:
+                  isComplete: {type: boolean, description: False if the counts lack a partition that did not answer.}
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        jobType: {type: string}
+                        tenantId: {type: string}
+                        isPaused: {type: boolean}
+                        limit: {oneOf: [{$ref: '#/components/schemas/JobLimit'}, {type: 'null'}]}
+                        waiting: {type: integer, description: Jobs that a worker could get but for limits and pauses.}
+                        active: {type: [integer, 'null'], description: Jobs that workers have; counted only with a limit.}
+                        recent: {type: [integer, 'null'], description: Jobs handed out within the period; counted only with a rate.}
+                        isHeldBack: {type: boolean, description: A worker has asked and found the limit reached.}
+                        heldBackKeys: {type: integer, description: At least so many keys have reached their limit.}
+                  pausedProcesses:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        processDefinitionId: {type: string}
+                        tenantId: {type: string}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/job-types/{jobType}/limit:
+    parameters:
+      - {name: jobType, in: path, required: true, schema: {type: string}}
+      - {name: tenantId, in: query, description: Needed where there are tenants., schema: {type: string}}
+    put:
+      tags: [jobs]
+      operationId: limitJobType
+      summary: Limit how many jobs of a type workers get, in place of the limit before
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/JobLimit'}}}}
+      responses:
+        '204': {description: 'All partitions go by it, or five seconds have passed.'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [jobs]
+      operationId: removeJobLimit
+      summary: Remove the limit of a job type
+      responses:
+        '204': {description: 'All partitions go by it, or five seconds have passed.'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/job-types/{jobType}/pause:
+    parameters:
+      - {name: jobType, in: path, required: true, schema: {type: string}}
+      - {name: tenantId, in: query, description: Needed where there are tenants., schema: {type: string}}
+    put:
+      tags: [jobs]
+      operationId: pauseJobType
+      summary: Hand out no jobs of a type
+      responses:
+        '204': {description: 'All partitions go by it, or five seconds have passed.'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [jobs]
+      operationId: resumeJobType
+      summary: Hand out the jobs of a type again
+      responses:
+        '204': {description: 'All partitions go by it, or five seconds have passed.'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/paused-processes/{processDefinitionId}:
+    parameters:
+      - {name: processDefinitionId, in: path, required: true, schema: {type: string}}
+      - {name: tenantId, in: query, description: Needed where there are tenants., schema: {type: string}}
+    put:
+      tags: [jobs]
+      operationId: pauseProcess
+      summary: Hand out no jobs of a process
+      responses:
+        '204': {description: 'All partitions go by it, or five seconds have passed.'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [jobs]
+      operationId: resumeProcess
+      summary: Hand out the jobs of a process again
+      responses:
+        '204': {description: 'All partitions go by it, or five seconds have passed.'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/workers:
     get:
       tags: [search]
@@ -3440,6 +3532,16 @@ components:
       description: There was no answer in time. It may have been done.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
   schemas:
+    JobLimit:
+      type: object
+      description: Over the whole cluster. What is left out is not limited.
+      properties:
+        maxActive: {type: [integer, 'null'], minimum: 1, maximum: 1000000, description: How many jobs workers may have at once.}
+        rate: {type: [integer, 'null'], minimum: 1, maximum: 1000000, description: How many jobs are handed out within any period.}
+        period: {type: integer, minimum: 10, maximum: 86400000, default: 1000, description: Milliseconds.}
+        key: {type: [string, 'null'], maxLength: 256, description: 'A variable, with dots before members. Its values take turns.'}
+        maxActivePerKey: {type: [integer, 'null'], minimum: 1, maximum: 1000000}
+        ratePerKey: {type: [integer, 'null'], minimum: 1, maximum: 1000000}
     GlobalListener:
       type: object
       required: [eventTypes, type]

@@ -49,6 +49,11 @@ public final class Groups {
     return Stream.concat(Stream.of(permit), beside.stream()).map(this::own).toList();
   }
 
+  /// Gives one permission on `*`.
+  public List<String> withAll(Permit permit) {
+    return List.of(everywhere(permit));
+  }
+
   private String own(Permit permit) {
     boolean isOfTasks = permit.resourceType() == ResourceType.USER_TASK;
     List<String> ids = isOfTasks ? List.of("candidateUsers") : Things.idsOf(permit);

@@ -60,6 +60,11 @@ public record Row(String need, String call, String body, String outcome) {
     return !outcome.equals("anywhere");
   }
 
+  /// Whether only the permission on `*` counts, although others can be given.
+  public boolean needsAll() {
+    return outcome.equals("everywhere");
+  }
+
   /// What the answer holds for a caller with the permission, as a regular expression.
   public String pattern() {
     if (outcome.equals("finds")) return "\"items\":\\[\\{";

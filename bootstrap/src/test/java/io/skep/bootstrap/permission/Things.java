@@ -115,6 +115,7 @@ public final class Things {
     return switch (name) {
       case "member" -> identities.member();
       case "missing" -> "missing";
+      case "orderId" -> "order";
       case "backup" -> "1";
       case "tenant" -> "%3Cdefault%3E";
       case "model" -> MODEL.formatted("more");

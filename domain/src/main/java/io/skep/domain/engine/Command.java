@@ -24,6 +24,7 @@ import io.skep.domain.engine.incident.IncidentCommand;
 import io.skep.domain.engine.instance.InstanceCommand;
 import io.skep.domain.engine.job.JobCommand;
 import io.skep.domain.engine.job.JobDecisionCommand;
+import io.skep.domain.engine.jobtype.JobTypeCommand;
 import io.skep.domain.engine.listener.GlobalListenerCommand;
 import io.skep.domain.engine.message.CorrelationCommand;
 import io.skep.domain.engine.message.MessageCommand;
@@ -56,6 +57,7 @@ public sealed interface Command extends PartitionRequest
         AdHocCommand,
         JobCommand,
         JobDecisionCommand,
+        JobTypeCommand,
         TaskListenerCommand,
         UserTaskCommand,
         VariableCommand,

@@ -58,6 +58,8 @@ import io.skep.domain.engine.instance.SuspensionGate;
 import io.skep.domain.engine.job.JobCommand;
 import io.skep.domain.engine.job.JobDecisionCommand;
 import io.skep.domain.engine.job.Jobs;
+import io.skep.domain.engine.jobtype.JobTypeCommand;
+import io.skep.domain.engine.jobtype.JobTypes;
 import io.skep.domain.engine.listener.GlobalListenerCommand;
 import io.skep.domain.engine.listener.GlobalListeners;
 import io.skep.domain.engine.message.CorrelationCommand;
@@ -506,6 +508,7 @@ public final class Engine {
       case JobCommand c -> Jobs.process(c, turn);
       case SecretCommand c -> Secrets.process(c, turn);
       case JobDecisionCommand c -> Jobs.process(c, turn);
+      case JobTypeCommand c -> JobTypes.process(c, turn);
       case TaskListenerCommand c -> UserTasks.process(c, turn);
       case UserTaskCommand c -> UserTasks.process(c, turn);
       case InstanceCommand c -> Instances.process(c, turn);

@@ -17,6 +17,7 @@ import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
 import io.skep.domain.engine.job.JobEvent;
+import io.skep.domain.engine.jobtype.JobTypeEvent;
 import io.skep.domain.engine.listener.GlobalListenersChanged;
 import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
@@ -40,6 +41,7 @@ public sealed interface Event
         InstanceEvent,
         ElementEvent,
         JobEvent,
+        JobTypeEvent,
         VariableEvent,
         IncidentEvent,
         MessageEvent,

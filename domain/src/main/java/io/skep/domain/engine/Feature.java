@@ -246,7 +246,10 @@ public enum Feature {
   /// A timer can be given another date or be triggered, and start timers can be paused.
   TIMER_CONTROL(8),
 
-// Logic version 8: limits and pauses.
+  // Logic version 8: limits and pauses.
+
+  /// Job types may be limited and paused, and the jobs of processes paused.
+  JOB_LIMITS(8),
 
 // Logic version 8: export, import and restart of instances.
 

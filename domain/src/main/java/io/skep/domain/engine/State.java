@@ -35,6 +35,8 @@ import io.skep.domain.engine.instance.AwaitedResultTable;
 import io.skep.domain.engine.instance.InstanceEvent;
 import io.skep.domain.engine.job.JobEvent;
 import io.skep.domain.engine.job.JobTable;
+import io.skep.domain.engine.jobtype.JobTypeEvent;
+import io.skep.domain.engine.jobtype.JobTypeTable;
 import io.skep.domain.engine.listener.GlobalListenerTable;
 import io.skep.domain.engine.listener.GlobalListenersChanged;
 import io.skep.domain.engine.message.MessageEvent;
@@ -88,6 +90,7 @@ public final class State {
   private ElementInstanceTable elements;
   private AwaitedResultTable awaitedResults;
   private VariableTable variables;
+  private JobTypeTable jobTypes;
   private JobTable jobs;
   private TimerTable timers;
   private IncidentTable incidents;
@@ -140,6 +143,7 @@ public final class State {
     elements = new ElementInstanceTable(journal, aggregates, fingerprints);
     awaitedResults = new AwaitedResultTable(journal, aggregates);
     variables = new VariableTable(journal, aggregates, elements);
+    jobTypes = new JobTypeTable(journal);
     jobs = new JobTable(journal, elements, due);
     timers = new TimerTable(elements, due);
     incidents = new IncidentTable(elements);
@@ -236,6 +240,7 @@ public final class State {
         }
       }
       case JobEvent e -> jobs.apply(e);
+      case JobTypeEvent e -> jobTypes.apply(e);
       case VariableEvent e -> variables.apply(e);
       case UserTaskEvent e -> userTasks.apply(e);
       case UserTaskWaiting e -> userTasks.apply(e);
@@ -300,6 +305,7 @@ public final class State {
     return aggregates.isEmpty()
         && backlog.isEmpty()
         && batches.all().isEmpty()
+        && jobTypes.isEmpty()
         && clusterVariables.all().isEmpty()
         && globalListeners.isPurged()
         && !mailboxes.hasUnacknowledged()
@@ -373,6 +379,11 @@ public final class State {
 
   public JobTable jobs() {
     return jobs;
+  }
+
+  /// What is set for job types, and which processes are paused.
+  public JobTypeTable jobTypes() {
+    return jobTypes;
   }
 
   public TimerTable timers() {

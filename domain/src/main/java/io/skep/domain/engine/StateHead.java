@@ -88,6 +88,7 @@ final class StateHead {
   private final StoredDirectory directory;
 
   private final byte[] contextClaims;
+  private final byte[] jobTypes;
   private final long backupId;
   private final long restoredId;
   private final Scale scale;
@@ -103,6 +104,7 @@ final class StateHead {
     documents = state.documents().listing();
     directory = state.directory().stored();
     contextClaims = state.processes().inbound().stored();
+    jobTypes = state.jobTypes().stored();
     backupId = state.backupMark().backupId();
     restoredId = state.backupMark().restoredId();
     scale = state.scale().get();
@@ -160,6 +162,7 @@ final class StateHead {
     if (format >= WITH_LOGIC_7) uniqueness.write(out);
     if (format >= WITH_LOGIC_7) out.writeBytes(contextClaims);
     if (format >= WITH_LOGIC_7) ClusterVariableTable.writeDescriptions(clusterVariables, out);
+    if (format >= WITH_LOGIC_8) out.writeBytes(jobTypes);
     return out.toBytes();
   }
 
@@ -202,6 +205,7 @@ final class StateHead {
     if (format >= WITH_LOGIC_7) state.claims().restore(Uniqueness.read(in));
     if (format >= WITH_LOGIC_7) state.processes().inbound().read(in.readBytes());
     if (format >= WITH_LOGIC_7) state.clusterVariables().readDescriptions(in);
+    if (format >= WITH_LOGIC_8) state.jobTypes().read(in.readBytes());
     if (!in.atEnd())
       throw new CorruptStateException("Expected the end of a state's head, but there is more");
   }

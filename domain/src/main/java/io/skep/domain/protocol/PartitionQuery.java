@@ -78,6 +78,10 @@ public sealed interface PartitionQuery extends PartitionRequest {
   /// [QueryResult.JobTenantsFound]. A broker that is too old for it refuses it as malformed.
   record FindJobTenants(int partitionId, List<String> types) implements PartitionQuery {}
 
+  /// Asks what is set for job types and processes, and how the partition's jobs stand. Answered
+  /// with [QueryResult.JobTypesRead]. A broker that is too old for it refuses it as malformed.
+  record ReadJobTypes(int partitionId) implements PartitionQuery {}
+
   /// Asks the leader of the first partition for the cluster's layout. Answered with
   /// [io.skep.domain.protocol.QueryResult.LayoutRead].
   record ReadLayout() implements PartitionQuery {

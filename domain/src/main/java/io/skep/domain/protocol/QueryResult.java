@@ -5,6 +5,9 @@ import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.DirectoryContent;
 import io.skep.domain.engine.deployment.InboundVersion;
 import io.skep.domain.engine.document.Document;
+import io.skep.domain.engine.jobtype.JobTypeSetting;
+import io.skep.domain.engine.jobtype.JobTypeUsage;
+import io.skep.domain.engine.jobtype.PausedProcess;
 import io.skep.domain.search.HistoryGap;
 import io.skep.domain.search.HistoryState;
 import java.util.List;
@@ -20,6 +23,13 @@ public sealed interface QueryResult extends PartitionResponse {
 
   /// The tenants that have such jobs, sorted.
   record JobTenantsFound(List<String> tenantIds) implements QueryResult {}
+
+  /// What a partition knows of job types and processes.
+  ///
+  /// @param usage one for each setting
+  record JobTypesRead(
+      List<JobTypeSetting> settings, List<PausedProcess> pausedProcesses, List<JobTypeUsage> usage)
+      implements QueryResult {}
 
   /// Bytes whose form the request says.
   ///

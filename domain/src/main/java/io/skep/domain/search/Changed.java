@@ -19,6 +19,7 @@ import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
 import io.skep.domain.engine.job.JobEvent;
+import io.skep.domain.engine.jobtype.JobTypeEvent;
 import io.skep.domain.engine.listener.GlobalListenersChanged;
 import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
@@ -110,6 +111,7 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
           OutboxEvent _,
           ClockEvent _,
           GlobalListenersChanged _,
+          JobTypeEvent _,
           BusinessIdEvent _,
           BackupEvent _,
           HistoryEvent _,

@@ -20,6 +20,7 @@ import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
 import io.skep.domain.engine.job.JobEvent;
+import io.skep.domain.engine.jobtype.JobTypeEvent;
 import io.skep.domain.engine.listener.GlobalListenersChanged;
 import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
@@ -101,6 +102,7 @@ final class Trace {
           DirectoryEvent _,
           BatchEvent _,
           GlobalListenersChanged _,
+          JobTypeEvent _,
           BusinessIdEvent _,
           PurgeEvent _ ->
           intent(event, "");

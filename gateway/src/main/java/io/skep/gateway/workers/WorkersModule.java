@@ -2,6 +2,7 @@ package io.skep.gateway.workers;
 
 import dagger.Binds;
 import dagger.Module;
+import io.skep.port.in.query.JobTypeReads;
 import io.skep.port.in.query.Workers;
 
 /// Binds the port that tells of workers.
@@ -9,4 +10,7 @@ import io.skep.port.in.query.Workers;
 public interface WorkersModule {
   @Binds
   Workers workers(WorkersUseCase useCase);
+
+  @Binds
+  JobTypeReads jobTypes(JobTypeReadsUseCase useCase);
 }

@@ -4,11 +4,13 @@ import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.deployment.ProcessDefinition;
+import io.skep.domain.engine.jobtype.JobTypeUsage;
 import io.skep.domain.protocol.PartitionQuery.FindJobTenants;
 import io.skep.domain.protocol.PartitionQuery.ReadDefinition;
 import io.skep.domain.protocol.PartitionResponse;
 import io.skep.domain.protocol.QueryResult.DefinitionRead;
 import io.skep.domain.protocol.QueryResult.JobTenantsFound;
+import io.skep.domain.protocol.QueryResult.JobTypesRead;
 import java.util.TreeSet;
 
 /// Answers what the worker for connectors asks of a partition's state, between two entries.
@@ -23,6 +25,15 @@ public final class WorkerQueries {
         Rejection.Reason.NOT_FOUND,
         "Expected process definition '%d' to be in use on partition %d, but it is not"
             .formatted(query.processDefinitionKey(), query.partitionId()));
+  }
+
+  /// Answers [io.skep.domain.protocol.PartitionQuery.ReadJobTypes].
+  public static PartitionResponse jobTypes(State state) {
+    var settings = state.jobTypes().all();
+    return new JobTypesRead(
+        settings,
+        state.jobTypes().pausedProcesses(),
+        settings.stream().map(setting -> JobTypeUsage.none(setting.queue())).toList());
   }
 
   public static PartitionResponse answer(FindJobTenants query, State state) {

@@ -208,6 +208,7 @@ final class Intake {
           look(state -> WorkerQueries.answer(query, state), listener);
       case PartitionQuery.FindJobTenants query ->
           look(state -> WorkerQueries.answer(query, state), listener);
+      case PartitionQuery.ReadJobTypes _ -> look(WorkerQueries::jobTypes, listener);
       case PartitionQuery.FetchInbound query -> inbound.answer(query, listener);
       case PartitionQuery.FindRunning query -> inbound.answer(query, listener);
       case QueryHistory query -> queries.answer(query, listener);

@@ -49,6 +49,10 @@ final class AuditItems {
           setProcess(row, process)
               .set(AuditLogFields.DEPLOYMENT_KEY, deploymentKey)
               .set(AuditLogFields.ENTITY_DESCRIPTION, process.resource().name());
+      case Context.OfSetting(String tenantId, String processId) -> {
+        row.set(AuditLogFields.TENANT_ID, tenantId);
+        if (!processId.isEmpty()) row.set(AuditLogFields.PROCESS_DEFINITION_ID, processId);
+      }
       case Context.OfResource(DeployedResource resource) -> setResource(row, resource);
       case Context.OfDecision(
               DeployedDecision decision,

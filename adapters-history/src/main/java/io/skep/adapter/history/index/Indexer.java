@@ -25,6 +25,7 @@ import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
 import io.skep.domain.engine.job.JobEvent;
+import io.skep.domain.engine.jobtype.JobTypeEvent;
 import io.skep.domain.engine.listener.GlobalListenersChanged;
 import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
@@ -211,6 +212,7 @@ public final class Indexer {
           OutboxEvent _,
           ClockEvent _,
           GlobalListenersChanged _,
+          JobTypeEvent _,
           BusinessIdEvent _,
           BackupEvent _,
           DocumentEvent _,

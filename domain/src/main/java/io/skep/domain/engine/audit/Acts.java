@@ -49,6 +49,10 @@ import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
 import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
 import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
+import io.skep.domain.engine.jobtype.JobLimit;
+import io.skep.domain.engine.jobtype.JobTypeCommand.LimitJobType;
+import io.skep.domain.engine.jobtype.JobTypeCommand.PauseJobType;
+import io.skep.domain.engine.jobtype.JobTypeCommand.PauseProcess;
 import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
@@ -96,6 +100,15 @@ public final class Acts {
           Act.on(DECISION, EVALUATE, c.decisionKey()).described(c.decisionId());
       // The other partitions get their parts under the key that the first has made.
       case CreateBatch c when c.batchKey() == 0 -> Act.on(BATCH, CREATE, 0);
+      case LimitJobType(_, String type, JobLimit limit) ->
+          limit == null
+              ? Act.on(JOB, DELETE, type).described("limit")
+              : Act.on(JOB, UPDATE, type).described("limit: " + limit.describe());
+      case PauseJobType c ->
+          Act.on(JOB, c.isPaused() ? SUSPEND : RESUME, c.type()).described("job type");
+      case PauseProcess c ->
+          Act.on(RESOURCE, c.isPaused() ? SUSPEND : RESUME, c.process().bpmnProcessId())
+              .described("jobs of the process");
       case DirectoryCommand c -> DirectoryActs.of(c);
       case NoteBatchChange c -> Act.on(BATCH, verbOf(c.status()), c.batchKey());
       default -> null;

@@ -30,6 +30,8 @@ import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.instance.InstanceEvent.InstanceCreated;
 import io.skep.domain.engine.job.Job;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.jobtype.JobTypeCommand.ChangeJobType;
+import io.skep.domain.engine.jobtype.JobTypeCommand.PauseProcess;
 import io.skep.domain.engine.variable.VariableEvent.Assignment;
 import io.skep.domain.engine.variable.VariableEvent.VariableCreated;
 import java.util.List;
@@ -52,7 +54,13 @@ public final class Audit {
     this.command = command;
     this.act = act;
     this.turn = turn;
-    context = Contexts.of(act, turn.state());
+    context =
+        switch (command) {
+          case ChangeJobType change -> new Context.OfSetting(change.tenantId(), "");
+          case PauseProcess(var process, _) ->
+              new Context.OfSetting(process.tenantId(), process.bpmnProcessId());
+          default -> Contexts.of(act, turn.state());
+        };
     batchKey = act.subject() == Subject.BATCH ? act.key() : turn.sender().batchKey();
     RunningBatch batch = turn.state().batches().get(batchKey);
     if (batch != null) batchType = batch.work().type();

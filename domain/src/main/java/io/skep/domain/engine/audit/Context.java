@@ -20,6 +20,11 @@ public sealed interface Context {
   /// It is a version of a process.
   record OfProcess(DeployedProcess process, long deploymentKey) implements Context {}
 
+  /// It is a setting of a tenant.
+  ///
+  /// @param bpmnProcessId empty if it is not about one process
+  record OfSetting(String tenantId, String bpmnProcessId) implements Context {}
+
   /// It is another deployed file.
   record OfResource(DeployedResource resource) implements Context {}
 

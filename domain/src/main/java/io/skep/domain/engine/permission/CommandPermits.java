@@ -42,6 +42,8 @@ import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
 import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
 import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
+import io.skep.domain.engine.jobtype.JobTypeCommand.ChangeJobType;
+import io.skep.domain.engine.jobtype.JobTypeCommand.PauseProcess;
 import io.skep.domain.engine.listener.GlobalListenerCommand.CreateGlobalListener;
 import io.skep.domain.engine.listener.GlobalListenerCommand.DeleteGlobalListener;
 import io.skep.domain.engine.listener.GlobalListenerCommand.ReadGlobalListeners;
@@ -99,6 +101,9 @@ public final class CommandPermits {
           on(CLUSTER_VARIABLE, PermissionType.UPDATE, update.name());
       case DeleteClusterVariable delete ->
           on(CLUSTER_VARIABLE, PermissionType.DELETE, delete.name());
+      // A type has jobs in any process.
+      case ChangeJobType _ -> new Need(SUSPEND_INSTANCE, Reach.WILDCARD);
+      case PauseProcess pause -> new Need(SUSPEND_INSTANCE, pause.process().bpmnProcessId());
       case DeployResources _ -> onAll(RESOURCE, PermissionType.CREATE);
       case EvaluateExpression _ -> onAll(EXPRESSION, PermissionType.EVALUATE);
       case ChangeBatch _ -> onAll(BATCH, PermissionType.UPDATE);

@@ -18,6 +18,7 @@ import io.skep.domain.engine.clustervariable.ClusterVariable;
 import io.skep.domain.engine.clustervariable.ClusterVariableCommand.DistributeClusterVariable;
 import io.skep.domain.engine.deployment.DeploymentCommand.NoteDelivery;
 import io.skep.domain.engine.deployment.Distributions;
+import io.skep.domain.engine.jobtype.JobTypes;
 import io.skep.domain.engine.listener.GlobalListenerCommand.DistributeGlobalListeners;
 import io.skep.domain.engine.outbox.Mail;
 import io.skep.domain.engine.scale.ScaleCommand.FlushMail;
@@ -79,6 +80,7 @@ public final class Scaling {
   private static void shareSettings(int partitionId, Turn turn) {
     State state = turn.state();
     UniquenessSwitch.share(partitionId, turn);
+    JobTypes.share(partitionId, turn);
     Mail.send(partitionId, new MoveClock(state.time().setting()), turn);
     Mail.send(partitionId, new DistributeGlobalListeners(state.globalListeners().all()), turn);
     for (ClusterVariable variable : state.clusterVariables().all())

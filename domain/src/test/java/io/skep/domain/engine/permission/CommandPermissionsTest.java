@@ -83,6 +83,10 @@ import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
 import io.skep.domain.engine.job.JobCommand.YieldJobs;
 import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
+import io.skep.domain.engine.jobtype.JobTypeCommand.LimitJobType;
+import io.skep.domain.engine.jobtype.JobTypeCommand.PauseJobType;
+import io.skep.domain.engine.jobtype.JobTypeCommand.PauseProcess;
+import io.skep.domain.engine.jobtype.PausedProcess;
 import io.skep.domain.engine.listener.GlobalListenerCommand.DeleteGlobalListener;
 import io.skep.domain.engine.listener.GlobalListenerCommand.ReadGlobalListeners;
 import io.skep.domain.engine.message.CorrelationCommand.CorrelateAtOnce;
@@ -257,6 +261,12 @@ class CommandPermissionsTest {
             ResourceType.BATCH,
             PermissionType.UPDATE,
             "*"),
+        onProcess(new LimitJobType(TENANT, "pack", null), SUSPEND_PROCESS_INSTANCE, "*"),
+        onProcess(new PauseJobType(TENANT, "pack", true), SUSPEND_PROCESS_INSTANCE, "*"),
+        onProcess(
+            new PauseProcess(new PausedProcess(TENANT, "order"), true),
+            SUSPEND_PROCESS_INSTANCE,
+            "order"),
         of(new ReadGlobalListeners(), listeners, PermissionType.READ_TASK_LISTENER, "*"),
         of(new DeleteGlobalListener("a"), listeners, PermissionType.DELETE_TASK_LISTENER, "*"));
   }

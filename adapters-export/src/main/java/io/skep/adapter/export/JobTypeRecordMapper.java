@@ -1,0 +1,43 @@
+package io.skep.adapter.export;
+
+import io.skep.domain.engine.jobtype.JobLimit;
+import io.skep.domain.engine.jobtype.JobTypeEvent;
+import io.skep.domain.engine.jobtype.JobTypeEvent.JobTypeChanged;
+import io.skep.domain.engine.jobtype.JobTypeEvent.ProcessPauseChanged;
+import io.skep.domain.engine.jobtype.JobTypeSetting;
+import io.skep.domain.engine.jobtype.PausedProcess;
+
+/// The records of limits and pauses. Zeebe's protocol has no such value types.
+final class JobTypeRecordMapper {
+  private JobTypeRecordMapper() {}
+
+  /// Returns `null` for what a partition is told by partition 1, which has the record.
+  static Vocabulary of(JobTypeEvent event) {
+    if (event.key() < 0) return null;
+    return switch (event) {
+      case JobTypeChanged(_, JobTypeSetting setting) ->
+          new Vocabulary("JOB_TYPE", "UPDATED", to -> setting(setting, to));
+      case ProcessPauseChanged(_, PausedProcess process, boolean isPaused) ->
+          new Vocabulary(
+              "PROCESS_JOBS",
+              isPaused ? "PAUSED" : "RESUMED",
+              to ->
+                  to.text("tenantId", process.tenantId())
+                      .text("bpmnProcessId", process.bpmnProcessId()));
+    };
+  }
+
+  private static void setting(JobTypeSetting setting, JsonLine to) {
+    to.text("tenantId", setting.tenantId())
+        .text("type", setting.type())
+        .flag("paused", setting.isPaused());
+    JobLimit limit = setting.limit();
+    if (limit != null)
+      to.number("maxActive", limit.maxActive())
+          .number("rate", limit.rate())
+          .number("period", limit.periodMs())
+          .text("key", limit.key())
+          .number("maxActivePerKey", limit.maxActivePerKey())
+          .number("ratePerKey", limit.ratePerKey());
+  }
+}

@@ -1,0 +1,71 @@
+package io.skep.adapter.rest.command;
+
+import io.skep.adapter.rest.http.Handler;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.search.ReadCall;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.jobtype.JobLimit;
+import io.skep.domain.engine.jobtype.JobTypeCommand.LimitJobType;
+import io.skep.domain.engine.jobtype.JobTypeCommand.PauseJobType;
+import io.skep.domain.engine.jobtype.JobTypeCommand.PauseProcess;
+import io.skep.domain.engine.jobtype.PausedProcess;
+import io.skep.port.in.CommandGateway;
+import io.skep.port.in.access.Operation;
+import io.skep.port.in.query.JobTypeReads;
+import java.util.Objects;
+import java.util.function.Function;
+import javax.inject.Inject;
+import org.jspecify.annotations.Nullable;
+
+/// Routes that limit and pause job types and processes. Each names its tenant in the query.
+public final class JobTypeRoutes implements RouteTable.Source {
+  private static final String TYPE = "/v2/job-types/{jobType}";
+  private static final String PROCESS = "/v2/paused-processes/{processDefinitionId}";
+
+  private final CommandGateway commands;
+  private final JobTypeReads reads;
+
+  @Inject
+  JobTypeRoutes(CommandGateway commands, JobTypeReads reads) {
+    this.commands = commands;
+    this.reads = reads;
+  }
+
+  @Override
+  public void addTo(RouteTable table) {
+    table
+        .requiring(Operation.READ_JOB_METRICS)
+        .get(
+            "/v2/job-types",
+            ReadCall.of(request -> reads.overview(request.tenants()).thenApply(JobTypeJson::of)))
+        .requiring(Operation.CONTROL_JOBS)
+        .put(TYPE + "/limit", done(request -> limit(request, JobTypeJson.limit(request.body()))))
+        .delete(TYPE + "/limit", done(request -> limit(request, null)))
+        .put(TYPE + "/pause", done(request -> pauseType(request, true)))
+        .delete(TYPE + "/pause", done(request -> pauseType(request, false)))
+        .put(PROCESS, done(request -> pauseProcess(request, true)))
+        .delete(PROCESS, done(request -> pauseProcess(request, false)));
+  }
+
+  private Handler done(Function<Request, Command> read) {
+    return CommandCall.done(commands, read);
+  }
+
+  private static Command limit(Request request, @Nullable JobLimit limit) {
+    return new LimitJobType(tenant(request), request.parameter("jobType"), limit);
+  }
+
+  private static Command pauseType(Request request, boolean isPaused) {
+    return new PauseJobType(tenant(request), request.parameter("jobType"), isPaused);
+  }
+
+  private static Command pauseProcess(Request request, boolean isPaused) {
+    return new PauseProcess(
+        new PausedProcess(tenant(request), request.parameter("processDefinitionId")), isPaused);
+  }
+
+  private static String tenant(Request request) {
+    return Tenants.of(request, Objects.requireNonNullElse(request.query("tenantId"), ""));
+  }
+}

@@ -1,0 +1,113 @@
+package io.skep.domain.engine.jobtype;
+
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.deployment.Distributions;
+import io.skep.domain.engine.jobtype.JobTypeCommand.ChangeJobType;
+import io.skep.domain.engine.jobtype.JobTypeCommand.DistributeJobType;
+import io.skep.domain.engine.jobtype.JobTypeCommand.DistributeProcessPause;
+import io.skep.domain.engine.jobtype.JobTypeCommand.LimitJobType;
+import io.skep.domain.engine.jobtype.JobTypeCommand.PauseJobType;
+import io.skep.domain.engine.jobtype.JobTypeCommand.PauseProcess;
+import io.skep.domain.engine.jobtype.JobTypeEvent.JobTypeChanged;
+import io.skep.domain.engine.jobtype.JobTypeEvent.ProcessPauseChanged;
+import io.skep.domain.engine.outbox.Mail;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/// Handles the commands that change what is set for job types and processes.
+public final class JobTypes {
+  /// How many types may have a setting, and how many processes may be paused.
+  public static final int MOST = 1_000;
+
+  public static final int MOST_TYPE_CHARS = 1_000;
+
+  private JobTypes() {}
+
+  public static void process(JobTypeCommand command, Turn turn) {
+    switch (command) {
+      case LimitJobType limit -> limit(limit, turn);
+      case PauseJobType pause -> change(pause, before -> before.pausing(pause.isPaused()), turn);
+      case PauseProcess(PausedProcess process, boolean isPaused) -> pause(process, isPaused, turn);
+      case DistributeJobType(JobTypeSetting setting) -> take(-1, setting, turn);
+      case DistributeProcessPause(PausedProcess process, boolean isPaused) ->
+          take(-1, process, isPaused, turn);
+    }
+  }
+
+  /// Tells a partition that was added of all that is set.
+  public static void share(int partitionId, Turn turn) {
+    JobTypeTable table = turn.state().jobTypes();
+    for (JobTypeSetting setting : table.all())
+      Mail.send(partitionId, new DistributeJobType(setting), turn);
+    for (PausedProcess process : table.pausedProcesses())
+      Mail.send(partitionId, new DistributeProcessPause(process, true), turn);
+  }
+
+  private static void limit(LimitJobType command, Turn turn) {
+    JobLimit limit = command.limit();
+    String problem = limit == null ? null : limit.problem();
+    if (problem != null) turn.reject(Reason.INVALID_ARGUMENT, problem);
+    else change(command, before -> before.limiting(limit, turn.lastKey() + 1), turn);
+  }
+
+  private static void change(ChangeJobType command, UnaryOperator<JobTypeSetting> edit, Turn turn) {
+    String type = command.type();
+    if (type.isBlank() || type.length() > MOST_TYPE_CHARS) {
+      turn.reject(
+          Reason.INVALID_ARGUMENT,
+          "Expected a job type of 1 to %d characters, but it %s"
+              .formatted(MOST_TYPE_CHARS, type.isBlank() ? "is blank" : "has " + type.length()));
+      return;
+    }
+    JobTypeTable table = turn.state().jobTypes();
+    JobTypeSetting none = JobTypeSetting.none(command.tenantId(), type);
+    JobTypeSetting before = table.get(none.queue());
+    JobTypeSetting setting = edit.apply(before == null ? none : before);
+    if (before == null && !setting.isNone() && table.all().size() >= MOST) {
+      turn.reject(
+          Reason.INVALID_STATE,
+          "Expected at most %d job types with settings, but there are as many: remove those of a type that is not used"
+              .formatted(MOST));
+      return;
+    }
+    long key = turn.nextKey();
+    take(key, setting, turn);
+    Distributions.begin(key, new Answer.Done(key), List.of(new DistributeJobType(setting)), turn);
+  }
+
+  private static void pause(PausedProcess process, boolean isPaused, Turn turn) {
+    JobTypeTable table = turn.state().jobTypes();
+    String id = process.bpmnProcessId();
+    // One that was deleted while it was paused can still be resumed.
+    if (!table.isPaused(id, process.tenantId())) {
+      if (turn.state().processes().nextVersion(id, process.tenantId()) == 1) {
+        turn.reject(
+            Reason.NOT_FOUND,
+            "Expected to %s process '%s', but none with this id was deployed"
+                .formatted(isPaused ? "pause" : "resume", id));
+        return;
+      }
+      if (isPaused && table.pausedProcesses().size() >= MOST) {
+        turn.reject(
+            Reason.INVALID_STATE,
+            "Expected at most %d paused processes, but there are as many: resume one"
+                .formatted(MOST));
+        return;
+      }
+    }
+    long key = turn.nextKey();
+    take(key, process, isPaused, turn);
+    Distributions.begin(
+        key, new Answer.Done(key), List.of(new DistributeProcessPause(process, isPaused)), turn);
+  }
+
+  private static void take(long key, JobTypeSetting setting, Turn turn) {
+    turn.append(new JobTypeChanged(key, setting));
+  }
+
+  private static void take(long key, PausedProcess process, boolean isPaused, Turn turn) {
+    turn.append(new ProcessPauseChanged(key, process, isPaused));
+  }
+}

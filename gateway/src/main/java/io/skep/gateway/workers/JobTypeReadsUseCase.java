@@ -1,0 +1,82 @@
+package io.skep.gateway.workers;
+
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.jobtype.JobTypeSetting;
+import io.skep.domain.engine.jobtype.JobTypeUsage;
+import io.skep.domain.engine.jobtype.PausedProcess;
+import io.skep.domain.protocol.PartitionQuery.ReadJobTypes;
+import io.skep.domain.protocol.QueryResult.JobTypesRead;
+import io.skep.port.in.CommandGateway;
+import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.JobTypeReads;
+import io.skep.port.in.query.ReadingException;
+import io.skep.port.out.Membership;
+import io.skep.port.out.Reply;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import javax.inject.Inject;
+
+/// Puts the counts of all partitions beside the settings of partition 1.
+final class JobTypeReadsUseCase implements JobTypeReads {
+  /// After so long the counts go without a partition.
+  private static final long COUNT_TIMEOUT_MS = 2_000;
+
+  private final CommandGateway commands;
+  private final Membership membership;
+
+  @Inject
+  JobTypeReadsUseCase(CommandGateway commands, Membership membership) {
+    this.commands = commands;
+    this.membership = membership;
+  }
+
+  @Override
+  public CompletionStage<Overview> overview(TenantScope scope) {
+    return ask(Routing.DEPLOYMENT_PARTITION, 0).thenCompose(first -> overview(first, scope));
+  }
+
+  private CompletionStage<Overview> overview(Reply reply, TenantScope scope) {
+    // A leader of the version before does not know the question, and has no settings.
+    if (reply instanceof Reply.Answered(Rejection rejection)
+        && rejection.reason() == Rejection.Reason.INVALID_ARGUMENT)
+      return CompletableFuture.completedFuture(new Overview(List.of(), List.of(), true));
+    if (!(reply instanceof Reply.Answered(JobTypesRead first)))
+      throw new ReadingException(
+          "Expected the settings of job types, but partition 1 did not tell them", reply);
+    var settings = first.settings().stream().filter(each -> scope.sees(each.tenantId())).toList();
+    var paused =
+        first.pausedProcesses().stream().filter(each -> scope.sees(each.tenantId())).toList();
+    var replies = new ArrayList<>(List.of(CompletableFuture.completedFuture(reply)));
+    int count = settings.isEmpty() ? 1 : membership.topology().partitionCount();
+    for (int other = 2; other <= count; other++) replies.add(ask(other, COUNT_TIMEOUT_MS));
+    return CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
+        .thenApply(
+            _ -> sum(settings, paused, replies.stream().map(CompletableFuture::join).toList()));
+  }
+
+  private static Overview sum(
+      List<JobTypeSetting> settings, List<PausedProcess> paused, List<Reply> replies) {
+    var sums = new HashMap<String, JobTypeUsage>();
+    boolean isComplete = true;
+    for (Reply reply : replies) {
+      if (reply instanceof Reply.Answered(JobTypesRead read))
+        for (JobTypeUsage usage : read.usage())
+          sums.merge(usage.queue(), usage, JobTypeUsage::plus);
+      else isComplete = false;
+    }
+    var types = new ArrayList<JobType>();
+    for (JobTypeSetting setting : settings)
+      types.add(new JobType(setting, sums.computeIfAbsent(setting.queue(), JobTypeUsage::none)));
+    return new Overview(types, paused, isComplete);
+  }
+
+  private CompletableFuture<Reply> ask(int partitionId, long timeoutMs) {
+    var reply = new CompletableFuture<Reply>();
+    commands.send(new ReadJobTypes(partitionId), timeoutMs, reply::complete);
+    return reply;
+  }
+}

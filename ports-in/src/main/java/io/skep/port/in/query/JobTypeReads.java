@@ -1,0 +1,25 @@
+package io.skep.port.in.query;
+
+import io.skep.domain.engine.jobtype.JobTypeSetting;
+import io.skep.domain.engine.jobtype.JobTypeUsage;
+import io.skep.domain.engine.jobtype.PausedProcess;
+import io.skep.port.in.TenantScope;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/// What is set for job types and processes. Needs no history.
+public interface JobTypeReads {
+
+  /// Of the caller's tenants.
+  ///
+  /// @return fails with [ReadingException] if partition 1 does not answer
+  CompletionStage<Overview> overview(TenantScope scope);
+
+  /// All settings.
+  ///
+  /// @param isComplete whether the counts are of all partitions
+  record Overview(List<JobType> types, List<PausedProcess> pausedProcesses, boolean isComplete) {}
+
+  /// A setting, and its jobs in the whole cluster.
+  record JobType(JobTypeSetting setting, JobTypeUsage usage) {}
+}
