@@ -251,6 +251,7 @@ class RouteRolesTest {
       WORK POST /v2/jobs/{}/error
       WORK POST /v2/jobs/{}/failure
       WORK POST /v2/messages/correlation
+      WORK POST /v2/messages/import
       WORK POST /v2/messages/publication
       WORK POST /v2/process-instances
       WORK POST /v2/process-instances/{}/business-id-assignment

@@ -912,6 +912,41 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/messages/import:
+    post:
+      tags: [messages]
+      operationId: importMessage
+      summary: Keep a message that another engine has kept, without starting instances by it
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name, deadline]
+              properties:
+                name: {type: string}
+                correlationKey: {type: string}
+                deadline: {type: string, format: date-time, description: "Until when it is kept"}
+                messageId: {type: string, description: "Refuses the same message again while the first is kept"}
+                businessId: {type: string, maxLength: 256}
+                processDefinitionIds: {type: array, maxItems: 1000, items: {type: string}, description: "The processes that have had it, and do not get it again"}
+                variables: {type: object, additionalProperties: true}
+                tenantId: {type: string}
+      responses:
+        '200':
+          description: Its key; 0 if its deadline has passed, and it is not kept.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [tenantId, messageKey]
+                properties:
+                  tenantId: {type: string}
+                  messageKey: {$ref: '#/components/schemas/Key'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/messages/correlation:
     post:
       tags: [messages]

@@ -238,6 +238,9 @@ public enum Feature {
   /// Commands and refused attempts may name the MCP tool that they came by.
   AUDITED_TOOLS(7),
 
+  /// A message that another engine has kept can be imported with the processes that have had it.
+  IMPORTED_MESSAGES(8),
+
   // Logic version 8: retries and timers.
 
   /// Failed jobs wait as the retry policy of their task or type says, and keep their last errors.

@@ -18,6 +18,7 @@ import io.skep.domain.engine.job.JobCommand.FailJob;
 import io.skep.domain.engine.job.JobCommand.ThrowError;
 import io.skep.domain.engine.job.JobResult;
 import io.skep.domain.engine.message.CorrelationCommand.CorrelateAtOnce;
+import io.skep.domain.engine.message.MessageCommand.ImportMessage;
 import io.skep.domain.engine.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.record.Record;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
@@ -67,6 +68,7 @@ public final class Footprint {
           of(create.variables()) + ofActivations(create.elementIds());
       case CompleteJob complete -> of(complete.variables()) + ofResult(complete.result());
       case PublishMessage publish -> of(publish.variables());
+      case ImportMessage message -> of(message.variables());
       case FailJob fail -> of(fail.variables()) + of(fail.errorMessage());
       case ThrowError error -> of(error.variables()) + of(error.errorMessage());
       case SetVariables set -> of(set.variables());

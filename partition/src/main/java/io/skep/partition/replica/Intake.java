@@ -9,6 +9,7 @@ import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.job.JobCommand.EndJobStream;
 import io.skep.domain.engine.job.JobCommand.StreamJobs;
+import io.skep.domain.engine.message.MessageCommand.ImportMessage;
 import io.skep.domain.engine.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.limit.Footprint;
@@ -300,14 +301,18 @@ final class Intake {
       case CreateProcessInstance create when create.result() != null && deferred.isFull() ->
           "Expected at most %d requests on partition %d to wait for the result of an instance, but there are as many: try again later"
               .formatted(DeferredRequests.FULL, partitionId);
-      case CreateProcessInstance _, EvaluateConditional _, PublishMessage _, BroadcastSignal _
+      case CreateProcessInstance _,
+          EvaluateConditional _,
+          PublishMessage _,
+          ImportMessage _,
+          BroadcastSignal _
           when full > 0 ->
           "Expected fewer than %d messages to wait on partition %d for partition %d, but there are as many: try again later"
               .formatted(MailSender.FULL, partitionId, full);
       case CreateProcessInstance _, EvaluateConditional _ when !heap.instances().isEnough() ->
           "%s: partition %d creates no instances until there is room"
               .formatted(heap.instances().shortage(), partitionId);
-      case PublishMessage _, BroadcastSignal _ when !heap.messages().isEnough() ->
+      case PublishMessage _, ImportMessage _, BroadcastSignal _ when !heap.messages().isEnough() ->
           "%s: partition %d takes no messages and signals until there is room"
               .formatted(heap.messages().shortage(), partitionId);
       default -> null;

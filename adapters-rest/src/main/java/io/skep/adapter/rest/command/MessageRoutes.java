@@ -8,6 +8,7 @@ import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.Answer.MessageTaken;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.message.CorrelationCommand.CorrelateAtOnce;
+import io.skep.domain.engine.message.MessageCommand.ImportMessage;
 import io.skep.domain.engine.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
 import io.skep.http.JsonWriter;
@@ -31,6 +32,7 @@ public final class MessageRoutes implements RouteTable.Source {
     table
         .requiring(Operation.PUBLISH_MESSAGE)
         .post("/v2/messages/publication", call(MessageRoutes::publish, "messageKey"))
+        .post("/v2/messages/import", call(MessageRoutes::keep, "messageKey"))
         .requiring(Operation.TRIGGER_PROCESSES)
         .post(
             "/v2/messages/correlation",
@@ -56,6 +58,20 @@ public final class MessageRoutes implements RouteTable.Source {
         body.object("variables"),
         Tenants.of(request),
         body.text("businessId", ""));
+  }
+
+  private static Command keep(Request request) {
+    JsonBody body = request.body();
+    if (!body.has("deadline")) throw body.missing("deadline");
+    return new ImportMessage(
+        body.neededText("name"),
+        body.text("correlationKey", ""),
+        body.time("deadline", 0),
+        body.text("messageId", ""),
+        body.object("variables"),
+        Tenants.of(request),
+        body.text("businessId", ""),
+        body.texts("processDefinitionIds"));
   }
 
   private static Command correlate(Request request) {

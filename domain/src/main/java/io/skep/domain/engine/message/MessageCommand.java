@@ -5,6 +5,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.json.JsonObject;
+import java.util.List;
 
 /// How messages come to those who wait for them.
 ///
@@ -48,6 +49,36 @@ public sealed interface MessageCommand extends Command {
     @Override
     public CommandKind kind() {
       return businessId.isEmpty() ? KIND : WITH_BUSINESS_ID;
+    }
+  }
+
+  /// From a client: a message that another engine has kept. It starts no instance now, for it has
+  /// had that chance there; it may when an instance ends that holds its correlation key. The answer
+  /// has the key 0 if its time is over.
+  ///
+  /// @param deadlineMs until when it is kept, epoch milliseconds
+  /// @param takers ids of the processes that have had it, and do not get it again
+  record ImportMessage(
+      String name,
+      String correlationKey,
+      long deadlineMs,
+      String messageId,
+      JsonObject variables,
+      String tenantId,
+      String businessId,
+      List<String> takers)
+      implements MessageCommand {
+    /// The most processes that may have had one message.
+    public static final int MAX_TAKERS = 1_000;
+
+    private static final CommandKind KIND =
+        CommandKind.<ImportMessage>to(
+                "MESSAGE", "IMPORT", message -> new OfCorrelationKey(message.correlationKey()))
+            .needing(Feature.IMPORTED_MESSAGES);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
     }
   }
 

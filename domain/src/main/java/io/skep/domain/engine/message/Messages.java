@@ -26,6 +26,7 @@ public final class Messages {
   public static void process(MessageCommand command, Turn turn) {
     switch (command) {
       case PublishMessage publish -> publish(publish, turn);
+      case MessageCommand.ImportMessage message -> ImportedMessages.keep(message, turn);
       case ExpireMessage(long key) -> expire(key, turn);
       case StartNext(String processId, String correlationKey, String tenantId) ->
           startNext(new Subject(tenantId, processId, correlationKey), 0, turn);

@@ -49,6 +49,7 @@ import io.skep.domain.engine.listener.GlobalListenerCommand.DeleteGlobalListener
 import io.skep.domain.engine.listener.GlobalListenerCommand.ReadGlobalListeners;
 import io.skep.domain.engine.listener.GlobalListenerCommand.UpdateGlobalListener;
 import io.skep.domain.engine.message.CorrelationCommand.CorrelateAtOnce;
+import io.skep.domain.engine.message.MessageCommand.ImportMessage;
 import io.skep.domain.engine.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
@@ -95,6 +96,7 @@ public final class CommandPermits {
       case EvaluateDecision evaluate when !evaluate.decisionId().isEmpty() ->
           new Need(EVALUATE_DECISION, evaluate.decisionId());
       case PublishMessage publish -> on(MESSAGE, PermissionType.CREATE, publish.name());
+      case ImportMessage message -> on(MESSAGE, PermissionType.CREATE, message.name());
       case CreateClusterVariable create ->
           on(CLUSTER_VARIABLE, PermissionType.CREATE, create.name());
       case UpdateClusterVariable update ->

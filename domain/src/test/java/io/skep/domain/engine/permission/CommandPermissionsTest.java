@@ -90,6 +90,7 @@ import io.skep.domain.engine.jobtype.PausedProcess;
 import io.skep.domain.engine.listener.GlobalListenerCommand.DeleteGlobalListener;
 import io.skep.domain.engine.listener.GlobalListenerCommand.ReadGlobalListeners;
 import io.skep.domain.engine.message.CorrelationCommand.CorrelateAtOnce;
+import io.skep.domain.engine.message.MessageCommand.ImportMessage;
 import io.skep.domain.engine.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
@@ -245,6 +246,11 @@ class CommandPermissionsTest {
         onProcess(new EvaluateConditional(x, 0, TENANT), CREATE_PROCESS_INSTANCE, "audit"),
         of(
             new PublishMessage("mail", "", 0, "", NONE, TENANT),
+            ResourceType.MESSAGE,
+            PermissionType.CREATE,
+            "mail"),
+        of(
+            new ImportMessage("mail", "", 0, "", NONE, TENANT, "", List.of()),
             ResourceType.MESSAGE,
             PermissionType.CREATE,
             "mail"),
