@@ -200,6 +200,7 @@ class RouteRolesTest {
       OPERATE DELETE /v2/cluster-variables/tenants/{}/{}
       OPERATE DELETE /v2/job-types/{}/limit
       OPERATE DELETE /v2/job-types/{}/pause
+      OPERATE DELETE /v2/job-types/{}/retry-policy
       OPERATE DELETE /v2/paused-processes/{}
       OPERATE POST /v2/batch-operations/{}/cancellation
       OPERATE POST /v2/batch-operations/{}/resumption
@@ -211,6 +212,7 @@ class RouteRolesTest {
       OPERATE POST /v2/deployments
       OPERATE POST /v2/incidents/{}/resolution
       OPERATE POST /v2/jobs/batch-update
+      OPERATE POST /v2/jobs/{}/retry
       OPERATE POST /v2/process-instances/cancellation
       OPERATE POST /v2/process-instances/deletion
       OPERATE POST /v2/process-instances/incident-resolution
@@ -230,10 +232,17 @@ class RouteRolesTest {
       OPERATE POST /v2/process-instances/{}/resumption
       OPERATE POST /v2/process-instances/{}/suspension
       OPERATE POST /v2/resources/{}/deletion
+      OPERATE POST /v2/start-timers/resumption
+      OPERATE POST /v2/start-timers/suspension
+      OPERATE POST /v2/timers/rescheduling
+      OPERATE POST /v2/timers/trigger
+      OPERATE POST /v2/timers/{}/rescheduling
+      OPERATE POST /v2/timers/{}/trigger
       OPERATE PUT /v2/cluster-variables/global/{}
       OPERATE PUT /v2/cluster-variables/tenants/{}/{}
       OPERATE PUT /v2/job-types/{}/limit
       OPERATE PUT /v2/job-types/{}/pause
+      OPERATE PUT /v2/job-types/{}/retry-policy
       OPERATE PUT /v2/paused-processes/{}
       WORK DELETE /v2/documents/{}
       WORK DELETE /v2/user-tasks/{}/assignee

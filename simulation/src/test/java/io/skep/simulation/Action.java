@@ -26,6 +26,7 @@ record Action(int number, long atMs, Kind kind, long seed) {
     SUSPEND(2),
     MODIFY(3),
     MIGRATE(3),
+    CHANGE_WAITING(5),
     BACK_UP(5),
     DELETE(6),
     CRASH_BROKER(6, true),

@@ -59,6 +59,7 @@ final class Fate {
           case SUSPEND -> operators.suspend(random);
           case MODIFY -> operators.modify(random);
           case MIGRATE -> operators.migrate(random);
+          case CHANGE_WAITING -> operators.changeWaiting(random);
           case STOP_EXPORT_TARGET -> stopExportTarget(2_000 + random.nextInt(12_000));
           case BACK_UP -> backUp(random);
           case CRASH_BROKER ->

@@ -54,8 +54,14 @@ final class Hands {
   private Command end(ActivatedJob job, int mood) {
     JsonObject nothing = JsonObject.empty();
     if (mood == 2)
+      // Half of them leave the back-off to a policy.
       return new FailJob(
-          job.key(), random.nextInt(3), random.nextInt(1_500), "no", nothing, job.leaseToken());
+          job.key(),
+          random.nextInt(3),
+          Math.max(0, random.nextInt(-1_500, 1_500)),
+          "no",
+          nothing,
+          job.leaseToken());
     if (job.kind() == JobKind.AD_HOC_SUB_PROCESS)
       return new CompleteJob(
           job.key(), nothing, new JobResult(List.of(), true, mood == 3), job.leaseToken(), "");

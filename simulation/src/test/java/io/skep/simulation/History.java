@@ -45,6 +45,7 @@ final class History {
   private final Set<String> correlations = new LinkedHashSet<>();
   private final MailHistory mail;
   private final Living living;
+  private final Waits waits;
 
   private static final class Partition {
     final List<Record> records = new ArrayList<>();
@@ -74,6 +75,7 @@ final class History {
     this.models = models;
     this.tally = tally;
     this.living = new Living(tally);
+    this.waits = new Waits(tally);
     this.mail = new MailHistory(tally);
     for (int p = 1; p <= partitionCount; p++) partitions.add(new Partition(p));
   }
@@ -104,14 +106,20 @@ final class History {
 
   /// All of a record that can be compared quickly. Snapshots are compared in full.
   private record Shape(
-      Class<?> type, long key, long timestampMs, long sourcePosition, Rejection rejection) {
+      Class<?> type,
+      long key,
+      long timestampMs,
+      long sourcePosition,
+      Rejection rejection,
+      long dueAtMs) {
     static Shape of(Record record) {
       return new Shape(
           record.content().getClass(),
           record.key(),
           record.timestampMs(),
           record.sourcePosition(),
-          record.rejection());
+          record.rejection(),
+          Waits.dueAtMs(record));
     }
   }
 
@@ -121,6 +129,7 @@ final class History {
     if (!(record.content() instanceof Event event)) return;
     partition.invariants.check(event, record.timestampMs());
     living.follow(event);
+    waits.follow(partitionId, record, partition.records);
     switch (event) {
       case JobEvent job -> check(partition, job);
       case ElementEvent.ElementActivating(Place place, _, _) when isRoot(place) -> {
@@ -264,6 +273,10 @@ final class History {
 
   MailHistory mail() {
     return mail;
+  }
+
+  Waits waits() {
+    return waits;
   }
 
   Living living() {

@@ -45,7 +45,7 @@ final class Models implements ProcessReader {
   private static final String STARTED = "message-start";
 
   /// One that starts three times by itself.
-  private static final String TIMED = "timer-start";
+  static final String TIMED = "timer-start";
 
   /// What messages and signals are called.
   static final String MESSAGE = "message";
@@ -85,6 +85,7 @@ final class Models implements ProcessReader {
     if (DRAWN.contains(id))
       return RandomModel.draw(id, new SplittableRandom(seed + DRAWN.indexOf(id)), SURROUNDINGS);
     ModelBuilder process = ModelBuilder.process(id).start("start");
+    if (CREATABLE.indexOf(id) % 2 == 0) process.retrying(id, Waits.OF_MODELS);
     return switch (id) {
       case "task" -> process.task("one").type(JOB_TYPE).task("two").type(JOB_TYPE).end("end");
       case "timer" ->

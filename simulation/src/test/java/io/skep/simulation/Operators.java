@@ -27,6 +27,7 @@ import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
 import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
+import io.skep.domain.engine.timer.TimerCommand.PauseStartTimers;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import io.skep.domain.json.JsonObject;
@@ -135,6 +136,15 @@ final class Operators {
     return "suspend instance %d for %d ms".formatted(key, ms);
   }
 
+  /// Changes retry policies, back-offs and timers.
+  String changeWaiting(SplittableRandom random) {
+    Command change = cluster.history().waits().change(random);
+    send(change, random);
+    if (change instanceof PauseStartTimers)
+      cluster.timeline().in(random.nextInt(6_000), () -> send(Waits.resumption(random), random));
+    return change.toString();
+  }
+
   /// Of drawn processes only: the others have to end by themselves.
   String modify(SplittableRandom random) {
     List<Place> drawn = drawn();
@@ -168,6 +178,7 @@ final class Operators {
   /// Lets everybody go on who still waits for somebody.
   void release(SplittableRandom random) {
     for (long key : living.suspended()) send(new ResumeProcessInstance(key), random);
+    if (cluster.history().waits().areStartsPaused()) send(Waits.resumption(random), random);
     for (IncidentCreated incident : living.incidents()) repair(incident, random);
     attendAll(random);
     if (living.processInstances().size() > drawn().size()) clients.release(random);

@@ -14,6 +14,7 @@ import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
+import io.skep.domain.engine.jobtype.JobTypeCommand.SetRetryPolicy;
 import io.skep.domain.engine.permission.OnlyProcesses;
 import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
@@ -81,6 +82,7 @@ final class CommandVocabulary {
       case UpdateUserTask update -> UserTaskRecordMapper.update(update, to);
       case CompleteJob complete -> JobRecordMapper.completion(complete, to);
       case ChangeJob change -> JobRecordMapper.change(change, to);
+      case SetRetryPolicy set -> JobTypeRecordMapper.command(set, to);
       case SetVariables set ->
           EventVocabulary.document(set, to.number("scopeKey", set.elementInstanceKey()));
       case DeployResources(var files, String tenantId) ->

@@ -32,6 +32,7 @@ import io.skep.domain.engine.record.RecordContext;
 import io.skep.domain.engine.scale.ScaleEvent;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
+import io.skep.domain.engine.timer.StartPauseChanged;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.Timer;
 import io.skep.domain.engine.timer.TimerEvent;
@@ -64,6 +65,11 @@ final class EventVocabulary {
       case ConditionEvent e -> ConditionRecordMapper.of(e);
       case TimerEvent e -> timer(e, context);
       case StartTimerEvent e -> timer(e);
+      case StartPauseChanged(String id, String tenantId, boolean isPaused) ->
+          new Vocabulary(
+              "START_TIMERS",
+              isPaused ? "SUSPENDED" : "RESUMED",
+              to -> to.text("bpmnProcessId", id).text("tenantId", tenantId));
       case InstanceEvent e -> instance(e, context);
       case DeploymentEvent e -> DeploymentRecordMapper.of(e);
       case DecisionEvent e -> DecisionRecordMapper.of(e, context);
@@ -181,6 +187,8 @@ final class EventVocabulary {
           case StartTimerEvent.StartTimerCreated _ -> "CREATED";
           case StartTimerEvent.StartTimerTriggered _ -> "TRIGGERED";
           case StartTimerEvent.StartTimerCanceled _ -> "CANCELED";
+          case StartTimerEvent.StartTimerPaused _ -> "SUSPENDED";
+          case StartTimerEvent.StartTimerResumed _ -> "RESUMED";
         };
     return timer(intent, event.timer().definition(), event.timer().start(), -1, -1, null);
   }

@@ -1,6 +1,8 @@
 package io.skep.adapter.export;
 
+import io.skep.domain.engine.job.RetryPolicy;
 import io.skep.domain.engine.jobtype.JobLimit;
+import io.skep.domain.engine.jobtype.JobTypeCommand.SetRetryPolicy;
 import io.skep.domain.engine.jobtype.JobTypeEvent;
 import io.skep.domain.engine.jobtype.JobTypeEvent.JobTypeChanged;
 import io.skep.domain.engine.jobtype.JobTypeEvent.ProcessPauseChanged;
@@ -27,10 +29,25 @@ final class JobTypeRecordMapper {
     };
   }
 
+  static void command(SetRetryPolicy command, JsonLine to) {
+    to.text("tenantId", command.tenantId()).text("type", command.type());
+    if (command.policy() != null) retryPolicy(command.policy(), to);
+  }
+
+  private static void retryPolicy(RetryPolicy policy, JsonLine to) {
+    to.text("backoff", policy.backoffText())
+        .json("multiplier", policy.multiplierText())
+        .text("maxBackoff", policy.maxBackoffText())
+        .json("jitter", policy.jitterText())
+        .texts("noRetryOn", policy.noRetryOn());
+  }
+
   private static void setting(JobTypeSetting setting, JsonLine to) {
     to.text("tenantId", setting.tenantId())
         .text("type", setting.type())
         .flag("paused", setting.isPaused());
+    RetryPolicy policy = setting.retryPolicy();
+    if (policy != null) retryPolicy(policy, to);
     JobLimit limit = setting.limit();
     if (limit != null)
       to.number("maxActive", limit.maxActive())

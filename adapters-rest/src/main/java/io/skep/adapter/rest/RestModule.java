@@ -18,6 +18,7 @@ import io.skep.adapter.rest.command.JobRoutes;
 import io.skep.adapter.rest.command.JobTypeRoutes;
 import io.skep.adapter.rest.command.MessageRoutes;
 import io.skep.adapter.rest.command.SecretRoutes;
+import io.skep.adapter.rest.command.TimerRoutes;
 import io.skep.adapter.rest.command.UserTaskRoutes;
 import io.skep.adapter.rest.console.ConsoleRoutes;
 import io.skep.adapter.rest.document.DocumentRoutes;
@@ -87,6 +88,10 @@ public interface RestModule {
   @Binds
   @IntoSet
   RouteTable.Source jobTypes(JobTypeRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source timers(TimerRoutes routes);
 
   @Binds
   @IntoSet

@@ -1698,6 +1698,183 @@ paths:
                   batchOperationType: {type: string}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/jobs/{jobKey}/retry:
+    parameters:
+      - {name: jobKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [jobs]
+      operationId: retryJob
+      summary: End the back-off of a failed job
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                operationReference: {type: integer, format: int64}
+      responses:
+        '204': {description: It is done.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/timers/{timerKey}/trigger:
+    parameters:
+      - {name: timerKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [instances]
+      operationId: triggerTimer
+      summary: Fire a timer now
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                operationReference: {type: integer, format: int64}
+      responses:
+        '200':
+          description: The instance that has gone on, or was started.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [processInstanceKey]
+                properties:
+                  processInstanceKey: {$ref: '#/components/schemas/Key'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/timers/{timerKey}/rescheduling:
+    parameters:
+      - {name: timerKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [instances]
+      operationId: rescheduleTimer
+      summary: Change the date of a timer
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                dueDate: {type: string, format: date-time, description: "The new date; one that is past fires at once. Either this or shiftBy"}
+                shiftBy: {type: string, description: "Added to the date that it has, in ISO 8601 days to seconds: P2D, -PT30M"}
+                operationReference: {type: integer, format: int64}
+      responses:
+        '200':
+          description: The key that the timer has from now on.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [timerKey]
+                properties:
+                  timerKey: {$ref: '#/components/schemas/Key'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/timers/trigger:
+    post:
+      tags: [batches]
+      operationId: triggerTimers
+      summary: Fire all timers that a filter finds
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [filter]
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of timers. A property that names no value, such as an empty $in, is refused"}
+                operationReference: {type: integer, format: int64}
+      responses:
+        '200':
+          description: The batch operation.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [batchOperationKey, batchOperationType]
+                properties:
+                  batchOperationKey: {$ref: '#/components/schemas/Key'}
+                  batchOperationType: {type: string}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/timers/rescheduling:
+    post:
+      tags: [batches]
+      operationId: rescheduleTimers
+      summary: Change the dates of all timers that a filter finds
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [filter]
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of timers. A property that names no value, such as an empty $in, is refused"}
+                dueDate: {type: string, format: date-time, description: "The new date; one that is past fires at once. Either this or shiftBy"}
+                shiftBy: {type: string, description: "Added to the date that it has, in ISO 8601 days to seconds: P2D, -PT30M"}
+                operationReference: {type: integer, format: int64}
+      responses:
+        '200':
+          description: The batch operation.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [batchOperationKey, batchOperationType]
+                properties:
+                  batchOperationKey: {$ref: '#/components/schemas/Key'}
+                  batchOperationType: {type: string}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/start-timers/suspension:
+    post:
+      tags: [definitions]
+      operationId: pauseStartTimers
+      summary: Pause the start timers of a process, in all its versions
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [processDefinitionId]
+              properties:
+                processDefinitionId: {type: string}
+                tenantId: {type: string}
+                evenIfNotDeployed: {type: boolean, default: false, description: For a process that is yet to be deployed}
+      responses:
+        '204': {description: It is done.}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/start-timers/resumption:
+    post:
+      tags: [definitions]
+      operationId: resumeStartTimers
+      summary: Resume the start timers of a process
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [processDefinitionId]
+              properties:
+                processDefinitionId: {type: string}
+                tenantId: {type: string}
+                catchUp: {type: boolean, default: false, description: "A timer that has missed dates fires once; else they are skipped"}
+      responses:
+        '204': {description: It is done.}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/jobs/batch-update:
     post:
       tags: [batches]
@@ -3196,6 +3373,7 @@ paths:
                         tenantId: {type: string}
                         isPaused: {type: boolean}
                         limit: {oneOf: [{$ref: '#/components/schemas/JobLimit'}, {type: 'null'}]}
+                        retryPolicy: {oneOf: [{$ref: '#/components/schemas/RetryPolicy'}, {type: 'null'}]}
                         waiting: {type: integer, description: Jobs that a worker could get but for limits and pauses.}
                         active: {type: [integer, 'null'], description: Jobs that workers have; counted only with a limit.}
                         recent: {type: [integer, 'null'], description: Jobs handed out within the period; counted only with a rate.}
@@ -3225,6 +3403,25 @@ paths:
       tags: [jobs]
       operationId: removeJobLimit
       summary: Remove the limit of a job type
+      responses:
+        '204': {description: 'All partitions go by it, or five seconds have passed.'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/job-types/{jobType}/retry-policy:
+    parameters:
+      - {name: jobType, in: path, required: true, schema: {type: string}}
+      - {name: tenantId, in: query, description: Needed where there are tenants., schema: {type: string}}
+    put:
+      tags: [jobs]
+      operationId: setRetryPolicy
+      summary: Say how long failed jobs of a type wait, and which errors are not retried
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RetryPolicy'}}}}
+      responses:
+        '204': {description: 'All partitions go by it, or five seconds have passed.'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [jobs]
+      operationId: removeRetryPolicy
+      summary: Remove the retry policy of a job type
       responses:
         '204': {description: 'All partitions go by it, or five seconds have passed.'}
         default: {$ref: '#/components/responses/Problem'}
@@ -3567,6 +3764,15 @@ components:
       description: There was no answer in time. It may have been done.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
   schemas:
+    RetryPolicy:
+      type: object
+      description: It needs backoff, noRetryOn or both. Durations are ISO 8601, of 365 days at most.
+      properties:
+        backoff: {type: [string, 'null'], description: 'After the first failure; or several with commas between, for the first, the second and so on.'}
+        multiplier: {type: number, minimum: 1, maximum: 100, default: 1, description: By which the last back-off grows with each further failure.}
+        maxBackoff: {type: [string, 'null']}
+        jitter: {type: number, minimum: 0, maximum: 1, default: 0, description: The share of a back-off that may be taken off at random.}
+        noRetryOn: {type: array, maxItems: 32, items: {type: string, maxLength: 256}, description: A failure whose message has one of these texts is an incident at once.}
     JobLimit:
       type: object
       description: Over the whole cluster. What is left out is not limited.

@@ -224,6 +224,17 @@ public final class Things {
                   "POST /v2/jobs/activation",
                   "{\"type\":\"{newJobType}\",\"timeout\":600000,\"maxJobsToActivate\":1}"),
               "jobKey");
+      case "newFailedJob" -> {
+        String key = get("newJob");
+        run("POST /v2/jobs/" + key + "/failure", "{\"retries\":1,\"retryBackOff\":600000}");
+        yield key;
+      }
+      case "newTimer" -> find("timers", ofInstance("order", id), "timerKey");
+      case "newPausedProcess", "newUnpausedProcess" -> {
+        String change = name.equals("newPausedProcess") ? "suspension" : "resumption";
+        attempt("POST /v2/start-timers/" + change, "{\"processDefinitionId\":\"simple\"}");
+        yield "simple";
+      }
       case "newSignal", "newCorrelationKey" -> {
         find("message-subscriptions", ofInstance("order", id), "processInstanceKey");
         yield id;

@@ -26,6 +26,7 @@ import io.skep.domain.engine.purge.PurgeEvent;
 import io.skep.domain.engine.scale.ScaleEvent;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
+import io.skep.domain.engine.timer.StartPauseChanged;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.TimerEvent;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
@@ -54,6 +55,7 @@ public sealed interface Event
         ConditionEvent,
         TimerEvent,
         StartTimerEvent,
+        StartPauseChanged,
         DueEvent,
         OutboxEvent,
         ClockEvent,

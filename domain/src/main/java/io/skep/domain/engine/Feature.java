@@ -243,7 +243,7 @@ public enum Feature {
 
   // Logic version 8: retries and timers.
 
-  /// Failed jobs wait as the retry policy of their task or type says, and keep their last errors.
+  /// Failed jobs wait as the retry policy of their task or type says, or are retried by hand.
   RETRY_POLICIES(8),
 
   /// A timer can be given another date or be triggered, and start timers can be paused.

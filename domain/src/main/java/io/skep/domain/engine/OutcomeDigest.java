@@ -4,6 +4,7 @@ import io.skep.domain.engine.deployment.DeploymentEvent.ProcessDeployed;
 import io.skep.domain.engine.element.ElementEvent.ElementActivating;
 import io.skep.domain.engine.incident.IncidentEvent.IncidentCreated;
 import io.skep.domain.engine.job.JobEvent.JobCreated;
+import io.skep.domain.engine.job.JobEvent.JobFailed;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent.SubscriptionOpening;
 import io.skep.domain.engine.timer.StartTimerEvent.StartTimerCreated;
 import io.skep.domain.engine.timer.TimerEvent.TimerCreated;
@@ -52,6 +53,10 @@ public final class OutcomeDigest {
         sum = 31 * sum + ((IncidentCreated) event).type().name().hashCode();
       } else if (type == ProcessDeployed.class) {
         sum = 31 * sum + ((ProcessDeployed) event).definition().version();
+      } else if (type == JobFailed.class) {
+        // Only under a retry policy, so that entries of earlier logic keep their digests.
+        var failed = (JobFailed) event;
+        if (failed.origin().failures() > 0) sum = 31 * sum + failed.againAtMs();
       } else if (type == StartTimerCreated.class) {
         sum = 31 * sum + ((StartTimerCreated) event).timer().start().dueAtMs();
       }

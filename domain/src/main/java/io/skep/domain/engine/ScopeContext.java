@@ -54,6 +54,10 @@ final class ScopeContext implements EvaluationContext {
     steps = 0;
   }
 
+  long seed() {
+    return seed;
+  }
+
   /// By which logic version expressions are evaluated from now on.
   void follow(int logicVersion) {
     this.logicVersion = logicVersion;

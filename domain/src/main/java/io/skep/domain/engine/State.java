@@ -57,6 +57,7 @@ import io.skep.domain.engine.store.Fingerprints;
 import io.skep.domain.engine.store.Journal;
 import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.DueIndex;
+import io.skep.domain.engine.timer.StartPauseChanged;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.StartTimerTable;
 import io.skep.domain.engine.timer.TimerEvent;
@@ -249,6 +250,7 @@ public final class State {
       case ConditionEvent e -> conditions.apply(e);
       case TimerEvent e -> timers.apply(e);
       case StartTimerEvent e -> startTimers.apply(e);
+      case StartPauseChanged e -> startTimers.apply(e);
       case DueEvent e -> due.apply(e);
       case IncidentEvent e -> {
         incidents.apply(e);
@@ -307,6 +309,7 @@ public final class State {
         && batches.all().isEmpty()
         && jobTypes.isEmpty()
         && clusterVariables.all().isEmpty()
+        && startTimers.pausedCount() == 0
         && globalListeners.isPurged()
         && !mailboxes.hasUnacknowledged()
         && due.nextAtMs() == Long.MAX_VALUE;

@@ -89,6 +89,7 @@ final class StateHead {
 
   private final byte[] contextClaims;
   private final byte[] jobTypes;
+  private final byte[] timerControls;
   private final long backupId;
   private final long restoredId;
   private final Scale scale;
@@ -105,6 +106,7 @@ final class StateHead {
     directory = state.directory().stored();
     contextClaims = state.processes().inbound().stored();
     jobTypes = state.jobTypes().stored();
+    timerControls = state.startTimers().controls();
     backupId = state.backupMark().backupId();
     restoredId = state.backupMark().restoredId();
     scale = state.scale().get();
@@ -163,6 +165,7 @@ final class StateHead {
     if (format >= WITH_LOGIC_7) out.writeBytes(contextClaims);
     if (format >= WITH_LOGIC_7) ClusterVariableTable.writeDescriptions(clusterVariables, out);
     if (format >= WITH_LOGIC_8) out.writeBytes(jobTypes);
+    if (format >= WITH_LOGIC_8) out.writeBytes(timerControls);
     return out.toBytes();
   }
 
@@ -206,6 +209,7 @@ final class StateHead {
     if (format >= WITH_LOGIC_7) state.processes().inbound().read(in.readBytes());
     if (format >= WITH_LOGIC_7) state.clusterVariables().readDescriptions(in);
     if (format >= WITH_LOGIC_8) state.jobTypes().read(in.readBytes());
+    if (format >= WITH_LOGIC_8) state.startTimers().readControls(in.readBytes());
     if (!in.atEnd())
       throw new CorruptStateException("Expected the end of a state's head, but there is more");
   }

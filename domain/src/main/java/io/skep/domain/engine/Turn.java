@@ -284,6 +284,11 @@ public final class Turn {
     return ms > Long.MAX_VALUE - nowMs ? Long.MAX_VALUE : nowMs + ms;
   }
 
+  /// Where randomness starts in this turn: the same on every replica.
+  public long seed() {
+    return context.seed();
+  }
+
   /// The number by which the sender of this command can be answered later.
   public long request() {
     return request;

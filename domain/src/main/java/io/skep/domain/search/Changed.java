@@ -28,6 +28,7 @@ import io.skep.domain.engine.purge.PurgeEvent;
 import io.skep.domain.engine.scale.ScaleEvent;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
+import io.skep.domain.engine.timer.StartPauseChanged;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.TimerEvent;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
@@ -107,6 +108,7 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
           UserTaskWaiting _,
           TaskDraftSaved _,
           StartTimerEvent _,
+          StartPauseChanged _,
           DueEvent _,
           OutboxEvent _,
           ClockEvent _,

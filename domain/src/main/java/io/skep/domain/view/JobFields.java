@@ -70,6 +70,17 @@ public final class JobFields {
   public static final TypedField<String> BUSINESS_ID =
       FIELDS.text("businessId", FILTER, SORT, SHOW);
 
+  /// When its back-off ends; none unless it waits in one.
+  public static final TypedField<Long> NEXT_RETRY_TIME =
+      FIELDS.date("nextRetryTime", FILTER, SORT, SHOW);
+
+  /// How often it has failed.
+  public static final TypedField<Long> FAILURE_COUNT =
+      FIELDS.integer("failureCount", FILTER, SORT, SHOW);
+
+  /// Its last failures, the oldest first: objects of `time`, `retries` and a shortened `message`.
+  public static final TypedField<String> FAILURES = FIELDS.json("failures", SHOW);
+
   private JobFields() {}
 
   /// In the order of their declaration, which is that of a hit's values.

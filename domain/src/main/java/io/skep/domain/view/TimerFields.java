@@ -27,7 +27,7 @@ public final class TimerFields {
   /// Of a cycle, in ISO 8601 or as a cron expression; none if it fires once.
   public static final TypedField<String> INTERVAL = FIELDS.text("interval", FILTER, SORT, SHOW);
 
-  /// Its instance is suspended: it fires once that is resumed.
+  /// Its instance is suspended, or it is a start timer that is paused: it waits to be resumed.
   public static final TypedField<Boolean> IS_SUSPENDED =
       FIELDS.flag("isSuspended", FILTER, SORT, SHOW);
 

@@ -6,6 +6,7 @@ import io.skep.domain.engine.element.gateway.InclusiveGateway;
 import io.skep.domain.engine.element.gateway.ParallelGateway;
 import io.skep.domain.engine.element.model.ElementType;
 import io.skep.domain.engine.element.model.ProcessModel;
+import io.skep.domain.engine.job.RetryPolicy;
 import io.skep.domain.expression.Expression;
 
 /// Builds process models as one would draw them: each element is connected to the one before it.
@@ -25,6 +26,12 @@ public final class ModelBuilder implements ActivityDrawing, EventDrawing {
 
   public static ModelBuilder process(String id) {
     return new ModelBuilder(id);
+  }
+
+  /// @param elementId or the id of the process
+  public ModelBuilder retrying(String elementId, RetryPolicy policy) {
+    pen.drawn.retryPolicies.put(elementId, policy);
+    return this;
   }
 
   public ModelBuilder versionTag(String tag) {

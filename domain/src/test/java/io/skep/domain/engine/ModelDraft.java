@@ -7,17 +7,21 @@ import io.skep.domain.engine.element.model.Listener;
 import io.skep.domain.engine.element.model.Node;
 import io.skep.domain.engine.element.model.ProcessModel;
 import io.skep.domain.engine.element.task.LinkedFile;
+import io.skep.domain.engine.job.RetryPolicy;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.StaticText;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /// Elements and flows as they have been drawn so far, and the model that comes of them.
 final class ModelDraft {
   private final List<Draft> drafts = new ArrayList<>();
   private final List<FlowDraft> flows = new ArrayList<>();
   String versionTag = "";
+  final Map<String, RetryPolicy> retryPolicies = new HashMap<>();
 
   /// Makes the element once its node is known.
   interface Maker {
@@ -120,6 +124,7 @@ final class ModelDraft {
               draft.listeners);
       elements.add(draft.maker.make(draft, node, built));
     }
-    return new ProcessModel(drafts.getFirst().id, versionTag, faults.watch(elements), built);
+    return new ProcessModel(
+        drafts.getFirst().id, versionTag, faults.watch(elements), built, List.of(), retryPolicies);
   }
 }

@@ -31,9 +31,12 @@ import io.skep.domain.engine.job.JobCommand.ThrowError;
 import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
 import io.skep.domain.engine.job.JobCommand.YieldJobs;
+import io.skep.domain.engine.job.JobDecisionCommand.EndBackoff;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.job.JobResult;
 import io.skep.domain.engine.job.Leases;
+import io.skep.domain.engine.job.RetryPolicy;
+import io.skep.domain.engine.jobtype.JobTypeCommand.SetRetryPolicy;
 import io.skep.domain.engine.listener.GlobalListener;
 import io.skep.domain.engine.listener.GlobalListenerCommand.CreateGlobalListener;
 import io.skep.domain.engine.listener.GlobalListenerCommand.DeleteGlobalListener;
@@ -42,6 +45,9 @@ import io.skep.domain.engine.listener.TaskStep;
 import io.skep.domain.engine.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.message.ProcessSubscription;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
+import io.skep.domain.engine.timer.TimerChange;
+import io.skep.domain.engine.timer.TimerCommand.FireTimer;
+import io.skep.domain.engine.timer.TimerCommand.RescheduleTimer;
 import io.skep.domain.engine.timer.TimerCommand.TriggerDue;
 import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
@@ -140,7 +146,8 @@ final class RandomClient {
 
   private Command command() {
     if (partition.engine().hasBacklog() && random.nextBoolean()) return new ContinueFollowUps();
-    return switch (random.nextInt(22)) {
+    return switch (random.nextInt(23)) {
+      case 22 -> control();
       case 19 -> new EvaluateConditional(variables(), 0, TENANT);
       case 0, 1, 2 -> create();
       case 3, 4 -> activate();
@@ -168,6 +175,31 @@ final class RandomClient {
       case 21 -> partition == partitions.get(1) ? globalListener() : new TriggerDue();
       default -> random.nextInt(3) == 0 ? new CancelProcessInstance(instance()) : new TriggerDue();
     };
+  }
+
+  /// What operators do about waiting: to retries and to timers.
+  private Command control() {
+    return switch (random.nextInt(6)) {
+      case 0 -> new EndBackoff(job());
+      case 1 -> partition == partitions.get(1) ? retryPolicy() : new TriggerDue();
+      case 2, 3 -> new FireTimer(timer());
+      default -> new RescheduleTimer(timer(), TimerChange.by(random.nextInt(-60_000, 60_000)));
+    };
+  }
+
+  private Command retryPolicy() {
+    String type = RandomModel.JOB_TYPES.get(random.nextInt(RandomModel.JOB_TYPES.size()));
+    RetryPolicy policy = RetryPolicy.parse("PT1S", "2", "PT20S", "0.5", List.of());
+    return new SetRetryPolicy(TENANT, type, random.nextInt(4) == 0 ? null : policy);
+  }
+
+  private long timer() {
+    var keys = new ArrayList<Long>();
+    partition.state().startTimers().all().forEach(timer -> keys.add(timer.key()));
+    for (long element : partition.state().elements().sortedKeys())
+      for (long key : partition.state().elements().get(element).parts(PartKind.TIMER))
+        keys.add(key);
+    return keys.isEmpty() ? 1 : keys.get(random.nextInt(keys.size()));
   }
 
   /// Of one id, so that it comes and goes.

@@ -75,7 +75,7 @@ public final class StateInvariants {
     assertEquals(startLocks, state.startLocks().count(), "known locks");
     checkMessages();
     for (StartTimer timer : state.startTimers().all())
-      due.add(due(timer.start().dueAtMs(), Kind.START, timer.key()));
+      if (!timer.isPaused()) due.add(due(timer.start().dueAtMs(), Kind.START, timer.key()));
     for (long key : state.distributions().sortedKeys()) {
       due.add(due(state.distributions().get(key).started().answerAtMs(), Kind.DEPLOYMENT, key));
     }

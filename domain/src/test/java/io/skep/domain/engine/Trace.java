@@ -29,6 +29,7 @@ import io.skep.domain.engine.purge.PurgeEvent;
 import io.skep.domain.engine.scale.ScaleEvent;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
+import io.skep.domain.engine.timer.StartPauseChanged;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.TimerEvent;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
@@ -103,6 +104,7 @@ final class Trace {
           BatchEvent _,
           GlobalListenersChanged _,
           JobTypeEvent _,
+          StartPauseChanged _,
           BusinessIdEvent _,
           PurgeEvent _ ->
           intent(event, "");

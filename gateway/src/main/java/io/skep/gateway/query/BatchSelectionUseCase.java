@@ -22,6 +22,7 @@ import io.skep.domain.view.DecisionInstanceFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.IncidentFields;
 import io.skep.domain.view.JobFields;
+import io.skep.domain.view.TimerFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.IncidentState;
@@ -75,6 +76,7 @@ final class BatchSelectionUseCase implements BatchSelection {
                 scope, Instances.having(IncidentFields.PROCESS_INSTANCE_KEY, running(filter)));
         case UPDATE_JOB ->
             items(scope, Entity.JOB, Condition.all(JobFields.END_TIME.exists(false), filter));
+        case RESCHEDULE_TIMER, TRIGGER_TIMER -> items(scope, Entity.TIMER, filter);
         case DELETE_DECISION_INSTANCE -> items(scope, Entity.DECISION_INSTANCE, filter);
       };
     } catch (QueryRejectedException rejected) {
@@ -82,12 +84,13 @@ final class BatchSelectionUseCase implements BatchSelection {
     }
   }
 
-  /// The instances, jobs or decision instances that the caller may do an operation to.
+  /// The instances, jobs, timers or decision instances that the caller may do an operation to.
   static Condition permitted(TenantScope scope, BatchType type) {
     return ReadRule.within(
         scope.grants().reach(CommandPermits.ofItems(type)),
         switch (type) {
           case DELETE_DECISION_INSTANCE -> DECISION_DEFINITION_ID;
+          case RESCHEDULE_TIMER, TRIGGER_TIMER -> TimerFields.PROCESS_DEFINITION_ID;
           case UPDATE_JOB -> JobFields.PROCESS_DEFINITION_ID;
           default -> PROCESS_DEFINITION_ID;
         });

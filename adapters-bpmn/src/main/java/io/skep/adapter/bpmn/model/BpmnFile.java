@@ -67,6 +67,10 @@ public final class BpmnFile {
     Problems secrets = misplacedSecrets(outlines);
     if (!secrets.isEmpty())
       objections.add(new Objection(Feature.SECRETS.sinceLogic(), secrets.text(content)));
+    var retries = new Problems();
+    for (var outline : outlines) RetryReader.read(outline, retries);
+    if (!retries.isEmpty())
+      objections.add(new Objection(Feature.RETRY_POLICIES.sinceLogic(), retries.text(content)));
     boolean hasLater = outlines.stream().anyMatch(Extensions::hasLater);
     return new Readable(processes, objections, wereFlowsUnlisted ? 3 : hasLater ? 2 : sinceLogic);
   }

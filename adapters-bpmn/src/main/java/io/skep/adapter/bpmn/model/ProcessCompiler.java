@@ -11,9 +11,11 @@ import io.skep.domain.engine.element.model.ElementType;
 import io.skep.domain.engine.element.model.Flow;
 import io.skep.domain.engine.element.model.Node;
 import io.skep.domain.engine.element.model.ProcessModel;
+import io.skep.domain.engine.job.RetryPolicy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /// Makes the elements that the engine runs of an outline.
 final class ProcessCompiler {
@@ -59,7 +61,11 @@ final class ProcessCompiler {
     for (var placed : outline.nodes()) problems.check(() -> compiled.add(compile(placed)));
     List<ConnectorElement> connectors =
         problems.isEmpty() ? ConnectorReader.read(outline) : List.of();
-    var model = new ProcessModel(id, versionTag(), List.copyOf(compiled), allFlows, connectors);
+    // What is wrong with them does not keep a model from being read: see BpmnFile.
+    Map<String, RetryPolicy> retries =
+        problems.isEmpty() ? RetryReader.read(outline, new Problems()) : Map.of();
+    var model =
+        new ProcessModel(id, versionTag(), List.copyOf(compiled), allFlows, connectors, retries);
     if (problems.isEmpty()) StraightThroughLoops.refuse(model, outline.process(), problems);
     return model;
   }

@@ -92,7 +92,8 @@ final class JobRun {
     try {
       return new Decision(work(outcomes, room), false);
     } catch (StoppedException _) {
-      return givenBack(0, "The gateway that worked on the job has stopped");
+      // With none, a retry policy would count this as a failure and have the job wait.
+      return givenBack(1, "The gateway that worked on the job has stopped");
     } catch (Models.UnavailableException e) {
       return givenBack(MODEL_BACKOFF_MS, String.valueOf(e.getMessage()));
     } catch (ConnectorException e) {

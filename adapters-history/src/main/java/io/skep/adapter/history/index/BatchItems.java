@@ -69,14 +69,19 @@ final class BatchItems {
         .set(BatchOperationFields.ERRORS, "[]")
         .set(BatchOperationFields.OPERATIONS_FAILED_COUNT, 0)
         .set(BatchOperationFields.OPERATIONS_COMPLETED_COUNT, 0);
+    boolean isOfTimers =
+        type == BatchOperationType.RESCHEDULE_TIMER || type == BatchOperationType.TRIGGER_TIMER;
     for (BatchItem each : created.items()) {
-      batch
-          .begin(ITEM, id(created.key(), each))
-          .set(BatchOperationItemFields.ITEM_KEY, each.key())
-          .set(BatchOperationItemFields.BATCH_OPERATION_KEY, created.key())
-          .set(BatchOperationItemFields.OPERATION_TYPE, type)
-          .set(BatchOperationItemFields.STATE, BatchOperationItemState.ACTIVE)
-          .set(BatchOperationItemFields.PROCESS_INSTANCE_KEY, each.processInstanceKey());
+      Row item =
+          batch
+              .begin(ITEM, id(created.key(), each))
+              .set(BatchOperationItemFields.ITEM_KEY, each.key())
+              .set(BatchOperationItemFields.BATCH_OPERATION_KEY, created.key())
+              .set(BatchOperationItemFields.OPERATION_TYPE, type)
+              .set(BatchOperationItemFields.STATE, BatchOperationItemState.ACTIVE);
+      // A start timer has no instance.
+      if (!isOfTimers || each.key() != each.processInstanceKey())
+        item.set(BatchOperationItemFields.PROCESS_INSTANCE_KEY, each.processInstanceKey());
     }
   }
 

@@ -34,6 +34,7 @@ import io.skep.domain.engine.purge.PurgeEvent;
 import io.skep.domain.engine.scale.ScaleEvent;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
+import io.skep.domain.engine.timer.StartPauseChanged;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.TimerEvent;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
@@ -209,6 +210,7 @@ public final class Indexer {
       case CompensationEvent _,
           UserTaskWaiting _,
           DueEvent _,
+          StartPauseChanged _,
           OutboxEvent _,
           ClockEvent _,
           GlobalListenersChanged _,

@@ -47,14 +47,9 @@ final class JobItems {
           changed(origin, timeMs).set(JobFields.PRIORITY, origin.priority());
       case JobEvent.JobCompleted(JobOrigin origin, _) -> complete(origin, timeMs);
       case JobEvent.JobCanceled(JobOrigin origin) -> cancel(origin, timeMs);
-      case JobEvent.JobFailed(JobOrigin origin, int retries, _, String message) ->
-          changed(origin, timeMs)
-              .set(JobFields.STATE, JobState.FAILED)
-              .set(JobFields.IS_RELEASED, true)
-              .setTime(JobFields.FAILURE_TIME, timeMs)
-              .set(JobFields.RETRIES, retries)
-              .set(JobFields.HAS_FAILED_WITH_RETRIES_LEFT, retries > 0)
-              .set(JobFields.ERROR_MESSAGE, message);
+      case JobEvent.JobFailed failed -> fail(failed, timeMs);
+      case JobEvent.JobRecurred _ ->
+          batch.change(Entity.JOB, event.key()).clear(JobFields.NEXT_RETRY_TIME);
       // It ends with that, unless an incident follows.
       case JobEvent.JobErrorThrown(JobOrigin origin, String code, String message) ->
           end(origin, JobState.ERROR_THROWN, timeMs)
@@ -76,10 +71,7 @@ final class JobItems {
       // It never reached its worker, so nobody has it until the deadline.
       case JobEvent.JobYielded(JobOrigin origin) ->
           changed(origin, timeMs).clear(JobFields.DEADLINE);
-      case JobEvent.JobRecurred _,
-          JobEvent.JobBlocked _,
-          JobEvent.JobSuspended _,
-          JobEvent.JobResumed _ -> {}
+      case JobEvent.JobBlocked _, JobEvent.JobSuspended _, JobEvent.JobResumed _ -> {}
     }
   }
 
@@ -99,6 +91,24 @@ final class JobItems {
         .set(JobFields.DENIED_REASON, reason.isEmpty() ? null : reason);
   }
 
+  private void fail(JobEvent.JobFailed failed, long timeMs) {
+    long count = stored.number(Entity.JOB, failed.key(), JobFields.FAILURE_COUNT);
+    String before = count == 0 ? null : stored.text(Entity.JOB, failed.key(), JobFields.FAILURES);
+    Row row =
+        changed(failed.origin(), timeMs)
+            .set(JobFields.STATE, JobState.FAILED)
+            .set(JobFields.IS_RELEASED, true)
+            .setTime(JobFields.FAILURE_TIME, timeMs)
+            .setTime(JobFields.NEXT_RETRY_TIME, failed.againAtMs())
+            .set(JobFields.RETRIES, failed.retries())
+            .set(JobFields.HAS_FAILED_WITH_RETRIES_LEFT, failed.retries() > 0)
+            .set(JobFields.ERROR_MESSAGE, failed.errorMessage());
+    // A survey tells only that the job is failed.
+    if (timeMs == Row.UNKNOWN_TIME) return;
+    row.set(JobFields.FAILURE_COUNT, count + 1)
+        .set(JobFields.FAILURES, LastFailures.with(before, failed, timeMs));
+  }
+
   private void complete(JobOrigin origin, long timeMs) {
     Row row = end(origin, JobState.COMPLETED, timeMs);
     if (!origin.kind().isTaskListener()) return;
@@ -109,7 +119,7 @@ final class JobItems {
   /// A caught error terminates the element, which cancels the job that has ended with the error.
   private void cancel(JobOrigin origin, long timeMs) {
     if (stored.number(Entity.JOB, origin.key(), JobFields.END_TIME) == 0)
-      end(origin, JobState.CANCELED, timeMs);
+      end(origin, JobState.CANCELED, timeMs).clear(JobFields.NEXT_RETRY_TIME);
   }
 
   private void begin(JobOrigin origin, int retries, long timeMs) {

@@ -43,7 +43,12 @@ final class TimerItems {
   void apply(StartTimerEvent event) {
     switch (event) {
       case StartTimerEvent.StartTimerCreated(StartTimer timer) ->
-          begin(timer.key(), timer.definition(), timer.start());
+          begin(timer.key(), timer.definition(), timer.start())
+              .set(TimerFields.IS_SUSPENDED, timer.isPaused());
+      case StartTimerEvent.StartTimerPaused _, StartTimerEvent.StartTimerResumed _ ->
+          batch
+              .change(Entity.TIMER, event.key())
+              .set(TimerFields.IS_SUSPENDED, event.timer().isPaused());
       case StartTimerEvent.StartTimerTriggered _, StartTimerEvent.StartTimerCanceled _ ->
           batch.remove(Entity.TIMER, event.key());
     }

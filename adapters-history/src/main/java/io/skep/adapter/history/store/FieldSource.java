@@ -130,7 +130,8 @@ public final class FieldSource {
     all.put(UserTaskFields.TAGS, ofInstance("o.tags"));
     all.put(
         TimerFields.IS_SUSPENDED,
-        "EXISTS(SELECT 1 FROM process_instance o WHERE o.id = @.processInstanceKey AND o.state = %d)"
+        // Only start timers have a value of their own.
+        "coalesce(@.isSuspended, EXISTS(SELECT 1 FROM process_instance o WHERE o.id = @.processInstanceKey AND o.state = %d))"
             .formatted(ProcessInstanceState.SUSPENDED.number()));
     all.put(
         MessageFields.STATE,
@@ -145,6 +146,8 @@ public final class FieldSource {
             .formatted(MessageSubscriptionState.CREATED.number()));
     all.put(JobFields.WORKER, "coalesce(@.worker, '')");
     all.put(JobFields.PRIORITY, "coalesce(@.priority, 0)");
+    all.put(JobFields.FAILURE_COUNT, "coalesce(@.failureCount, 0)");
+    all.put(JobFields.FAILURES, "coalesce(@.failures, '[]')");
     all.put(JobFields.IS_LEASED, "coalesce(@.isLeased, false)");
     all.put(JobFields.CUSTOM_HEADERS, "coalesce(@.customHeaders, '{}')");
     all.put(UserTaskFields.CUSTOM_HEADERS, "coalesce(@.customHeaders, '{}')");

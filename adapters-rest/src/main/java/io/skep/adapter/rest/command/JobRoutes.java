@@ -10,6 +10,7 @@ import io.skep.domain.engine.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.job.JobCommand.FailJob;
 import io.skep.domain.engine.job.JobCommand.ThrowError;
+import io.skep.domain.engine.job.JobDecisionCommand.EndBackoff;
 import io.skep.domain.engine.job.JobResult;
 import io.skep.domain.engine.permission.OnlyProcesses;
 import io.skep.domain.json.JsonObject;
@@ -53,7 +54,9 @@ public final class JobRoutes implements RouteTable.Source {
         .post(JOB + "/completion", CommandCall.done(commands, JobRoutes::complete))
         .post(JOB + "/failure", CommandCall.done(commands, JobRoutes::fail))
         .post(JOB + "/error", CommandCall.done(commands, JobRoutes::throwError))
-        .patch(JOB, CommandCall.done(commands, JobRoutes::update));
+        .patch(JOB, CommandCall.done(commands, JobRoutes::update))
+        .requiring(Operation.REPAIR_INSTANCE)
+        .post(JOB + "/retry", CommandCall.done(commands, JobRoutes::retry));
   }
 
   private static long key(Request request) {
@@ -141,6 +144,10 @@ public final class JobRoutes implements RouteTable.Source {
         body.text("errorMessage", ""),
         body.object("variables"),
         leaseToken(body));
+  }
+
+  private static Command retry(Request request) {
+    return OperationReferences.of(request.body(), new EndBackoff(key(request)));
   }
 
   private static Command update(Request request) {

@@ -53,6 +53,7 @@ final class JobTypeJson {
     JobLimit limit = setting.limit();
     if (limit == null) out.nothing("limit");
     else write(limit, out.open("limit"));
+    RetryPolicyJson.write("retryPolicy", setting.retryPolicy(), out);
     out.number("waiting", usage.waiting());
     count("active", usage.active(), limit != null, out);
     count("recent", usage.recent(), limit != null && limit.rate() > 0, out);

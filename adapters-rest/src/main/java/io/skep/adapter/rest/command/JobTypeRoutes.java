@@ -5,10 +5,12 @@ import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.job.RetryPolicy;
 import io.skep.domain.engine.jobtype.JobLimit;
 import io.skep.domain.engine.jobtype.JobTypeCommand.LimitJobType;
 import io.skep.domain.engine.jobtype.JobTypeCommand.PauseJobType;
 import io.skep.domain.engine.jobtype.JobTypeCommand.PauseProcess;
+import io.skep.domain.engine.jobtype.JobTypeCommand.SetRetryPolicy;
 import io.skep.domain.engine.jobtype.PausedProcess;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.access.Operation;
@@ -42,6 +44,10 @@ public final class JobTypeRoutes implements RouteTable.Source {
         .requiring(Operation.CONTROL_JOBS)
         .put(TYPE + "/limit", done(request -> limit(request, JobTypeJson.limit(request.body()))))
         .delete(TYPE + "/limit", done(request -> limit(request, null)))
+        .put(
+            TYPE + "/retry-policy",
+            done(request -> retry(request, RetryPolicyJson.read(request.body()))))
+        .delete(TYPE + "/retry-policy", done(request -> retry(request, null)))
         .put(TYPE + "/pause", done(request -> pauseType(request, true)))
         .delete(TYPE + "/pause", done(request -> pauseType(request, false)))
         .put(PROCESS, done(request -> pauseProcess(request, true)))
@@ -54,6 +60,10 @@ public final class JobTypeRoutes implements RouteTable.Source {
 
   private static Command limit(Request request, @Nullable JobLimit limit) {
     return new LimitJobType(tenant(request), request.parameter("jobType"), limit);
+  }
+
+  private static Command retry(Request request, @Nullable RetryPolicy policy) {
+    return new SetRetryPolicy(tenant(request), request.parameter("jobType"), policy);
   }
 
   private static Command pauseType(Request request, boolean isPaused) {

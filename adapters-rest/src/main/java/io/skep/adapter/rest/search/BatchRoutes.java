@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.rest.command.JobRoutes;
+import io.skep.adapter.rest.command.TimerRoutes;
 import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
@@ -28,8 +29,8 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Routes for batch operations, which act in the background on all process instances or jobs that a
-/// filter finds.
+/// Routes for batch operations, which act in the background on all process instances, jobs or
+/// timers that a filter finds.
 final class BatchRoutes implements RouteTable.Source {
   private final BatchSelection selection;
   private final Batches batches;
@@ -61,6 +62,8 @@ final class BatchRoutes implements RouteTable.Source {
         .requiring(Operation.BATCH_MODIFY_INSTANCES)
         .post(many + "modification", ReadCall.of(request -> modify(request, start::run)))
         .post(many + "modification/dry-run", ReadCall.of(request -> modify(request, dryRun::run)))
+        .post("/v2/timers/rescheduling", ReadCall.of(this::rescheduleTimers))
+        .post("/v2/timers/trigger", ReadCall.of(this::triggerTimers))
         .requiring(Operation.BATCH_SUSPEND_INSTANCES)
         .post(many + "suspension", many(BatchType.SUSPEND_PROCESS_INSTANCE))
         .post(many + "resumption", many(BatchType.RESUME_PROCESS_INSTANCE))
@@ -136,6 +139,17 @@ final class BatchRoutes implements RouteTable.Source {
           "Expected changeset.retries to be 1 or more, but it is %d".formatted(changes.retries()));
     }
     return start.run(request, BatchWork.updating(changes), filter);
+  }
+
+  private CompletionStage<Response> rescheduleTimers(Request request) {
+    Condition filter =
+        FilterReader.selection(Entity.TIMER, ReadCall.body(request), "dueDate", "shiftBy");
+    return start.run(request, BatchWork.rescheduling(TimerRoutes.change(request.body())), filter);
+  }
+
+  private CompletionStage<Response> triggerTimers(Request request) {
+    Condition filter = FilterReader.selection(Entity.TIMER, ReadCall.body(request));
+    return start.run(request, BatchWork.of(BatchType.TRIGGER_TIMER), filter);
   }
 
   private CompletionStage<Response> resolveOfOne(Request request) {

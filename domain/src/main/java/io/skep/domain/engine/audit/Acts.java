@@ -48,11 +48,16 @@ import io.skep.domain.engine.job.JobCommand.ThrowError;
 import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
 import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
+import io.skep.domain.engine.job.JobDecisionCommand.EndBackoff;
 import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
+import io.skep.domain.engine.job.RetryPolicy;
 import io.skep.domain.engine.jobtype.JobLimit;
 import io.skep.domain.engine.jobtype.JobTypeCommand.LimitJobType;
 import io.skep.domain.engine.jobtype.JobTypeCommand.PauseJobType;
 import io.skep.domain.engine.jobtype.JobTypeCommand.PauseProcess;
+import io.skep.domain.engine.jobtype.JobTypeCommand.SetRetryPolicy;
+import io.skep.domain.engine.timer.TimerCommand.PauseStartTimers;
+import io.skep.domain.engine.timer.TimerCommand.ResumeStartTimers;
 import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
@@ -86,6 +91,7 @@ public final class Acts {
       case UpdateJobRetries c -> Act.on(JOB, UPDATE, c.jobKey());
       case UpdateJobTimeout c -> Act.on(JOB, UPDATE, c.jobKey());
       case ChangeJob c -> Act.on(JOB, UPDATE, c.jobKey());
+      case EndBackoff c -> Act.on(JOB, UPDATE, c.jobKey()).described("retried now");
       case UpdateJob c -> Act.on(JOB, UPDATE, c.jobKey());
       case AssignUserTask c when c.assignee().isEmpty() ->
           Act.on(USER_TASK, UNASSIGN, c.userTaskKey());
@@ -104,6 +110,14 @@ public final class Acts {
           limit == null
               ? Act.on(JOB, DELETE, type).described("limit")
               : Act.on(JOB, UPDATE, type).described("limit: " + limit.describe());
+      case SetRetryPolicy(_, String type, RetryPolicy policy) ->
+          policy == null
+              ? Act.on(JOB, DELETE, type).described("retry policy")
+              : Act.on(JOB, UPDATE, type).described("retry policy: " + policy.describe());
+      case PauseStartTimers c ->
+          Act.on(RESOURCE, SUSPEND, c.bpmnProcessId()).described("start timers");
+      case ResumeStartTimers c ->
+          Act.on(RESOURCE, RESUME, c.bpmnProcessId()).described("start timers");
       case PauseJobType c ->
           Act.on(JOB, c.isPaused() ? SUSPEND : RESUME, c.type()).described("job type");
       case PauseProcess c ->

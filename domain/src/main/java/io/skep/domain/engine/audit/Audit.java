@@ -32,9 +32,11 @@ import io.skep.domain.engine.job.Job;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.jobtype.JobTypeCommand.ChangeJobType;
 import io.skep.domain.engine.jobtype.JobTypeCommand.PauseProcess;
+import io.skep.domain.engine.timer.TimerCommand;
 import io.skep.domain.engine.variable.VariableEvent.Assignment;
 import io.skep.domain.engine.variable.VariableEvent.VariableCreated;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Writes the entries for one command. It begins before the command is decided, while what that
@@ -59,6 +61,10 @@ public final class Audit {
           case ChangeJobType change -> new Context.OfSetting(change.tenantId(), "");
           case PauseProcess(var process, _) ->
               new Context.OfSetting(process.tenantId(), process.bpmnProcessId());
+          case TimerCommand asked ->
+              Objects.requireNonNullElseGet(
+                  TimerActs.ofStartTimers(asked, turn.state()),
+                  () -> Contexts.of(act, turn.state()));
           default -> Contexts.of(act, turn.state());
         };
     batchKey = act.subject() == Subject.BATCH ? act.key() : turn.sender().batchKey();
@@ -73,6 +79,7 @@ public final class Audit {
         switch (command) {
           case CompleteJob complete -> ofPeople(turn.state().jobs().get(complete.jobKey()));
           case EndBatchItem end -> deletion(turn.state().batches().get(end.batchKey()));
+          case TimerCommand asked -> TimerActs.of(asked, turn.state());
           default -> Acts.of(command);
         };
     return act == null ? null : new Audit(command, act, turn);

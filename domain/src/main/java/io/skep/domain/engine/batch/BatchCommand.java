@@ -22,10 +22,15 @@ public sealed interface BatchCommand extends Command {
             .byKey()
             .byPeople();
     private static final CommandKind OF_JOBS = KIND.needing(Feature.JOB_LEASES);
+    private static final CommandKind OF_TIMERS = KIND.needing(Feature.TIMER_CONTROL);
 
     @Override
     public CommandKind kind() {
-      return work != null && work.type() == BatchType.UPDATE_JOB ? OF_JOBS : KIND;
+      return switch (work == null ? null : work.type()) {
+        case UPDATE_JOB -> OF_JOBS;
+        case RESCHEDULE_TIMER, TRIGGER_TIMER -> OF_TIMERS;
+        case null, default -> KIND;
+      };
     }
   }
 

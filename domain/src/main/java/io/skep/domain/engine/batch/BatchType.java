@@ -14,7 +14,9 @@ public enum BatchType implements Numbered {
   DELETE_DECISION_INSTANCE(6),
   SUSPEND_PROCESS_INSTANCE(7),
   RESUME_PROCESS_INSTANCE(8),
-  UPDATE_JOB(9);
+  UPDATE_JOB(9),
+  RESCHEDULE_TIMER(10),
+  TRIGGER_TIMER(11);
 
   private final int number;
 

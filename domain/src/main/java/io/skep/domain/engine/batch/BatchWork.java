@@ -6,6 +6,7 @@ import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.Move;
 import io.skep.domain.engine.job.JobChanges;
+import io.skep.domain.engine.timer.TimerChange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,27 +18,34 @@ import org.jspecify.annotations.Nullable;
 /// @param moves for modifications
 /// @param operationReference goes into the records of all items; 0 if the client gave none
 /// @param jobChanges for updates of jobs, else `null`
+/// @param timerChange for new dates of timers, else `null`
 public record BatchWork(
     BatchType type,
     long targetDefinitionKey,
     List<Mapping> mappings,
     List<Move> moves,
     long operationReference,
-    @Nullable JobChanges jobChanges) {
+    @Nullable JobChanges jobChanges,
+    @Nullable TimerChange timerChange) {
 
-  /// Work that is not about jobs.
+  /// Work that is not about jobs or timers.
   public BatchWork(
       BatchType type,
       long targetDefinitionKey,
       List<Mapping> mappings,
       List<Move> moves,
       long operationReference) {
-    this(type, targetDefinitionKey, mappings, moves, operationReference, null);
+    this(type, targetDefinitionKey, mappings, moves, operationReference, null, null);
   }
 
   /// An update of jobs.
   public static BatchWork updating(JobChanges changes) {
-    return new BatchWork(BatchType.UPDATE_JOB, 0, List.of(), List.of(), 0, changes);
+    return new BatchWork(BatchType.UPDATE_JOB, 0, List.of(), List.of(), 0, changes, null);
+  }
+
+  /// New dates for timers.
+  public static BatchWork rescheduling(TimerChange change) {
+    return new BatchWork(BatchType.RESCHEDULE_TIMER, 0, List.of(), List.of(), 0, null, change);
   }
 
   /// Work without a reference.
@@ -53,7 +61,8 @@ public record BatchWork(
 
   /// The same work under another reference, 0 for none.
   public BatchWork referenced(long reference) {
-    return new BatchWork(type, targetDefinitionKey, mappings, moves, reference, jobChanges);
+    return new BatchWork(
+        type, targetDefinitionKey, mappings, moves, reference, jobChanges, timerChange);
   }
 
   /// What a migration or a modification asks of one instance.

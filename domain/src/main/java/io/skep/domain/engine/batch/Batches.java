@@ -25,6 +25,9 @@ import io.skep.domain.engine.job.Job;
 import io.skep.domain.engine.job.JobChanges;
 import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
+import io.skep.domain.engine.timer.TimerChange;
+import io.skep.domain.engine.timer.TimerCommand.FireTimer;
+import io.skep.domain.engine.timer.TimerCommand.RescheduleTimer;
 import java.util.List;
 
 /// Handles the commands of batch operations. The engine runs what their items ask for, see
@@ -107,6 +110,11 @@ public final class Batches {
           List.of(
               new ChangeJob(
                   item.key(), requireNonNullElse(work.jobChanges(), JobChanges.NONE), ""));
+      case RESCHEDULE_TIMER ->
+          List.of(
+              new RescheduleTimer(
+                  item.key(), requireNonNullElse(work.timerChange(), TimerChange.NONE)));
+      case TRIGGER_TIMER -> List.of(new FireTimer(item.key()));
       case DELETE_PROCESS_INSTANCE, DELETE_DECISION_INSTANCE -> List.of();
     };
   }

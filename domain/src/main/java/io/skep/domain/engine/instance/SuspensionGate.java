@@ -21,15 +21,17 @@ import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.job.JobCommand.*;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
+import io.skep.domain.engine.job.JobDecisionCommand.EndBackoff;
 import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
+import io.skep.domain.engine.timer.TimerCommand.FireTimer;
 import io.skep.domain.engine.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.usertask.UserTaskCommand;
 import io.skep.domain.engine.usertask.UserTasks;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 
 /// Keeps commands from suspended process instances: steps wait until the instance is resumed, and
-/// what clients ask is refused, but for setting variables outside of user tasks, migrating,
-/// cancelling and resuming. To be asked only if an instance is suspended.
+/// what clients ask is refused, but for setting variables outside of user tasks, migrating, moving
+/// timers, cancelling and resuming. To be asked only if an instance is suspended.
 ///
 /// Elements can always be terminated, so that an instance can be cancelled, and so that a call
 /// activity ends whose process, which is not suspended, throws an error.
@@ -54,6 +56,8 @@ public final class SuspensionGate {
       case UpdateJobRetries(long key, _) -> refusesJob(key, turn);
       case UpdateJobTimeout(long key, _) -> refusesJob(key, turn);
       case ChangeJob change -> refusesJob(change.jobKey(), turn);
+      case EndBackoff(long key) -> refusesJob(key, turn);
+      case FireTimer(long key) -> refuses(holderOf(PartKind.TIMER, key, turn), turn);
       case UpdateJob both -> refusesJob(both.jobKey(), turn);
       case UserTaskCommand asked ->
           UserTasks.jobOf(asked, turn) != null

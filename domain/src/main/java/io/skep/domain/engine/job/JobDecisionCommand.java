@@ -22,6 +22,19 @@ public sealed interface JobDecisionCommand extends Command {
     }
   }
 
+  /// Has a job that waits in a back-off be handed out now.
+  record EndBackoff(long jobKey) implements JobDecisionCommand {
+    private static final CommandKind KIND =
+        CommandKind.toKey("JOB", "RECUR_AFTER_BACKOFF", EndBackoff::jobKey)
+            .byPeople()
+            .needing(Feature.RETRY_POLICIES);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
   /// Makes all of the changes, or none. See [JobChanges#of].
   ///
   /// @param leaseToken has to be that of the job's lease; empty for no such check

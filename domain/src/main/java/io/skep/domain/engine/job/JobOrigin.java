@@ -16,9 +16,15 @@ public record JobOrigin(long key, String type, Place place, Details details) {
   /// @param headers what the worker is told, by name; `null` for those of its task
   /// @param priority those with a higher one are handed out before
   /// @param lease of its latest activation, see [Leases]; 0 if it was never leased
-  public record Details(JobKind kind, JsonObject headers, int priority, long lease) {
+  /// @param failures how many back-offs a [RetryPolicy] has given it since its last incident
+  public record Details(JobKind kind, JsonObject headers, int priority, long lease, int failures) {
     /// What no details stand for.
     static final Details NONE = new Details(JobKind.BPMN_ELEMENT, null);
+
+    /// Without failures.
+    public Details(JobKind kind, JsonObject headers, int priority, long lease) {
+      this(kind, headers, priority, lease, 0);
+    }
 
     /// Without a lease.
     public Details(JobKind kind, JsonObject headers, int priority) {
@@ -26,11 +32,11 @@ public record JobOrigin(long key, String type, Place place, Details details) {
     }
 
     Details withPriority(int priority) {
-      return new Details(kind, headers, priority, lease);
+      return new Details(kind, headers, priority, lease, failures);
     }
 
     Details withLease(long lease) {
-      return new Details(kind, headers, priority, lease);
+      return new Details(kind, headers, priority, lease, failures);
     }
 
     public Details(JobKind kind, JsonObject headers) {
@@ -44,6 +50,18 @@ public record JobOrigin(long key, String type, Place place, Details details) {
 
   JobOrigin withLease(long lease) {
     return new JobOrigin(key, type, place, detailsOrNone().withLease(lease));
+  }
+
+  /// The same with another count of [#failures].
+  public JobOrigin withFailures(int failures) {
+    if (failures == failures()) return this;
+    var changed = new Details(kind(), detailsOrNone().headers(), priority(), lease(), failures);
+    return new JobOrigin(key, type, place, changed);
+  }
+
+  /// How many back-offs a [RetryPolicy] has given it since its last incident.
+  public int failures() {
+    return details == null ? 0 : details.failures();
   }
 
   private Details detailsOrNone() {
@@ -100,7 +118,8 @@ public record JobOrigin(long key, String type, Place place, Details details) {
 
   /// The same with other headers.
   public JobOrigin withHeaders(JsonObject headers) {
-    return new JobOrigin(key, type, place, new Details(kind(), headers, priority(), lease()));
+    return new JobOrigin(
+        key, type, place, new Details(kind(), headers, priority(), lease(), failures()));
   }
 
   /// Writes or reads the details as fields of the [Job], whose own numbers end at 6.
@@ -112,10 +131,12 @@ public record JobOrigin(long key, String type, Place place, Details details) {
     JobKind kind = fields.choice(8, kind(), JobKind.ALL);
     int priority = fields.laterInteger(9, priority());
     long lease = fields.laterNumber(10, lease());
+    int failures = fields.laterInteger(11, failures());
     // One that is to be read has no details.
     if (details != null) return this;
-    if (headers == null && priority == 0 && lease == 0)
+    if (headers == null && priority == 0 && lease == 0 && failures == 0)
       return storedType.equals(type) ? this : new JobOrigin(key, storedType, place, null);
-    return new JobOrigin(key, storedType, place, new Details(kind, headers, priority, lease));
+    return new JobOrigin(
+        key, storedType, place, new Details(kind, headers, priority, lease, failures));
   }
 }

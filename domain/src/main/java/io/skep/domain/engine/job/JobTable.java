@@ -103,6 +103,7 @@ public final class JobTable {
                 atOnce ? JobState.ACTIVATABLE : JobState.FAILED,
                 retries > 0 ? againAtMs : 0);
         job.retries = retries;
+        if (origin.failures() != job.origin().failures()) job.follow(origin);
       }
       case JobTimedOut(JobOrigin origin) -> become(origin.key(), JobState.ACTIVATABLE, 0);
       case JobRecurred(JobOrigin origin) -> become(origin.key(), JobState.ACTIVATABLE, 0);

@@ -141,6 +141,7 @@ public final class Jobs {
     switch (command) {
       case UpdateJob both -> JobUpdates.both(both, turn);
       case ChangeJob change -> JobUpdates.change(change, turn);
+      case JobDecisionCommand.EndBackoff(long key) -> Retries.endBackoff(key, turn);
     }
   }
 
@@ -207,15 +208,10 @@ public final class Jobs {
     Job job = findWorkable(command.jobKey(), command.leaseToken(), "fail", turn);
     if (job == null) return;
     String message = cut(command.errorMessage(), turn);
-    boolean backoff = command.retries() > 0 && command.backoffMs() > 0;
-    turn.append(
-        new JobFailed(
-            job.origin(),
-            command.retries(),
-            backoff ? turn.after(command.backoffMs()) : 0,
-            message));
+    JobFailed failed = Retries.failure(job, command, message, turn);
+    turn.append(failed);
     setLocal(job, command.variables(), turn);
-    if (command.retries() <= 0) {
+    if (failed.retries() <= 0) {
       Incidents.raise(
           job,
           noRetries(job.origin().kind()),

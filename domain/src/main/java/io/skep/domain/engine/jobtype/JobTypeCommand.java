@@ -5,6 +5,7 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.job.RetryPolicy;
 import org.jspecify.annotations.Nullable;
 
 /// Commands that limit and pause jobs. Partition 1 decides and tells the others. Each may be
@@ -24,6 +25,19 @@ public sealed interface JobTypeCommand extends Command {
   record LimitJobType(String tenantId, String type, @Nullable JobLimit limit)
       implements ChangeJobType {
     private static final CommandKind KIND = ofClients("JOB_TYPE", "LIMIT");
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Sets the retry policy of a type. It holds from each job's next failure on.
+  ///
+  /// @param policy `null` for none
+  record SetRetryPolicy(String tenantId, String type, @Nullable RetryPolicy policy)
+      implements ChangeJobType {
+    private static final CommandKind KIND = ofClients("JOB_TYPE", "SET_RETRY_POLICY");
 
     @Override
     public CommandKind kind() {

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.jobtype;
 
 import io.skep.domain.engine.Tenants;
+import io.skep.domain.engine.job.RetryPolicy;
 import org.jspecify.annotations.Nullable;
 
 /// What is set for one job type of one tenant. Changes by the rule of
@@ -14,11 +15,12 @@ public record JobTypeSetting(
     boolean isPaused,
     @Nullable JobLimit limit,
     long revision,
-    long epoch) {
+    long epoch,
+    @Nullable RetryPolicy retryPolicy) {
 
   /// That of a type for which nothing is set.
   public static JobTypeSetting none(String tenantId, String type) {
-    return new JobTypeSetting(tenantId, type, false, null, 0, 0);
+    return new JobTypeSetting(tenantId, type, false, null, 0, 0, null);
   }
 
   /// Whether nothing is set, so that it is not kept.
@@ -44,8 +46,12 @@ public record JobTypeSetting(
     return with(isPaused, next, changeKey, keepsKey ? epoch : changeKey);
   }
 
+  JobTypeSetting retrying(@Nullable RetryPolicy policy) {
+    return new JobTypeSetting(tenantId, type, isPaused, limit, revision, epoch, policy);
+  }
+
   private JobTypeSetting with(
       boolean isPaused, @Nullable JobLimit limit, long revision, long epoch) {
-    return new JobTypeSetting(tenantId, type, isPaused, limit, revision, epoch);
+    return new JobTypeSetting(tenantId, type, isPaused, limit, revision, epoch, retryPolicy);
   }
 }

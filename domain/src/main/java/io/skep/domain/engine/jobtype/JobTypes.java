@@ -4,12 +4,14 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.Distributions;
+import io.skep.domain.engine.job.RetryPolicy;
 import io.skep.domain.engine.jobtype.JobTypeCommand.ChangeJobType;
 import io.skep.domain.engine.jobtype.JobTypeCommand.DistributeJobType;
 import io.skep.domain.engine.jobtype.JobTypeCommand.DistributeProcessPause;
 import io.skep.domain.engine.jobtype.JobTypeCommand.LimitJobType;
 import io.skep.domain.engine.jobtype.JobTypeCommand.PauseJobType;
 import io.skep.domain.engine.jobtype.JobTypeCommand.PauseProcess;
+import io.skep.domain.engine.jobtype.JobTypeCommand.SetRetryPolicy;
 import io.skep.domain.engine.jobtype.JobTypeEvent.JobTypeChanged;
 import io.skep.domain.engine.jobtype.JobTypeEvent.ProcessPauseChanged;
 import io.skep.domain.engine.outbox.Mail;
@@ -28,6 +30,7 @@ public final class JobTypes {
   public static void process(JobTypeCommand command, Turn turn) {
     switch (command) {
       case LimitJobType limit -> limit(limit, turn);
+      case SetRetryPolicy set -> setRetryPolicy(set, turn);
       case PauseJobType pause -> change(pause, before -> before.pausing(pause.isPaused()), turn);
       case PauseProcess(PausedProcess process, boolean isPaused) -> pause(process, isPaused, turn);
       case DistributeJobType(JobTypeSetting setting) -> take(-1, setting, turn);
@@ -50,6 +53,13 @@ public final class JobTypes {
     String problem = limit == null ? null : limit.problem();
     if (problem != null) turn.reject(Reason.INVALID_ARGUMENT, problem);
     else change(command, before -> before.limiting(limit, turn.lastKey() + 1), turn);
+  }
+
+  private static void setRetryPolicy(SetRetryPolicy command, Turn turn) {
+    RetryPolicy policy = command.policy();
+    String problem = policy == null ? "" : policy.problem();
+    if (!problem.isEmpty()) turn.reject(Reason.INVALID_ARGUMENT, problem);
+    else change(command, before -> before.retrying(policy), turn);
   }
 
   private static void change(ChangeJobType command, UnaryOperator<JobTypeSetting> edit, Turn turn) {

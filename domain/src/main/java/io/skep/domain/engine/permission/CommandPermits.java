@@ -41,6 +41,7 @@ import io.skep.domain.engine.job.JobCommand.ThrowError;
 import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
 import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
+import io.skep.domain.engine.job.JobDecisionCommand.EndBackoff;
 import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.jobtype.JobTypeCommand.ChangeJobType;
 import io.skep.domain.engine.jobtype.JobTypeCommand.PauseProcess;
@@ -52,6 +53,10 @@ import io.skep.domain.engine.message.CorrelationCommand.CorrelateAtOnce;
 import io.skep.domain.engine.message.MessageCommand.ImportMessage;
 import io.skep.domain.engine.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
+import io.skep.domain.engine.timer.TimerCommand.FireTimer;
+import io.skep.domain.engine.timer.TimerCommand.PauseStartTimers;
+import io.skep.domain.engine.timer.TimerCommand.RescheduleTimer;
+import io.skep.domain.engine.timer.TimerCommand.ResumeStartTimers;
 import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.SaveTaskDraft;
@@ -95,6 +100,8 @@ public final class CommandPermits {
           new Need(CREATE_INSTANCE, create.bpmnProcessId());
       case EvaluateDecision evaluate when !evaluate.decisionId().isEmpty() ->
           new Need(EVALUATE_DECISION, evaluate.decisionId());
+      case PauseStartTimers pause -> new Need(SUSPEND_INSTANCE, pause.bpmnProcessId());
+      case ResumeStartTimers resume -> new Need(SUSPEND_INSTANCE, resume.bpmnProcessId());
       case PublishMessage publish -> on(MESSAGE, PermissionType.CREATE, publish.name());
       case ImportMessage message -> on(MESSAGE, PermissionType.CREATE, message.name());
       case CreateClusterVariable create ->
@@ -129,6 +136,7 @@ public final class CommandPermits {
           UpdateJobTimeout _,
           UpdateJob _,
           ChangeJob _,
+          EndBackoff _,
           SetVariables _,
           ResolveIncident _,
           ActivateActivities _,
@@ -138,7 +146,7 @@ public final class CommandPermits {
       case CreateProcessInstance _, EvaluateConditional _ -> List.of(CREATE_INSTANCE);
       case BroadcastSignal _, CorrelateAtOnce _ -> List.of(CREATE_INSTANCE, UPDATE_INSTANCE);
       case CancelProcessInstance _ -> List.of(CANCEL_INSTANCE);
-      case ModifyProcessInstance _ -> List.of(MODIFY_INSTANCE);
+      case ModifyProcessInstance _, FireTimer _, RescheduleTimer _ -> List.of(MODIFY_INSTANCE);
       case SuspensionCommand _ -> List.of(SUSPEND_INSTANCE);
       case DryRun dryRun when dryRun.isPossible() -> found(dryRun.change());
       case EvaluateDecision _ -> List.of(EVALUATE_DECISION);
@@ -156,7 +164,7 @@ public final class CommandPermits {
     return switch (type) {
       case CANCEL_PROCESS_INSTANCE -> CANCEL_INSTANCE;
       case RESOLVE_INCIDENT, MIGRATE_PROCESS_INSTANCE, UPDATE_JOB -> UPDATE_INSTANCE;
-      case MODIFY_PROCESS_INSTANCE -> MODIFY_INSTANCE;
+      case MODIFY_PROCESS_INSTANCE, RESCHEDULE_TIMER, TRIGGER_TIMER -> MODIFY_INSTANCE;
       case SUSPEND_PROCESS_INSTANCE, RESUME_PROCESS_INSTANCE -> SUSPEND_INSTANCE;
       case DELETE_PROCESS_INSTANCE -> onProcess(PermissionType.DELETE_PROCESS_INSTANCE);
       case DELETE_DECISION_INSTANCE ->

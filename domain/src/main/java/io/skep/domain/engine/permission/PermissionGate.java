@@ -41,11 +41,15 @@ import io.skep.domain.engine.job.JobCommand.ThrowError;
 import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
 import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
+import io.skep.domain.engine.job.JobDecisionCommand.EndBackoff;
 import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.message.CorrelationCommand.CorrelateAtOnce;
 import io.skep.domain.engine.message.Correlations;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.signal.Signals;
+import io.skep.domain.engine.timer.TimerCommand.FireTimer;
+import io.skep.domain.engine.timer.TimerCommand.RescheduleTimer;
+import io.skep.domain.engine.timer.TimerControls;
 import io.skep.domain.engine.usertask.UserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand;
 import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
@@ -110,6 +114,9 @@ public final class PermissionGate {
       case UpdateJobRetries update -> job(update.jobKey());
       case UpdateJobTimeout update -> job(update.jobKey());
       case ChangeJob change -> job(change.jobKey());
+      case EndBackoff(long key) -> job(key);
+      case FireTimer(long key) -> timer(key);
+      case RescheduleTimer(long key, _) -> timer(key);
       case UpdateJob update -> job(update.jobKey());
       case ResolveIncident(long key) -> part(turn.state().incidents().get(key));
       case SetVariables set -> element(UPDATE_INSTANCE, set.elementInstanceKey());
@@ -157,6 +164,11 @@ public final class PermissionGate {
 
   private void job(long key) {
     part(turn.state().jobs().get(key));
+  }
+
+  private void timer(long key) {
+    ProcessDefinition definition = TimerControls.definitionOf(key, turn);
+    if (definition != null) need(MODIFY_INSTANCE, definition.bpmnProcessId());
   }
 
   private void part(@Nullable Part part) {

@@ -5,4 +5,6 @@ import io.skep.domain.engine.deployment.ProcessDefinition;
 /// A timer that makes instances of the newest version of a process.
 ///
 /// @param start what it is set to; its element is the start event
-public record StartTimer(long key, ProcessDefinition definition, Timer.Start start) {}
+/// @param isPaused whether it does not become due
+public record StartTimer(
+    long key, ProcessDefinition definition, Timer.Start start, boolean isPaused) {}

@@ -15,6 +15,11 @@ public sealed interface StartTimerEvent extends Event {
 
   record StartTimerTriggered(StartTimer timer) implements StartTimerEvent {}
 
-  /// There is a newer version, or this one was deleted.
+  /// @param timer as it is from now on; likewise below
+  record StartTimerPaused(StartTimer timer) implements StartTimerEvent {}
+
+  record StartTimerResumed(StartTimer timer) implements StartTimerEvent {}
+
+  /// There is a newer version, this one was deleted, or its date was changed or skipped.
   record StartTimerCanceled(StartTimer timer) implements StartTimerEvent {}
 }

@@ -31,8 +31,7 @@ public final class StartTimers {
       Timer.Start start = set(event, turn);
       boolean isPast =
           start != null && start.interval().isEmpty() && start.dueAtMs() < turn.nowMs();
-      if (start != null && !(again && isPast))
-        turn.append(new StartTimerCreated(new StartTimer(turn.nextKey(), latest, start)));
+      if (start != null && !(again && isPast)) create(latest, start, turn);
     }
   }
 
@@ -48,14 +47,25 @@ public final class StartTimers {
     }
   }
 
-  static void trigger(long key, Turn turn) {
+  /// @return its key
+  static long create(ProcessDefinition definition, Timer.Start start, Turn turn) {
+    boolean isPaused =
+        turn.state().startTimers().isPaused(definition.bpmnProcessId(), definition.tenantId());
+    long key = turn.nextKey();
+    turn.append(new StartTimerCreated(new StartTimer(key, definition, start, isPaused)));
+    return key;
+  }
+
+  /// @return the key of the instance that it has started, 0 if there is no such timer
+  static long trigger(long key, Turn turn) {
     StartTimer timer = turn.state().startTimers().get(key);
-    if (timer == null) return;
+    if (timer == null) return 0;
     turn.append(new StartTimerTriggered(timer));
+    long instanceKey = turn.nextKey();
     Elements.enterProcess(
-        turn.nextKey(), timer.definition(), timer.start().element(), Turn.nothing(), turn);
+        instanceKey, timer.definition(), timer.start().element(), Turn.nothing(), turn);
     Timer.Start next = Timers.next(timer.start(), turn.nowMs());
-    if (next != null)
-      turn.append(new StartTimerCreated(new StartTimer(turn.nextKey(), timer.definition(), next)));
+    if (next != null) create(timer.definition(), next, turn);
+    return instanceKey;
   }
 }

@@ -1,9 +1,12 @@
 package io.skep.domain.engine.timer;
 
+import io.skep.domain.cluster.Destination.Fixed;
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
 
-/// What time brings about.
+/// What time brings about, and what operators do to timers.
 public sealed interface TimerCommand extends Command {
 
   /// Does everything that is due at the time of the turn: timers, job time-outs, back-offs.
@@ -35,6 +38,66 @@ public sealed interface TimerCommand extends Command {
     public CommandKind kind() {
       return KIND;
     }
+  }
+
+  /// Has a timer fire now, also a start timer. Answered with the key of the process instance.
+  record FireTimer(long timerKey) implements TimerCommand {
+    private static final CommandKind KIND =
+        CommandKind.toKey("TIMER", "TRIGGER", FireTimer::timerKey)
+            .byPeople()
+            .needing(Feature.TIMER_CONTROL);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Replaces a timer by one with another date. Answered with the key of that.
+  record RescheduleTimer(long timerKey, TimerChange change) implements TimerCommand {
+    private static final CommandKind KIND =
+        CommandKind.toKey("TIMER", "RESCHEDULE", RescheduleTimer::timerKey)
+            .naming("dueAtMs", "dueDate")
+            .byPeople()
+            .needing(Feature.TIMER_CONTROL);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Keeps the start timers of a process from firing, also those of later versions.
+  ///
+  /// @param evenIfNotDeployed whether the process may be one that is yet to be deployed
+  record PauseStartTimers(String bpmnProcessId, String tenantId, boolean evenIfNotDeployed)
+      implements TimerCommand {
+    private static final CommandKind KIND = ofStartTimers("SUSPEND");
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Ends the pause of a process's start timers.
+  ///
+  /// @param catchUp whether a timer that has missed dates fires once for them; else they are
+  ///   skipped
+  record ResumeStartTimers(String bpmnProcessId, String tenantId, boolean catchUp)
+      implements TimerCommand {
+    private static final CommandKind KIND = ofStartTimers("RESUME");
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  private static CommandKind ofStartTimers(String intent) {
+    return CommandKind.to("START_TIMERS", intent, _ -> new Fixed(Routing.DEPLOYMENT_PARTITION))
+        .byPeople()
+        .needing(Feature.TIMER_CONTROL);
   }
 
   /// Something due met a fault in the engine and is tried again later. Never comes from outside.

@@ -43,6 +43,10 @@ public final class Timers {
     switch (command) {
       case TriggerTimer(long key) -> trigger(key, turn);
       case TriggerStart(long key) -> StartTimers.trigger(key, turn);
+      case FireTimer(long key) -> TimerControls.fire(key, turn);
+      case RescheduleTimer(long key, var change) -> TimerControls.reschedule(key, change, turn);
+      case PauseStartTimers pause -> StartPauses.pause(pause, turn);
+      case ResumeStartTimers resume -> StartPauses.resume(resume, turn);
       case PostponeDue(DueIndex.Due due) -> postpone(due, turn);
       // The engine itself turns it into one command for each due thing.
       case TriggerDue _ -> {}
@@ -118,7 +122,7 @@ public final class Timers {
     turn.append(new TimerResumed(key, timer.elementInstanceKey(), timer.start(), timer.place()));
   }
 
-  private static void trigger(long key, Turn turn) {
+  static void trigger(long key, Turn turn) {
     Timer timer = turn.state().timers().get(key);
     if (timer == null) return;
     ElementInstance holder = turn.state().elements().get(timer.elementInstanceKey());
@@ -140,9 +144,18 @@ public final class Timers {
     boolean last = start.repetitions() == 0 || start.repetitions() == 1;
     if (start.interval().isEmpty() || last) return null;
     int left = start.repetitions() < 0 ? -1 : start.repetitions() - 1;
+    // Fired by hand before its time, which stays.
+    if (nowMs < start.dueAtMs())
+      return new Timer.Start(
+          start.element(), start.dueAtMs(), left, start.interval(), start.regularAtMs());
+    return after(start, left, nowMs);
+  }
+
+  /// A cycle at its first regular time after now, `null` if there is none.
+  static Timer.Start after(Timer.Start start, int repetitions, long nowMs) {
     try {
-      long dueAtMs = TimerSchedule.next(start.dueAtMs(), start.interval(), nowMs);
-      return new Timer.Start(start.element(), dueAtMs, left, start.interval());
+      long dueAtMs = TimerSchedule.next(start.rhythmAtMs(), start.interval(), nowMs);
+      return new Timer.Start(start.element(), dueAtMs, repetitions, start.interval());
     } catch (DateTimeException e) {
       // There is no later time.
       return null;

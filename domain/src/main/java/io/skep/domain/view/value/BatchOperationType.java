@@ -17,7 +17,9 @@ public enum BatchOperationType implements Choice {
   UPDATE_VARIABLE(9),
   SUSPEND_PROCESS_INSTANCE(10),
   RESUME_PROCESS_INSTANCE(11),
-  UPDATE_JOB(12);
+  UPDATE_JOB(12),
+  RESCHEDULE_TIMER(13),
+  TRIGGER_TIMER(14);
 
   private final int number;
 
@@ -41,6 +43,8 @@ public enum BatchOperationType implements Choice {
       case SUSPEND_PROCESS_INSTANCE -> SUSPEND_PROCESS_INSTANCE;
       case RESUME_PROCESS_INSTANCE -> RESUME_PROCESS_INSTANCE;
       case UPDATE_JOB -> UPDATE_JOB;
+      case RESCHEDULE_TIMER -> RESCHEDULE_TIMER;
+      case TRIGGER_TIMER -> TRIGGER_TIMER;
     };
   }
 }

@@ -56,6 +56,7 @@ import io.skep.domain.engine.deployment.Resource;
 import io.skep.domain.engine.directory.DirectoryCommand;
 import io.skep.domain.engine.dryrun.DryRun;
 import io.skep.domain.engine.element.ElementInstance;
+import io.skep.domain.engine.element.PartKind;
 import io.skep.domain.engine.element.adhoc.AdHocCommand.ActivateActivities;
 import io.skep.domain.engine.element.adhoc.AdHocCommand.Activity;
 import io.skep.domain.engine.envelope.AttributedCommand;
@@ -82,10 +83,12 @@ import io.skep.domain.engine.job.JobCommand.ThrowError;
 import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
 import io.skep.domain.engine.job.JobCommand.YieldJobs;
+import io.skep.domain.engine.job.JobDecisionCommand.EndBackoff;
 import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.jobtype.JobTypeCommand.LimitJobType;
 import io.skep.domain.engine.jobtype.JobTypeCommand.PauseJobType;
 import io.skep.domain.engine.jobtype.JobTypeCommand.PauseProcess;
+import io.skep.domain.engine.jobtype.JobTypeCommand.SetRetryPolicy;
 import io.skep.domain.engine.jobtype.PausedProcess;
 import io.skep.domain.engine.listener.GlobalListenerCommand.DeleteGlobalListener;
 import io.skep.domain.engine.listener.GlobalListenerCommand.ReadGlobalListeners;
@@ -93,6 +96,11 @@ import io.skep.domain.engine.message.CorrelationCommand.CorrelateAtOnce;
 import io.skep.domain.engine.message.MessageCommand.ImportMessage;
 import io.skep.domain.engine.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
+import io.skep.domain.engine.timer.TimerChange;
+import io.skep.domain.engine.timer.TimerCommand.FireTimer;
+import io.skep.domain.engine.timer.TimerCommand.PauseStartTimers;
+import io.skep.domain.engine.timer.TimerCommand.RescheduleTimer;
+import io.skep.domain.engine.timer.TimerCommand.ResumeStartTimers;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
@@ -128,7 +136,24 @@ class CommandPermissionsTest {
   private List<Case> cases() {
     var cases = new ArrayList<>(ofInstances());
     cases.addAll(ofResources());
+    cases.addAll(ofTimers());
     return cases;
+  }
+
+  private List<Case> ofTimers() {
+    partition.deploy(
+        ModelBuilder.process("timed").start("start").waitFor("nap", Events.after("PT1H")));
+    partition.create("timed");
+    long timer = partition.element("nap").parts(PartKind.TIMER)[0];
+    partition.deploy(ModelBuilder.process("daily").startOnTimer("day", Events.every("R/P1D")));
+    long starter = partition.state().startTimers().all().getFirst().key();
+    return List.of(
+        onProcess(new FireTimer(timer), MODIFY_PROCESS_INSTANCE, "timed"),
+        onProcess(
+            new RescheduleTimer(starter, TimerChange.by(1)), MODIFY_PROCESS_INSTANCE, "daily"),
+        onProcess(new PauseStartTimers("daily", TENANT, false), SUSPEND_PROCESS_INSTANCE, "daily"),
+        onProcess(new ResumeStartTimers("daily", TENANT, false), SUSPEND_PROCESS_INSTANCE, "daily"),
+        onProcess(new SetRetryPolicy(TENANT, "pack", null), SUSPEND_PROCESS_INSTANCE, "*"));
   }
 
   private List<Case> ofInstances() {
@@ -165,6 +190,7 @@ class CommandPermissionsTest {
             new UpdateJob(job, 3, 60_000),
             JobChanges.NONE.withPriority(1).of(job, ""),
             new FailJob(job, 3, 0, "", NONE),
+            new EndBackoff(job),
             new ThrowError(job, "e", "", NONE),
             new CompleteJob(job, NONE),
             new SetVariables(instance, json("{\"x\":1}"), false),

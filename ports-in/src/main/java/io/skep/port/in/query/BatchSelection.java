@@ -17,8 +17,8 @@ public interface BatchSelection {
   /// [BatchType#RESOLVE_INCIDENT] their active incidents. A filter whose state excludes all that
   /// the type applies to is an `INVALID_ARGUMENT`.
   ///
-  /// @param filter of decision instances for [BatchType#DELETE_DECISION_INSTANCE], else of process
-  ///   instances
+  /// @param filter of decision instances for [BatchType#DELETE_DECISION_INSTANCE], of jobs or
+  ///   timers for their types, else of process instances
   CompletionStage<List<BatchItem>> select(TenantScope scope, BatchType type, Condition filter);
 
   /// The active incidents of a process instance and of all that it has called; `NOT_FOUND` if there

@@ -4,8 +4,11 @@ import io.skep.domain.engine.element.event.BoundaryEvent;
 import io.skep.domain.engine.element.event.SubscribedStartEvent;
 import io.skep.domain.engine.element.event.definition.CompensationDefinition;
 import io.skep.domain.engine.element.lifecycle.InclusiveJoin;
+import io.skep.domain.engine.job.RetryPolicy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// An executable process as it was deployed. The first element is the process itself.
 ///
@@ -18,6 +21,7 @@ public final class ProcessModel {
   private final List<Flow> flows;
   private final List<InclusiveJoin> inclusiveJoins;
   private final List<ConnectorElement> connectors;
+  private final Map<String, RetryPolicy> retryPolicies;
 
   /// A process without connectors.
   public ProcessModel(
@@ -25,15 +29,28 @@ public final class ProcessModel {
     this(bpmnProcessId, versionTag, elements, flows, List.of());
   }
 
-  /// @param versionTag empty if it has none
-  /// @param elements by index
-  /// @param flows by index
+  /// A process without retry policies.
   public ProcessModel(
       String bpmnProcessId,
       String versionTag,
       List<Element> elements,
       List<Flow> flows,
       List<ConnectorElement> connectors) {
+    this(bpmnProcessId, versionTag, elements, flows, connectors, Map.of());
+  }
+
+  /// @param versionTag empty if it has none
+  /// @param elements by index
+  /// @param flows by index
+  /// @param retryPolicies by the id of an element, or of the process
+  public ProcessModel(
+      String bpmnProcessId,
+      String versionTag,
+      List<Element> elements,
+      List<Flow> flows,
+      List<ConnectorElement> connectors,
+      Map<String, RetryPolicy> retryPolicies) {
+    this.retryPolicies = retryPolicies;
     this.connectors = connectors;
     this.bpmnProcessId = bpmnProcessId;
     this.versionTag = versionTag;
@@ -61,6 +78,13 @@ public final class ProcessModel {
   /// The elements that connectors are meant to serve, in document order.
   public List<ConnectorElement> connectors() {
     return connectors;
+  }
+
+  /// The policy for the jobs of an element: its own, or else that of the process; `null` if there
+  /// is neither.
+  public @Nullable RetryPolicy retryPolicy(String elementId) {
+    RetryPolicy own = retryPolicies.get(elementId);
+    return own != null ? own : retryPolicies.get(bpmnProcessId);
   }
 
   public Element element(int index) {
