@@ -187,6 +187,22 @@ tests:
         alertname: SkepHistoryGap
         exp_alerts: []
 
+  - name: an exporter keeps the records from before an erasure
+    interval: 1m
+    input_series:
+      - series: 'skep_erasure_pending{instance="a",partition="1"}'
+        values: "0 1x20"
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: SkepErasureOverdue
+        exp_alerts: []
+      - eval_time: 12m
+        alertname: SkepErasureOverdue
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, partition: "1"}
+            exp_annotations:
+              summary: "Erased values may still be in files of partition 1 on a: /health says in which"
+
   - name: PostgreSQL is away
     interval: 1m
     input_series:

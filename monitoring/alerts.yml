@@ -178,6 +178,13 @@ groups:
         annotations:
           summary: "The history of partition {{ $labels.partition }} on {{ $labels.instance }} has a gap that no replica can fill"
 
+      - alert: SkepErasureOverdue
+        expr: skep_erasure_pending == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Erased values may still be in files of partition {{ $labels.partition }} on {{ $labels.instance }}: /health says in which"
+
       - alert: SkepHistoryNotMoved
         expr: skep_history_move_waiting_seconds > 600
         labels: {severity: warning}

@@ -25,6 +25,8 @@ export const MODIFY_INSTANCE = onProcess('operate', 'MODIFY_PROCESS_INSTANCE');
 export const SUSPEND_INSTANCE = onProcess('operate', 'SUSPEND_PROCESS_INSTANCE');
 export const DELETE_INSTANCE = onProcess('operate', 'DELETE_PROCESS_INSTANCE');
 
+export const ERASE = need('operate', 'PERSONAL_DATA', 'DELETE');
+
 export const DEPLOY = need('operate', 'RESOURCE', 'CREATE');
 export const READ_RESOURCE = need('look', 'RESOURCE', 'READ');
 export const deleteResource = (permission: string) => need('operate', 'RESOURCE', permission);

@@ -25,6 +25,7 @@ export type ResourceType =
   | 'COMPONENT'
   | 'SECRET'
   | 'BACKUP'
+  | 'PERSONAL_DATA'
   | 'EXPORTER';
 
 export interface Owner {

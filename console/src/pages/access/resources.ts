@@ -89,6 +89,7 @@ export const RESOURCES: Record<ResourceType, Resource> = {
   SECRET: { id: 'Reference', permissions: ['READ', 'REVEAL'] },
   BACKUP: { permissions: ['CREATE', 'READ', 'DELETE', 'RESTORE'] },
   EXPORTER: { permissions: ['PAUSE'] },
+  PERSONAL_DATA: { permissions: ['REVEAL', 'DELETE'] },
 };
 
 export const RESOURCE_TYPES = Object.keys(RESOURCES) as ResourceType[];

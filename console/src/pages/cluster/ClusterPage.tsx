@@ -6,6 +6,7 @@ import type { Cluster } from '../../api/types/cluster';
 import { useLive } from '../../app/live';
 import { Loading } from '../../ui/Empty';
 import { Health } from './Health';
+import { LastErasure } from './LastErasure';
 import { Backups, Brokers, Exporters, Partitions } from './tables';
 import { troublesOf } from './troubles';
 
@@ -51,6 +52,7 @@ function Parts({ cluster }: { cluster: Cluster }) {
           <Backups backups={cluster.backups} />
         </Part>
       </div>
+      <LastErasure />
     </>
   );
 }

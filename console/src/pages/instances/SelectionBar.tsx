@@ -5,6 +5,7 @@ import {
   CANCEL_INSTANCE,
   createBatch,
   DELETE_INSTANCE,
+  ERASE,
   MODIFY_INSTANCE,
   type Need,
   REPAIR_INSTANCE,
@@ -51,17 +52,19 @@ const COMMANDS: [label: string, ask: (selected: Selected) => Promise<void>, kind
     }),
     'plain',
   ],
+  ['Erase', async (selected) => (await import('./erase')).askToErase(selected), 'plain'],
 ];
 
-/** By label: the type of the batch, and what each of its instances requires. */
-const NEEDS: Record<string, [type: string, each: Need]> = {
-  'Retry incidents': ['RESOLVE_INCIDENT', REPAIR_INSTANCE],
-  Suspend: ['SUSPEND_PROCESS_INSTANCE', SUSPEND_INSTANCE],
-  Resume: ['SUSPEND_PROCESS_INSTANCE', SUSPEND_INSTANCE],
-  Modify: ['MODIFY_PROCESS_INSTANCE', MODIFY_INSTANCE],
-  Migrate: ['MIGRATE_PROCESS_INSTANCE', REPAIR_INSTANCE],
-  Cancel: ['CANCEL_PROCESS_INSTANCE', CANCEL_INSTANCE],
-  Delete: ['DELETE_PROCESS_INSTANCE', DELETE_INSTANCE],
+/** By label: what the whole requires, and what each of its instances does. */
+const NEEDS: Record<string, [whole: Need, each: Need]> = {
+  'Retry incidents': [createBatch('RESOLVE_INCIDENT'), REPAIR_INSTANCE],
+  Suspend: [createBatch('SUSPEND_PROCESS_INSTANCE'), SUSPEND_INSTANCE],
+  Resume: [createBatch('SUSPEND_PROCESS_INSTANCE'), SUSPEND_INSTANCE],
+  Modify: [createBatch('MODIFY_PROCESS_INSTANCE'), MODIFY_INSTANCE],
+  Migrate: [createBatch('MIGRATE_PROCESS_INSTANCE'), REPAIR_INSTANCE],
+  Cancel: [createBatch('CANCEL_PROCESS_INSTANCE'), CANCEL_INSTANCE],
+  Delete: [createBatch('DELETE_PROCESS_INSTANCE'), DELETE_INSTANCE],
+  Erase: [ERASE, DELETE_INSTANCE],
 };
 
 export const totalOf = (page: PageInfo) => `${count(page.totalItems)}${page.hasMoreTotalItems ? '+' : ''}`;
@@ -80,8 +83,8 @@ export interface SelectionBarProps {
 export function SelectionBar({ filter, processId, chosen, page, onAll, onClear }: SelectionBarProps) {
   const [busy, setBusy] = useState(false);
   function obstacle(label: string) {
-    const [type, each] = NEEDS[label]!;
-    return lacks(createBatch(type)) ?? lacks(each, processId);
+    const [whole, each] = NEEDS[label]!;
+    return lacks(whole) ?? lacks(each, processId);
   }
   async function run(ask: (selected: Selected) => Promise<void>) {
     dismissFailure();

@@ -33,6 +33,7 @@ module io.skep.domain {
   exports io.skep.domain.engine.element.multiinstance;
   exports io.skep.domain.engine.element.task;
   exports io.skep.domain.engine.envelope;
+  exports io.skep.domain.engine.erasure;
   exports io.skep.domain.engine.evaluation;
   exports io.skep.domain.engine.export;
   exports io.skep.domain.engine.history;

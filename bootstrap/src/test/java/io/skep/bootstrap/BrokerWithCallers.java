@@ -13,6 +13,7 @@ import io.skep.bootstrap.config.BrokerConfig;
 import io.skep.bootstrap.config.Configuration;
 import io.skep.bootstrap.config.Inputs;
 import io.skep.bootstrap.config.Role;
+import io.skep.domain.access.MaskedVariables;
 import io.skep.http.BodyLimit;
 import io.skep.http.BrowserGuard;
 import io.skep.http.HttpServer;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
@@ -47,6 +49,7 @@ final class BrokerWithCallers implements AutoCloseable {
   /// A request names its caller by the index here.
   private final List<Caller> callers = new CopyOnWriteArrayList<>();
 
+  private final Map<Caller, MaskedVariables> masks = new ConcurrentHashMap<>();
   private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final EmbeddedProcess process;
   private final HttpServer server;
@@ -72,6 +75,7 @@ final class BrokerWithCallers implements AutoCloseable {
   /// @param more settings, as `key=value`
   BrokerWithCallers(Path directory, String... more) throws IOException {
     List<String> settings = settings();
+    for (String each : more) settings.removeIf(given -> given.startsWith(each.split("=")[0] + "="));
     settings.addAll(List.of(more));
     var inputs = new Inputs(settings, Map.of(), Map.of(), null, directory, directory);
     BrokerComponent broker =
@@ -120,13 +124,20 @@ final class BrokerWithCallers implements AutoCloseable {
 
     @Override
     public TenantScope tenants(Caller caller) {
-      return caller.tenants().isEmpty() ? TenantScope.OFF : new TenantScope(true, caller.tenants());
+      TenantScope scope =
+          caller.tenants().isEmpty() ? TenantScope.OFF : new TenantScope(true, caller.tenants());
+      return scope.masking(masks.getOrDefault(caller, MaskedVariables.NONE));
     }
 
     @Override
     public void identify(String authorization, Listener listener) {
       listener.identified(callers.get(Integer.parseInt(authorization)));
     }
+  }
+
+  Api as(Caller caller, MaskedVariables masked) {
+    masks.put(caller, masked);
+    return as(caller);
   }
 
   Api as(Caller caller) {

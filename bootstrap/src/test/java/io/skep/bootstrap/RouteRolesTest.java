@@ -98,6 +98,7 @@ class RouteRolesTest {
       ADMINISTER PUT /v2/users/{}
       IDENTIFIED GET /v2/authentication/me
       IDENTIFIED GET /v2/history/status
+      IDENTIFIED GET /v2/personal-data/masks
       IDENTIFIED POST /v2/authentication/me/authorizations/search
       IDENTIFIED POST /v2/authorizations/explanation
       LOOK GET /v2/audit-logs/{}
@@ -202,6 +203,7 @@ class RouteRolesTest {
       OPERATE DELETE /v2/job-types/{}/pause
       OPERATE DELETE /v2/job-types/{}/retry-policy
       OPERATE DELETE /v2/paused-processes/{}
+      OPERATE GET /v2/personal-data/erasure
       OPERATE POST /v2/batch-operations/{}/cancellation
       OPERATE POST /v2/batch-operations/{}/resumption
       OPERATE POST /v2/batch-operations/{}/suspension
@@ -215,6 +217,8 @@ class RouteRolesTest {
       OPERATE POST /v2/jobs/{}/retry
       OPERATE POST /v2/process-instances/cancellation
       OPERATE POST /v2/process-instances/deletion
+      OPERATE POST /v2/process-instances/erasure
+      OPERATE POST /v2/process-instances/erasure/dry-run
       OPERATE POST /v2/process-instances/incident-resolution
       OPERATE POST /v2/process-instances/migration
       OPERATE POST /v2/process-instances/migration/dry-run

@@ -3,6 +3,7 @@ package io.skep.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -102,7 +103,16 @@ final class Batch {
   }
 
   private void confirm(String what) {
+    confirm(() -> what);
+  }
+
+  /// Asks, unless `--yes` has answered.
+  ///
+  /// @param question without its mark; worked out only if it is needed
+  /// @throws Problem if it is not confirmed
+  void confirm(Supplier<String> question) {
     if (yes) return;
+    String what = question.get();
     if (!keyboard.isAttended())
       throw new Problem.Misuse(
           "%s? Expected --yes, as there is no terminal to ask at. Nothing was changed"

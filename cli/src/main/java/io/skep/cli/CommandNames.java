@@ -18,6 +18,7 @@ public final class CommandNames {
           "suspend",
           "resume",
           "delete",
+          "erase",
           "operations",
           "history",
           "fail",

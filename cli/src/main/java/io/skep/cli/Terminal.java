@@ -98,6 +98,7 @@ public final class Terminal {
       case "business-id" -> AssignBusinessId.class;
       case "suspend" -> Suspend.class;
       case "resume" -> Resume.class;
+      case "erase" -> Erase.class;
       case "delete" -> Delete.class;
       case "operations" -> Operations.class;
       case "history" -> History.class;

@@ -1,6 +1,8 @@
 package io.skep.partition;
 
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.engine.erasure.Scrub;
+import io.skep.domain.protocol.ErasureReport;
 import io.skep.domain.protocol.QueryResult.BrokerReport;
 import io.skep.domain.protocol.ReplicaReport;
 import io.skep.port.in.NodeStatus;
@@ -11,6 +13,7 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Tells gateways what this broker's Monitoring API tells operators. Never waits.
 final class BrokerReports {
@@ -41,7 +44,9 @@ final class BrokerReports {
                         each.partitionId(),
                         each.healthy(),
                         each.processedPosition(),
-                        each.history()))
+                        each.history(),
+                        each.erasure(),
+                        backupsGoneByMs(each.erasure())))
             .toList();
     boolean answersSearches =
         replicas.stream()
@@ -52,6 +57,11 @@ final class BrokerReports {
         layout,
         replicas,
         exporting.map(Exporting::progress).orElse(List.of()));
+  }
+
+  private long backupsGoneByMs(@Nullable ErasureReport erasure) {
+    if (erasure == null || backups.isEmpty()) return 0;
+    return backups.get().deletedByMs(erasure.atMs() + Scrub.WITHIN_MS);
   }
 
   private List<String> problems(NodeStatus.Report health) {

@@ -10,6 +10,7 @@ import io.skep.port.in.threads.ThreadWatch;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,7 +58,8 @@ final class BrokerStatusUseCase implements NodeStatus {
     return new Report(
             Stream.concat(
                     Stream.of(ready(), start.check("brokerStartup"), threads.check()),
-                    Stream.concat(well(), documentTrouble()))
+                    Stream.of(well(), documentTrouble(), pendingErasures())
+                        .flatMap(checks -> checks))
                 .toList())
         .and(directory.health());
   }
@@ -92,6 +94,19 @@ final class BrokerStatusUseCase implements NodeStatus {
       return Stream.of(new Check("documents", false, "the disk fails: " + report.diskFailure()));
     String missing = "documents without a good copy on this broker: " + report.missing();
     return report.missing() == 0 ? Stream.of() : Stream.of(new Check("documents", true, missing));
+  }
+
+  /// A detail: it ends by itself, and no restart would help if it does not.
+  private Stream<Check> pendingErasures() {
+    var left = new StringJoiner("; ");
+    for (PartitionReport each : partitions.all())
+      if (each.erasure() != null && !each.erasure().left().isEmpty())
+        left.add(
+            "partition %d: %s"
+                .formatted(each.partitionId(), String.join(", ", each.erasure().left())));
+    return left.length() == 0
+        ? Stream.of()
+        : Stream.of(new Check("erasure", true, "erased values may still be in " + left));
   }
 
   private Check ready() {

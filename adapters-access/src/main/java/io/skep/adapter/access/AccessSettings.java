@@ -1,6 +1,7 @@
 package io.skep.adapter.access;
 
 import io.skep.domain.access.ClaimPath;
+import io.skep.domain.access.MaskedVariables;
 import io.skep.port.in.Role;
 import io.skep.port.in.directory.CopySettings;
 import io.skep.port.in.directory.DirectorySettings;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param providers whose tokens are taken
 /// @param isMultiTenant whether tenants are kept apart
 /// @param hasAuthorizations if not, the directory's users may do everything
+/// @param personal the variables that are masked for who lacks the permission
 public record AccessSettings(
     @Nullable Path users,
     boolean hasDirectoryUsers,
@@ -26,7 +28,8 @@ public record AccessSettings(
     boolean isMultiTenant,
     boolean hasAuthorizations,
     CopySettings copy,
-    DirectorySettings directory) {
+    DirectorySettings directory,
+    MaskedVariables personal) {
   public static final AccessSettings OPEN = new AccessSettings(null, null, false);
 
   /// As `skep.access.*` alone has them.
@@ -39,7 +42,8 @@ public record AccessSettings(
         isMultiTenant,
         true,
         users == null && provider == null ? CopySettings.NONE : CopySettings.OPTIONAL,
-        DirectorySettings.DEFAULT);
+        DirectorySettings.DEFAULT,
+        MaskedVariables.NONE);
   }
 
   /// Whether nobody has to say who they are.

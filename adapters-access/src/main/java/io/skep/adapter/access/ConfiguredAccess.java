@@ -1,5 +1,6 @@
 package io.skep.adapter.access;
 
+import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.access.OwnerType;
 import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.Memberships.Owner;
@@ -7,6 +8,7 @@ import io.skep.domain.engine.Tenants;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Principal;
+import io.skep.port.in.Role;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Refusal;
 import io.skep.port.in.access.RefusedAttempts;
@@ -81,9 +83,17 @@ final class ConfiguredAccess implements Access {
     return settings.hasDirectoryUsers();
   }
 
-  /// Who has not said who it is has the default tenant alone, also where nobody has to.
   @Override
   public TenantScope tenants(Caller caller) {
+    boolean seesAll =
+        settings.personal().isEmpty()
+            || caller.may(Role.ADMINISTER)
+            || caller.grants().reach(MaskedVariables.REVEAL).isAll();
+    return seesAll ? tenantsOf(caller) : tenantsOf(caller).masking(settings.personal());
+  }
+
+  /// Who has not said who it is has the default tenant alone, also where nobody has to.
+  private TenantScope tenantsOf(Caller caller) {
     if (!settings.isMultiTenant()) return TenantScope.OFF;
     return new TenantScope(
         true, caller.equals(Caller.ANYBODY) ? List.of(Tenants.DEFAULT) : caller.tenants());

@@ -26,6 +26,7 @@ import io.skep.adapter.access.SignInSettings.Client;
 import io.skep.adapter.access.SignInSettings.Endpoints;
 import io.skep.adapter.access.SignInSettings.Registration;
 import io.skep.domain.access.ClaimPath;
+import io.skep.domain.access.MaskedVariables;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Role;
 import io.skep.port.in.directory.CopySettings;
@@ -88,7 +89,8 @@ class CodeFlowTest {
             false,
             true,
             CopySettings.OPTIONAL,
-            DirectorySettings.DEFAULT),
+            DirectorySettings.DEFAULT,
+            MaskedVariables.NONE),
         Stream.of(providers)
             .map(one -> new Registration(one.id(), one.id(), List.of("profile"), client, "cli"))
             .toArray(Registration[]::new));

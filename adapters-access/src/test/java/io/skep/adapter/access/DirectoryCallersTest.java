@@ -26,6 +26,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.skep.adapter.access.AccessSettings.Claims;
 import io.skep.adapter.access.AccessSettings.IdentityProvider;
 import io.skep.domain.access.ClaimPath;
+import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.access.OwnerType;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
@@ -296,7 +297,8 @@ class DirectoryCallersTest implements DirectoryCopy {
             true,
             hasAuthorizations,
             CopySettings.OPTIONAL,
-            DirectorySettings.DEFAULT);
+            DirectorySettings.DEFAULT,
+            MaskedVariables.NONE);
     access = new ConfiguredAccess(settings, this, new SettableClock(), RefusedAttempts.NONE);
     publish();
     return settings;

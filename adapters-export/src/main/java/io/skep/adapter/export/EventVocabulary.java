@@ -18,6 +18,7 @@ import io.skep.domain.engine.document.DocumentEvent;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.element.model.Element;
+import io.skep.domain.engine.erasure.ScrubChanged;
 import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
@@ -81,6 +82,7 @@ final class EventVocabulary {
           TaskDraftSaved _,
           ClockEvent _,
           BackupEvent _,
+          ScrubChanged _,
           HistoryEvent _,
           AuditEvent _,
           ScaleEvent _,

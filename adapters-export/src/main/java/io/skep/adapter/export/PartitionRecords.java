@@ -6,6 +6,7 @@ import io.skep.adapter.export.stream.RecordFiles;
 import io.skep.adapter.export.stream.RecordTransfer;
 import io.skep.adapter.export.stream.StoredRecord;
 import io.skep.domain.engine.clock.ClockEvent.ClockMoved;
+import io.skep.domain.engine.erasure.ErasureCommand.ScrubFiles;
 import io.skep.domain.engine.export.ExportCommand;
 import io.skep.domain.engine.purge.PurgeEvent.PartitionPurged;
 import io.skep.domain.engine.record.Record;
@@ -283,8 +284,15 @@ final class PartitionRecords {
     missUpTo(position - 1);
     seen = position;
     if (record.content() instanceof PartitionPurged) purged(position);
+    if (record.content() instanceof ScrubFiles) untilDone(() -> endFileBefore(position));
     StoredRecord stored = words.of(record);
     if (stored != null) untilDone(() -> files.append(stored));
+  }
+
+  /// So that what came before an erasure can be deleted as soon as exporters have it.
+  private void endFileBefore(long position) throws IOException {
+    files.mark(position - 1);
+    files.leaveGap(position);
   }
 
   /// On disk before any record behind it, since a replay passes over what the files have.

@@ -154,6 +154,16 @@ public final class RecordStreams implements RecordSink {
   }
 
   @Override
+  public boolean keepsBefore(int partitionId, long position) {
+    try {
+      return RecordFiles.hasAnyBefore(directory(partitionId), position);
+    } catch (IOException _) {
+      // What cannot be listed is not known to be gone.
+      return true;
+    }
+  }
+
+  @Override
   public void delete(int partitionId) throws IOException {
     Partition partition = partitions.remove(partitionId);
     if (partition != null) {

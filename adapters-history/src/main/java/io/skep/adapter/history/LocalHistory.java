@@ -182,6 +182,20 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   }
 
   @Override
+  public List<String> keptDeleted(int partitionId, long position) {
+    if (!isOpen()) {
+      return settings.directory() != null && database(partitionId).exists()
+          ? List.of(
+              "the history that is switched off: delete '%s'".formatted(database(partitionId)))
+          : List.of();
+    }
+    Database damaged = database(partitionId).damaged();
+    if (damaged.exists()) return List.of("a damaged history: delete '%s'".formatted(damaged));
+    PartitionIndex index = index(partitionId);
+    return index == null ? List.of("the history, which is not open") : index.keptDeleted(position);
+  }
+
+  @Override
   public CompletionStage<Void> whenSecured(int partitionId, long position) {
     return withIndex(partitionId, index -> index.whenSecured(position));
   }

@@ -4,6 +4,7 @@ import io.skep.adapter.history.TurnQueue.Turn;
 import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.DatabaseDamage;
+import io.skep.adapter.history.store.Removals;
 import io.skep.domain.engine.Event;
 import io.skep.domain.search.HistoryGap;
 import io.skep.domain.view.Entity;
@@ -65,8 +66,11 @@ final class PartitionIndex {
   private volatile @Nullable Thread thread;
   private boolean isOpen;
 
-  /// Of the writing thread.
-  private boolean isUntidy;
+  /// Whether the files may have rows that were dropped. Only the writing thread sets it.
+  private volatile boolean isUntidy;
+
+  /// Whether PostgreSQL may have rows that were deleted here. Likewise.
+  private volatile boolean hasRemovals;
 
   private @Nullable HistoryException failure;
   private volatile boolean isClosing;
@@ -198,6 +202,12 @@ final class PartitionIndex {
     return gaps;
   }
 
+  /// See [io.skep.port.out.history.HistoryFeed#keptDeleted].
+  List<String> keptDeleted(long position) {
+    if (indexed < position || isUntidy) return List.of("the history's file");
+    return hasRemovals ? List.of("PostgreSQL") : List.of();
+  }
+
   boolean isRunning() {
     return !hasFailed && !isClosing;
   }
@@ -308,7 +318,9 @@ final class PartitionIndex {
         gather(writer);
         if (writer.isIncomplete()) writer.survey();
         writer.supplement(offered);
+        if (writer.isDropping()) isUntidy = true;
         write(writer);
+        hasRemovals = settings.postgres() != null && !Removals.read(connection, 1).isEmpty();
         isUntidy = writer.tidy();
       }
       if (hasFailed) return;

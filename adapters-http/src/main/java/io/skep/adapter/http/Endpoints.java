@@ -41,6 +41,7 @@ final class Endpoints {
       ExporterPages exporters,
       BackupPages backups,
       HistoryMeters history,
+      ErasureMeters erasures,
       MonitoringSettings settings) {
     this.exposure = settings.exposure();
     this.cluster = cluster;
@@ -50,6 +51,7 @@ final class Endpoints {
     at(
         () -> {
           history.refresh();
+          erasures.refresh();
           return metrics.page();
         },
         "/metrics",

@@ -98,6 +98,7 @@ final class MonitoringFixture implements AutoCloseable {
             new ExporterPages(Optional.of(exporting)),
             new BackupPages(Optional.of(backups), Optional.of(scheduled)),
             new HistoryMeters(registry, Optional.of(() -> moves), status),
+            new ErasureMeters(registry, status),
             settings);
     server = new MonitoringServer(settings, endpoints, process, Access.OPEN, idle, request);
     server.start();

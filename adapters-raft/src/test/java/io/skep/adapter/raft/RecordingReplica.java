@@ -23,6 +23,11 @@ import java.util.function.BooleanSupplier;
 
 /// A replica whose state is the list of what was applied to it.
 public class RecordingReplica implements Replica {
+  /// The entry that orders an erasure. A snapshot does not keep its index.
+  static final String ERASURE = "erasure";
+
+  private volatile long erasedIndex = -1;
+
   /// What was applied, in order. Only whole when nothing is going on.
   public final List<String> state = Collections.synchronizedList(new ArrayList<>());
 
@@ -79,6 +84,7 @@ public class RecordingReplica implements Replica {
     String text = new String(content, StandardCharsets.UTF_8);
     if (text.equals(poison)) RecordingReplica.<RuntimeException>fail(poisoned);
     state.add(text);
+    if (text.equals(ERASURE)) erasedIndex = index;
     applied.add(text);
     indices.add(index);
     lastApplied = index;
@@ -155,6 +161,11 @@ public class RecordingReplica implements Replica {
   @Override
   public void use(Archive given) {
     archive = given;
+  }
+
+  @Override
+  public long erasedIndex() {
+    return erasedIndex;
   }
 
   @Override

@@ -1904,6 +1904,118 @@ paths:
                   batchOperationType: {type: string}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/erasure:
+    post:
+      tags: [batches]
+      operationId: eraseMany
+      summary: Erase the ended instances that a filter finds, with their documents, from the history and from all files
+      description: Skep's own. The files are scrubbed also if the filter finds nothing. It can be repeated after a failure.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of process instances. It compares masked variables too"}
+      responses:
+        '200':
+          description: The erasure is in the logs of all partitions.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [erasedInstances, runningInstances, sharedDocuments, batchOperationKey, erasedDocuments, erasedAt, filesGoneBy]
+                properties:
+                  erasedInstances: {type: integer, description: With the ended ones that they have called.}
+                  runningInstances: {type: integer, description: 'Those that the filter finds and that have not ended. They stay.'}
+                  sharedDocuments: {type: integer, description: Those that stay because other instances or cluster variables refer to them.}
+                  batchOperationKey: {$ref: '#/components/schemas/Key'}
+                  erasedDocuments: {type: integer}
+                  erasedAt: {type: string, format: date-time}
+                  filesGoneBy: {type: string, format: date-time, description: If all brokers run and exporters keep up.}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/erasure/dry-run:
+    post:
+      tags: [batches]
+      operationId: tryErasure
+      summary: Count what an erasure would take
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true, description: "As in the search of process instances. It compares masked variables too"}
+      responses:
+        '200':
+          description: Nothing was changed.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [erasedInstances, runningInstances, sharedDocuments]
+                properties:
+                  erasedInstances: {type: integer, description: With the ended ones that they have called.}
+                  runningInstances: {type: integer, description: 'Those that the filter finds and that have not ended. They stay.'}
+                  sharedDocuments: {type: integer, description: Those that stay because other instances or cluster variables refer to them.}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/personal-data/erasure:
+    get:
+      tags: [batches]
+      operationId: erasureStatus
+      summary: Where values of the last erasure, and so of all before, may still be
+      responses:
+        '200':
+          description: What all replicas and the store of backups tell.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [erasedAt, filesGoneBy, files, backups, backupsGoneBy, backupsProblem]
+                properties:
+                  erasedAt: {type: string, format: date-time, nullable: true}
+                  filesGoneBy: {type: string, format: date-time, nullable: true}
+                  files:
+                    type: array
+                    description: Empty once the values are in no file of any broker.
+                    items:
+                      type: object
+                      required: [brokerId, partitionId, what]
+                      properties:
+                        brokerId: {type: integer}
+                        partitionId: {type: integer}
+                        what: {type: string}
+                  backups:
+                    type: array
+                    items:
+                      type: object
+                      required: [backupId]
+                      properties:
+                        backupId: {type: integer, format: int64}
+                  backupsGoneBy: {type: string, format: date-time, nullable: true, description: When the schedule will have deleted these.}
+                  backupsProblem: {type: string, nullable: true}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/personal-data/masks:
+    get:
+      tags: [batches]
+      operationId: masks
+      summary: Which variables are masked for the caller
+      responses:
+        '200':
+          description: The patterns of their names, none for who may see all.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [variables, mask]
+                properties:
+                  variables: {type: array, items: {type: string}}
+                  mask: {type: string, description: What stands in the place of a value.}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/deletion:
     post:
       tags: [batches]

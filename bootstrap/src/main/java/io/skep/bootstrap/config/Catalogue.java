@@ -16,6 +16,7 @@ import io.skep.bootstrap.config.keys.ListenerKeys;
 import io.skep.bootstrap.config.keys.MemberKeys;
 import io.skep.bootstrap.config.keys.NetworkKeys;
 import io.skep.bootstrap.config.keys.PartitioningKeys;
+import io.skep.bootstrap.config.keys.PersonalDataKeys;
 import io.skep.bootstrap.config.keys.ProcessTestKeys;
 import io.skep.bootstrap.config.keys.RecordKeys;
 import io.skep.bootstrap.config.keys.RestKeys;
@@ -62,6 +63,7 @@ public final class Catalogue {
                   AuditKeys.ALL,
                   ProcessTestKeys.ALL,
                   AccessKeys.ALL,
+                  PersonalDataKeys.ALL,
                   MemberKeys.ALL,
                   AuthenticationKeys.ALL,
                   SignInKeys.ALL,
@@ -83,6 +85,7 @@ public final class Catalogue {
                   AuditKeys.ALL,
                   ProcessTestKeys.ALL,
                   AccessKeys.ALL,
+                  PersonalDataKeys.ALL,
                   MemberKeys.ALL,
                   AuthenticationKeys.ALL,
                   SignInKeys.ALL,

@@ -38,6 +38,7 @@ public final class Paths {
     return path.startsWith("skep.broker.")
         || path.startsWith("skep.access.")
         || path.startsWith("skep.connectors.")
+        || path.startsWith("skep.personaldata.")
         || path.startsWith("skep.documents.")
         || path.startsWith("skep.gateway.")
         || isSkepsOrScripts(path);

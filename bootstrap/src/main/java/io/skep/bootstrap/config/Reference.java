@@ -15,6 +15,7 @@ import io.skep.bootstrap.config.keys.ListenerKeys;
 import io.skep.bootstrap.config.keys.MemberKeys;
 import io.skep.bootstrap.config.keys.NetworkKeys;
 import io.skep.bootstrap.config.keys.PartitioningKeys;
+import io.skep.bootstrap.config.keys.PersonalDataKeys;
 import io.skep.bootstrap.config.keys.ProcessTestKeys;
 import io.skep.bootstrap.config.keys.RecordKeys;
 import io.skep.bootstrap.config.keys.RestKeys;
@@ -160,6 +161,10 @@ final class Reference {
             "Access",
             "Who may do what, with a gateway and with a broker that has one: see [Security](security.md).\n",
             AccessKeys.ALL),
+        keys(
+            "Personal data",
+            "Of brokers and gateways, the same on all: see [Personal data](personal-data.md).\n",
+            PersonalDataKeys.ALL),
         keys(
             "Audit log",
             "Of a gateway, and of a broker with one: see [Audit log](audit.md).\n",

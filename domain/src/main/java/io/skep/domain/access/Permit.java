@@ -22,6 +22,7 @@ public record Permit(ResourceType resourceType, PermissionType permission) {
           GLOBAL_LISTENER,
           SYSTEM,
           BACKUP,
+          PERSONAL_DATA,
           EXPORTER ->
           true;
       case RESOURCE -> permission == PermissionType.CREATE;

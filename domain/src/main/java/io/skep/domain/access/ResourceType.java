@@ -119,7 +119,9 @@ public enum ResourceType implements Numbered {
   /// By the whole reference.
   SECRET(21, READ, REVEAL),
   BACKUP(22, CREATE, READ, DELETE, RESTORE),
-  EXPORTER(23, PAUSE);
+  EXPORTER(23, PAUSE),
+  /// The values of masked variables, and erasures.
+  PERSONAL_DATA(30, REVEAL, DELETE);
 
   private final int number;
   private final List<PermissionType> permissions;

@@ -17,6 +17,7 @@ import io.skep.domain.engine.dryrun.DryRun;
 import io.skep.domain.engine.element.ElementCommand;
 import io.skep.domain.engine.element.adhoc.AdHocCommand;
 import io.skep.domain.engine.envelope.Envelope;
+import io.skep.domain.engine.erasure.ErasureCommand;
 import io.skep.domain.engine.evaluation.EvaluationCommand;
 import io.skep.domain.engine.export.ExportCommand;
 import io.skep.domain.engine.history.HistoryCommand;
@@ -77,6 +78,7 @@ public sealed interface Command extends PartitionRequest
         GlobalListenerCommand,
         BusinessIdCommand,
         BackupCommand,
+        ErasureCommand,
         HistoryCommand,
         AuditCommand,
         ScaleCommand {

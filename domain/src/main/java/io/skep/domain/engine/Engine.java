@@ -46,6 +46,8 @@ import io.skep.domain.engine.envelope.Envelope;
 import io.skep.domain.engine.envelope.PermittedCommand;
 import io.skep.domain.engine.envelope.ReferencedCommand;
 import io.skep.domain.engine.envelope.RestrictedCommand;
+import io.skep.domain.engine.erasure.ErasureCommand;
+import io.skep.domain.engine.erasure.Erasures;
 import io.skep.domain.engine.evaluation.EvaluationCommand;
 import io.skep.domain.engine.evaluation.Evaluations;
 import io.skep.domain.engine.export.ExportCommand;
@@ -215,6 +217,11 @@ public final class Engine {
   /// @param heapMegabytes its heap; 0 if the entry does not say
   public void limitTo(int heapMegabytes) {
     turn.limitTo(heapMegabytes);
+  }
+
+  /// Says which entry of the log has the commands that are run next.
+  public void enter(long logIndex) {
+    turn.enter(logIndex);
   }
 
   /// Runs a command by the newest behaviour.
@@ -532,6 +539,7 @@ public final class Engine {
       case DocumentCommand c -> Documents.process(c, turn);
       case DirectoryCommand c -> Directories.process(c, turn);
       case PurgeCommand c -> Purges.process(c, turn);
+      case ErasureCommand c -> Erasures.process(c, turn);
       case BackupCommand c -> Backups.process(c, turn);
       case AuditCommand c -> Audit.process(c, turn);
       case HistoryCommand c -> HistoryCommand.process(c, turn);

@@ -13,6 +13,7 @@ import io.skep.domain.engine.deployment.DeploymentEvent;
 import io.skep.domain.engine.directory.DirectoryEvent;
 import io.skep.domain.engine.document.DocumentEvent;
 import io.skep.domain.engine.element.ElementEvent;
+import io.skep.domain.engine.erasure.ScrubChanged;
 import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
@@ -65,6 +66,7 @@ public sealed interface Event
         GlobalListenersChanged,
         BusinessIdEvent,
         BackupEvent,
+        ScrubChanged,
         HistoryEvent,
         AuditEvent,
         ScaleEvent,

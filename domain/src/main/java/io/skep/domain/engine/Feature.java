@@ -254,12 +254,15 @@ public enum Feature {
   /// Job types may be limited and paused, and the jobs of processes paused.
   JOB_LIMITS(8),
 
-// Logic version 8: export, import and restart of instances.
+  // Logic version 8: export, import and restart of instances.
 
-// Logic version 8: traces.
+  // Logic version 8: traces.
 
-// Logic version 8: personal data.
-;
+  // Logic version 8: personal data.
+
+  /// An erasure deletes documents, and has the files from before it dropped.
+  ERASURES(8),
+  ;
 
   private final int sinceLogic;
 

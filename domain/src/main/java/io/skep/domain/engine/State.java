@@ -28,6 +28,8 @@ import io.skep.domain.engine.document.DocumentEvent;
 import io.skep.domain.engine.document.DocumentTable;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.ElementInstanceTable;
+import io.skep.domain.engine.erasure.ScrubChanged;
+import io.skep.domain.engine.erasure.ScrubTable;
 import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.incident.IncidentTable;
@@ -81,6 +83,7 @@ public final class State {
   private final PartitionTime time;
   private final GlobalListenerTable globalListeners;
   private final BackupMark backupMark;
+  private final ScrubTable scrubs;
   private final ScaleTable scale;
   private final DocumentTable documents;
   private final DirectoryTable directory;
@@ -127,6 +130,7 @@ public final class State {
     time = new PartitionTime(journal);
     globalListeners = new GlobalListenerTable(journal);
     backupMark = new BackupMark(journal);
+    scrubs = new ScrubTable(journal);
     scale = new ScaleTable(journal);
     documents = new DocumentTable(journal);
     directory = new DirectoryTable(journal);
@@ -274,6 +278,7 @@ public final class State {
       case SignalEvent e -> signalSubscriptions.apply(e);
       case OutboxEvent e -> mailboxes.apply(e);
       case ClockEvent e -> time.apply(e);
+      case ScrubChanged e -> scrubs.apply(e);
       case BackupEvent e -> backupMark.apply(e);
       case ScaleEvent e -> {
         scale.apply(e);
@@ -340,6 +345,10 @@ public final class State {
 
   public ScaleTable scale() {
     return scale;
+  }
+
+  public ScrubTable scrubs() {
+    return scrubs;
   }
 
   public BackupMark backupMark() {

@@ -12,6 +12,7 @@ import io.skep.domain.engine.clustervariable.ClusterVariable;
 import io.skep.domain.engine.clustervariable.ClusterVariableTable;
 import io.skep.domain.engine.directory.StoredDirectory;
 import io.skep.domain.engine.document.DocumentListing;
+import io.skep.domain.engine.erasure.Scrub;
 import io.skep.domain.engine.listener.GlobalListener;
 import io.skep.domain.engine.listener.GlobalListenerTable;
 import io.skep.domain.engine.outbox.MailboxTable;
@@ -90,6 +91,7 @@ final class StateHead {
   private final byte[] contextClaims;
   private final byte[] jobTypes;
   private final byte[] timerControls;
+  private final Scrub scrub;
   private final long backupId;
   private final long restoredId;
   private final Scale scale;
@@ -107,6 +109,7 @@ final class StateHead {
     contextClaims = state.processes().inbound().stored();
     jobTypes = state.jobTypes().stored();
     timerControls = state.startTimers().controls();
+    scrub = state.scrubs().last();
     backupId = state.backupMark().backupId();
     restoredId = state.backupMark().restoredId();
     scale = state.scale().get();
@@ -166,6 +169,7 @@ final class StateHead {
     if (format >= WITH_LOGIC_7) ClusterVariableTable.writeDescriptions(clusterVariables, out);
     if (format >= WITH_LOGIC_8) out.writeBytes(jobTypes);
     if (format >= WITH_LOGIC_8) out.writeBytes(timerControls);
+    if (format >= WITH_LOGIC_8) scrub.write(out);
     return out.toBytes();
   }
 
@@ -210,6 +214,7 @@ final class StateHead {
     if (format >= WITH_LOGIC_7) state.clusterVariables().readDescriptions(in);
     if (format >= WITH_LOGIC_8) state.jobTypes().read(in.readBytes());
     if (format >= WITH_LOGIC_8) state.startTimers().readControls(in.readBytes());
+    if (format >= WITH_LOGIC_8) state.scrubs().restore(Scrub.read(in));
     if (!in.atEnd())
       throw new CorruptStateException("Expected the end of a state's head, but there is more");
   }

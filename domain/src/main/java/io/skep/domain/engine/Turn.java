@@ -56,6 +56,7 @@ public final class Turn {
 
   private final boolean recording;
   private final RecordContexts contexts;
+  private long logIndex;
   private long machineMs;
   private long nowMs;
   private long request;
@@ -158,6 +159,15 @@ public final class Turn {
   void follow(int logicVersion) {
     this.logicVersion = logicVersion;
     context.follow(logicVersion);
+  }
+
+  void enter(long logIndex) {
+    this.logIndex = logIndex;
+  }
+
+  /// Of the entry that has this turn's command; 0 if the engine runs without a log.
+  public long logIndex() {
+    return logIndex;
   }
 
   void limitTo(int heapMegabytes) {

@@ -15,6 +15,7 @@ import io.skep.domain.engine.directory.DirectoryEvent;
 import io.skep.domain.engine.document.DocumentEvent;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.Place;
+import io.skep.domain.engine.erasure.ScrubChanged;
 import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
@@ -116,6 +117,7 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
           JobTypeEvent _,
           BusinessIdEvent _,
           BackupEvent _,
+          ScrubChanged _,
           HistoryEvent _,
           DocumentEvent _,
           DirectoryEvent _,

@@ -16,6 +16,7 @@ import io.skep.domain.engine.directory.DirectoryEvent;
 import io.skep.domain.engine.document.DocumentEvent;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.Place;
+import io.skep.domain.engine.erasure.ScrubChanged;
 import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
@@ -96,6 +97,7 @@ final class Trace {
           ClockEvent _,
           ClusterVariableEvent _,
           BackupEvent _,
+          ScrubChanged _,
           HistoryEvent _,
           AuditEvent _,
           ScaleEvent _,

@@ -107,6 +107,19 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
     return failures.get();
   }
 
+  /// A newer backup has to be complete, which is taken to be so within an hour of its beginning.
+  @Override
+  public long deletedByMs(long begunMs) {
+    if (!store.isOpen() || plan.cycle().isEmpty() || !plan.forgets()) return 0;
+    long goneMs = Long.MAX_VALUE;
+    if (plan.window() != null)
+      goneMs = Math.max(after(begunMs), begunMs + plan.window().toMillis());
+    long newestMs = begunMs;
+    for (int newer = 0; newer < plan.keep() && newestMs < goneMs; newer++)
+      newestMs = after(newestMs);
+    return (plan.keep() > 0 ? Math.min(goneMs, newestMs) : goneMs) + DELETE_EACH_MS;
+  }
+
   /// Does what is due. One call after the other.
   void look() {
     if (!isInCharge()) {

@@ -53,7 +53,7 @@ final class RefusedActs {
                 Subject.USER_TASK;
             default -> Subject.PROCESS_INSTANCE;
           };
-      case MESSAGE -> Subject.PROCESS_INSTANCE;
+      case MESSAGE, PERSONAL_DATA -> Subject.PROCESS_INSTANCE;
       case USER_TASK -> Subject.USER_TASK;
       case DECISION_DEFINITION, DECISION_REQUIREMENTS_DEFINITION -> Subject.DECISION;
       case RESOURCE, DOCUMENT, EXPRESSION -> Subject.RESOURCE;

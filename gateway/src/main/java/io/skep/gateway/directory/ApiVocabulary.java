@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
 /// same.
 final class ApiVocabulary {
   private static final Set<ResourceType> LATER_TYPES =
-      Set.of(ResourceType.SECRET, ResourceType.BACKUP, ResourceType.EXPORTER);
+      Set.of(
+          ResourceType.SECRET,
+          ResourceType.BACKUP,
+          ResourceType.EXPORTER,
+          ResourceType.PERSONAL_DATA);
   private static final Set<PermissionType> LATER_PERMISSIONS =
       Set.of(
           PermissionType.SUSPEND_PROCESS_INSTANCE,

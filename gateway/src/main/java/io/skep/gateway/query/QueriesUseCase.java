@@ -3,6 +3,7 @@ package io.skep.gateway.query;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
+import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
@@ -26,8 +27,8 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// The only way to what the partitions know, so that no search forgets the caller's tenants or
-/// permissions.
+/// The only way to what the partitions know, so that no search forgets the caller's tenants,
+/// permissions or masks.
 final class QueriesUseCase implements Queries {
   private final PartitionQueries partitions;
   private final BatchOperations batches;
@@ -40,6 +41,17 @@ final class QueriesUseCase implements Queries {
 
   @Override
   public CompletionStage<Hits> search(TenantScope scope, Search search) {
+    if (scope.masked().isEmpty()) return unmasked(scope, search);
+    var masking = new Masking(scope.masked());
+    TenantScope names = Widening.toFindTarget(scope).masking(MaskedVariables.NONE);
+    return unmasked(scope, masking.blind(search))
+        .thenCompose(
+            page ->
+                masking.mask(
+                    search.entity(), page, keys -> all(names, Entity.VARIABLE, keys, false)));
+  }
+
+  private CompletionStage<Hits> unmasked(TenantScope scope, Search search) {
     if (search.entity() == Entity.BATCH_OPERATION) {
       return batches
           .find(scope, ReadRule.restrict(scope.grants(), search.entity(), search.condition()))
@@ -108,7 +120,11 @@ final class QueriesUseCase implements Queries {
 
   @Override
   public CompletionStage<List<Tally.Group>> count(TenantScope scope, Tally tally) {
-    return visible(scope, tally.entity(), tally.condition())
+    Condition filter =
+        scope.masked().isEmpty()
+            ? tally.condition()
+            : new Masking(scope.masked()).blind(tally.condition());
+    return visible(scope, tally.entity(), filter)
         .thenCompose(condition -> partitions.count(tally.with(condition), scope.cancellation()));
   }
 

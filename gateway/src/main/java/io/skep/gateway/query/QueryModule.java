@@ -2,6 +2,7 @@ package io.skep.gateway.query;
 
 import dagger.Binds;
 import dagger.Module;
+import io.skep.port.in.Erasures;
 import io.skep.port.in.query.BatchSelection;
 import io.skep.port.in.query.ChangeWatch;
 import io.skep.port.in.query.DefinitionFiles;
@@ -21,6 +22,9 @@ import io.skep.port.in.query.Worklist;
 /// Binds the ports that read the history.
 @Module
 public interface QueryModule {
+  @Binds
+  Erasures erasures(ErasuresUseCase useCase);
+
   @Binds
   Queries queries(QueriesUseCase useCase);
 

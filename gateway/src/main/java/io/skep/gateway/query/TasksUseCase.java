@@ -197,7 +197,8 @@ final class TasksUseCase implements Tasks {
             plain -> {
               Command own =
                   RestrictedCommand.of(
-                      PermittedCommand.ofTask(plain, scope.grants()), scope.tenantIds());
+                      PermittedCommand.ofTask(scope.withoutMasks(plain), scope.grants()),
+                      scope.tenantIds());
               // The completion of a job has no name otherwise: workers would pay for it.
               return username == null ? own : new AttributedCommand(own, username);
             });

@@ -50,7 +50,9 @@ class ClusterOverviewTest {
         true,
         List.of(),
         ClusterLayout.first(3, PartitionDistribution.roundRobin(3, 2, 3)),
-        List.of(new ReplicaReport(1, true, 10, null), new ReplicaReport(2, true, 20, null)),
+        List.of(
+            new ReplicaReport(1, true, 10, null, null, 0),
+            new ReplicaReport(2, true, 20, null, null, 0)),
         List.of(exporters));
   }
 

@@ -27,6 +27,7 @@ import io.skep.partition.leader.DeferredRequests;
 import io.skep.partition.leader.DueTrigger;
 import io.skep.partition.leader.LeaderCommands;
 import io.skep.partition.leader.Leadership;
+import io.skep.partition.leader.LogPadding;
 import io.skep.partition.leader.MailSender;
 import io.skep.partition.leader.ScaleWatcher;
 import io.skep.partition.log.ClusterLogicVersion;
@@ -90,6 +91,7 @@ public final class PartitionReplica implements Replica {
   /// `null` on a partition without documents.
   private final ReplicaDocuments documents;
 
+  private final ReplicaErasure erasure;
   private final JobRequests jobs;
   private final Leadership leadership;
   private final Intake intake;
@@ -257,6 +259,8 @@ public final class PartitionReplica implements Replica {
             sequencer,
             jobWaiters,
             jobStreams);
+    var padding = new LogPadding(environment.scheduler(), ownCommands::propose, () -> log);
+    this.erasure = new ReplicaErasure(partitionId, clock, recordSink, environment.feed(), padding);
     this.leadership =
         new Leadership(
             origin.restoredId(),
@@ -266,7 +270,7 @@ public final class PartitionReplica implements Replica {
             ownCommands,
             scale,
             mailSender,
-            List.of(backups, dueTrigger, expiries, deferred, jobs, changes));
+            List.of(backups, padding, dueTrigger, expiries, deferred, jobs, changes));
     this.directory = new DirectoryServer(sequencer);
     this.inbound = new InboundServer(partitionId, sequencer, turns);
     this.intake =
@@ -359,6 +363,7 @@ public final class PartitionReplica implements Replica {
   private void applyInTurn(long index, byte[] content, PartitionLog.Proposal own) {
     long startNanos = clock.nanoTime();
     long before = turns.engine().position();
+    turns.engine().enter(index);
     history.entry(content.length);
     int count;
     if (own instanceof Sequencer.Batch batch) {
@@ -379,6 +384,7 @@ public final class PartitionReplica implements Replica {
     logic.acted(turns.engine().state().logicVersion());
     turns.applied();
     if (documents != null) documents.applied(turns.engine().state(), withheld);
+    erasure.follow(turns.engine().state(), position);
     lookForBackup(index);
     if (sequencer.isLeading()) dueTrigger.arm(turns.engine().nextDueAtMs());
     long nanos = clock.nanoTime() - startNanos;
@@ -571,6 +577,11 @@ public final class PartitionReplica implements Replica {
   }
 
   @Override
+  public long erasedIndex() {
+    return erasure.logIndex();
+  }
+
+  @Override
   public boolean postponesCheckpoint() {
     return history.holdsLog();
   }
@@ -581,6 +592,7 @@ public final class PartitionReplica implements Replica {
     if (documents != null) documents.restored();
     outcomes = new OutcomeChecks();
     position = turns.engine().position();
+    turns.inTurn(() -> erasure.follow(turns.engine().state(), position));
     recordSink.restored(partitionId, position);
     replicaHistory.restored();
   }
@@ -618,6 +630,6 @@ public final class PartitionReplica implements Replica {
   }
 
   public PartitionReport report() {
-    return standing.report(log, position, offers.report());
+    return standing.report(log, position, offers.report(), erasure);
   }
 }

@@ -85,7 +85,8 @@ final class ReplicaStatus {
   ///
   /// @param log `null` until it is open
   /// @param position of the last record that was applied
-  PartitionReport report(PartitionLog log, long position, HistoryStatus status) {
+  PartitionReport report(
+      PartitionLog log, long position, HistoryStatus status, ReplicaErasure erasure) {
     if (log == null)
       return new PartitionReport(partitionId, role.name(), 0, position, -1, -1, -1, false);
     PartitionLog.Progress progress = log.progress();
@@ -99,7 +100,8 @@ final class ReplicaStatus {
         progress.snapshotIndex(),
         progress.healthy() && isWell() && !status.state().isUnavailable(),
         isWell() && isLed(log),
-        status);
+        status,
+        erasure.report(log));
   }
 
   /// Whether there is a leader that takes commands. This member is elected before it has run its

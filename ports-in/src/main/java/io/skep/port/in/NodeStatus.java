@@ -1,5 +1,6 @@
 package io.skep.port.in;
 
+import io.skep.domain.protocol.ErasureReport;
 import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.port.in.document.DocumentReport;
 import java.util.List;
@@ -51,6 +52,7 @@ public interface NodeStatus {
   /// @param healthy whether this broker's replica is well
   /// @param served whether commands can be run: here, or by another broker that leads
   /// @param history of this broker's replica; `null` if that is not open
+  /// @param erasure `null` if the replica knows of none
   record PartitionReport(
       int partitionId,
       String role,
@@ -61,7 +63,33 @@ public interface NodeStatus {
       long snapshotIndex,
       boolean healthy,
       boolean served,
-      HistoryStatus history) {
+      HistoryStatus history,
+      ErasureReport erasure) {
+    /// One that knows of no erasure.
+    public PartitionReport(
+        int partitionId,
+        String role,
+        long term,
+        long processedPosition,
+        long committedIndex,
+        long appliedIndex,
+        long snapshotIndex,
+        boolean healthy,
+        boolean served,
+        HistoryStatus history) {
+      this(
+          partitionId,
+          role,
+          term,
+          processedPosition,
+          committedIndex,
+          appliedIndex,
+          snapshotIndex,
+          healthy,
+          served,
+          history,
+          null);
+    }
 
     /// One without a history.
     public PartitionReport(

@@ -1,10 +1,15 @@
 package io.skep.port.in;
 
 import io.skep.domain.access.Grants;
+import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.envelope.PermittedCommand;
 import io.skep.domain.engine.envelope.RestrictedCommand;
+import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.engine.usertask.UserTaskCommand.SaveTaskDraft;
+import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import io.skep.port.out.history.Cancellation;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -16,8 +21,13 @@ import java.util.regex.Pattern;
 /// @param tenantIds the caller's tenants; empty for all there are
 /// @param cancellation ends the searches that are made in this scope
 /// @param grants all of them where a role of the caller allows the request, else the caller's own
+/// @param masked the variables whose values the caller does not see
 public record TenantScope(
-    boolean isMultiTenant, List<String> tenantIds, Cancellation cancellation, Grants grants) {
+    boolean isMultiTenant,
+    List<String> tenantIds,
+    Cancellation cancellation,
+    Grants grants,
+    MaskedVariables masked) {
   /// Multi-tenancy is off.
   public static final TenantScope OFF = new TenantScope(false, List.of());
 
@@ -30,23 +40,49 @@ public record TenantScope(
 
   /// For a caller who may do everything in these tenants, and whose searches run to their end.
   public TenantScope(boolean isMultiTenant, List<String> tenantIds) {
-    this(isMultiTenant, tenantIds, Cancellation.NEVER, Grants.ALL);
+    this(isMultiTenant, tenantIds, Cancellation.NEVER, Grants.ALL, MaskedVariables.NONE);
   }
 
   /// The same tenants, for a request whose searches can be cancelled.
   public TenantScope until(Cancellation cancellation) {
-    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants);
+    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked);
   }
 
   /// Keeps a command from what the caller may not see or do. Every command of a client passes here.
   public Command restrict(Command command) {
-    return RestrictedCommand.of(PermittedCommand.of(command, grants), tenantIds);
+    return RestrictedCommand.of(PermittedCommand.of(withoutMasks(command), grants), tenantIds);
+  }
+
+  /// The same command, but that it leaves variables as they are for which it brings the mask.
+  public Command withoutMasks(Command command) {
+    if (masked.isEmpty()) return command;
+    return switch (command) {
+      case SetVariables c ->
+          new SetVariables(c.elementInstanceKey(), masked.withoutMasks(c.variables()), c.local());
+      case CompleteUserTask c ->
+          new CompleteUserTask(c.userTaskKey(), masked.withoutMasks(c.variables()), c.action());
+      case SaveTaskDraft c ->
+          new SaveTaskDraft(c.userTaskKey(), masked.withoutMasks(c.variables()));
+      case CompleteJob c ->
+          new CompleteJob(
+              c.jobKey(),
+              masked.withoutMasks(c.variables()),
+              c.result(),
+              c.leaseToken(),
+              c.businessId());
+      default -> command;
+    };
+  }
+
+  /// The same tenants and permissions, with other masks.
+  public TenantScope masking(MaskedVariables masked) {
+    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked);
   }
 
   /// The same tenants, with other permissions.
   public TenantScope granting(Grants grants) {
     if (grants.isAll() && this.grants.isAll()) return this;
-    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants);
+    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked);
   }
 
   /// Why a request cannot be about a tenant.

@@ -33,6 +33,16 @@ public interface PartitionLog extends AutoCloseable {
   /// How large an entry may be, in bytes.
   int maxEntryBytes();
 
+  /// How many bytes of entries fill a file of the log, at most; 0 if it has no files.
+  default int fileBytes() {
+    return 0;
+  }
+
+  /// Whether files from before [Replica#erasedIndex] are still there. From any thread.
+  default boolean keepsErased() {
+    return false;
+  }
+
   /// The node id of the leader, or -1 if this member knows none.
   int leader();
 

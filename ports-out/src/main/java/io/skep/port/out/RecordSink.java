@@ -56,6 +56,12 @@ public interface RecordSink {
     return true;
   }
 
+  /// Whether a file has records from before a position, also one that is left from a time with
+  /// exporters. From any thread.
+  default boolean keepsBefore(int partitionId, long position) {
+    return false;
+  }
+
   /// Deletes what is kept of a partition that is closed, and held here no more.
   default void delete(int partitionId) throws IOException {}
 

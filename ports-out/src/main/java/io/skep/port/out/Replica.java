@@ -67,6 +67,12 @@ public interface Replica {
   /// Whether so much has changed that a checkpoint should not wait for its time. From any thread.
   boolean wantsCheckpoint();
 
+  /// The index of the last entry that has ordered an erasure, -1 if none has. Files of the log up
+  /// to it, and stored records that had ended by then, have to go soon. From any thread.
+  default long erasedIndex() {
+    return -1;
+  }
+
   /// Whether no checkpoint should begin just now. From any thread.
   default boolean postponesCheckpoint() {
     return false;

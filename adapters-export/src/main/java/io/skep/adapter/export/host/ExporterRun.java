@@ -6,6 +6,7 @@ import io.camunda.zeebe.exporter.api.Exporter;
 import io.camunda.zeebe.exporter.api.ExporterException;
 import io.camunda.zeebe.exporter.api.context.Controller;
 import io.camunda.zeebe.exporter.api.context.ScheduledTask;
+import io.skep.adapter.export.stream.RecordMasks;
 import io.skep.adapter.export.stream.RecordReader;
 import io.skep.adapter.export.stream.StoredRecord;
 import io.skep.adapter.export.typed.RecordTypes;
@@ -33,6 +34,7 @@ final class ExporterRun implements Controller {
   private final ExporterContext context;
   private final RecordReader reader;
   private final TypedRecords records;
+  private final RecordMasks masks;
   private final ExporterStates states;
   private final ExporterCalls calls;
   private final Thread thread;
@@ -84,6 +86,7 @@ final class ExporterRun implements Controller {
     this.context = context;
     this.reader = reader;
     this.records = records;
+    this.masks = new RecordMasks(settings.masked());
     this.states = states;
     this.calls = new ExporterCalls(settings.id(), partitionId);
     this.purgedUpTo = position;
@@ -199,7 +202,7 @@ final class ExporterRun implements Controller {
       // Others would not know what to do with it.
       boolean isForIt = types.isKnown() || exporter instanceof JsonLinesExporter;
       if (next.position() > needless && isForIt && context.accepts(types)) {
-        current = records.of(next, types);
+        current = records.of(masks.apply(next), types);
         return true;
       }
       passed = next.position();

@@ -147,6 +147,17 @@ public final class RecordFiles implements AutoCloseable {
     begin(position);
   }
 
+  /// Whether a directory has a file that begins before a position.
+  public static boolean hasAnyBefore(Path directory, long position) throws IOException {
+    if (!Files.isDirectory(directory)) return false;
+    String first = Segment.name(position);
+    try (var files = Files.list(directory)) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .anyMatch(name -> name.contains(Segment.SUFFIX) && name.compareTo(first) < 0);
+    }
+  }
+
   /// Puts records where there was a gap. From any thread.
   ///
   /// @param before the position behind which the gap began

@@ -63,6 +63,11 @@ public record StoredRecord(
 
   /// The same with its value as text, which every version reads.
   StoredRecord unpacked() {
+    return withValue(PackedJson.text(value));
+  }
+
+  /// The same with another value, whose names are the same.
+  StoredRecord withValue(byte[] other) {
     return new StoredRecord(
         position,
         sourcePosition,
@@ -74,7 +79,7 @@ public record StoredRecord(
         rejectionType,
         rejectionReason,
         shape,
-        PackedJson.text(value),
+        other,
         operationReference,
         username,
         batchKey);

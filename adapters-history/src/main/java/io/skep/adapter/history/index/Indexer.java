@@ -20,6 +20,7 @@ import io.skep.domain.engine.deployment.DeploymentEvent;
 import io.skep.domain.engine.directory.DirectoryEvent;
 import io.skep.domain.engine.document.DocumentEvent;
 import io.skep.domain.engine.element.ElementEvent;
+import io.skep.domain.engine.erasure.ScrubChanged;
 import io.skep.domain.engine.history.Expiry;
 import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.incident.IncidentEvent;
@@ -217,6 +218,7 @@ public final class Indexer {
           JobTypeEvent _,
           BusinessIdEvent _,
           BackupEvent _,
+          ScrubChanged _,
           DocumentEvent _,
           DirectoryEvent _,
           ScaleEvent _ -> {}

@@ -168,6 +168,11 @@ public final class Database {
     for (String end : ENDINGS) Files.deleteIfExists(Path.of(file + end));
   }
 
+  /// What [#moveAside] has left, which need not be there.
+  public Database damaged() {
+    return sibling(DAMAGED);
+  }
+
   /// Likewise, with what was moved aside.
   public void deleteWithDamaged() throws IOException {
     sibling(DAMAGED).delete();

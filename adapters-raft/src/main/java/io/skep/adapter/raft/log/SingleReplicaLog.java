@@ -382,6 +382,16 @@ public final class SingleReplicaLog implements MemberLog {
   }
 
   @Override
+  public int fileBytes() {
+    return settings.segmentBytes();
+  }
+
+  @Override
+  public boolean keepsErased() {
+    return snapshots.keepsErased();
+  }
+
+  @Override
   public int leader() {
     return leading && !isEnding() ? nodeId : -1;
   }
@@ -404,7 +414,12 @@ public final class SingleReplicaLog implements MemberLog {
   }
 
   private void look() {
-    if (!leading || !snapshots.isDue(System.nanoTime())) return;
+    if (!leading) return;
+    long now = System.nanoTime();
+    if (!snapshots.isDue(now)) {
+      snapshots.sweep(now, this::purge);
+      return;
+    }
     checkpointDue = true;
     wake();
   }

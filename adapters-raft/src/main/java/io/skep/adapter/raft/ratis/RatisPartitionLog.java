@@ -101,6 +101,7 @@ public final class RatisPartitionLog implements MemberLog {
             guard,
             server.promises(),
             server.inspections(),
+            settings.entriesKept(),
             this::leaveSoon);
     server.paths().open(uuid, new FastAppendPaths.Partition(id, this::writeNothing));
     try {
@@ -149,6 +150,16 @@ public final class RatisPartitionLog implements MemberLog {
   @Override
   public int maxEntryBytes() {
     return settings.maxEntryBytes();
+  }
+
+  @Override
+  public int fileBytes() {
+    return settings.segmentBytes();
+  }
+
+  @Override
+  public boolean keepsErased() {
+    return snapshots.keepsErased();
   }
 
   @Override
@@ -235,6 +246,7 @@ public final class RatisPartitionLog implements MemberLog {
       watchdog.look(now);
       if (machine.isLeading()) handover.balance(now);
       if (snapshots.isDue(now)) requestSnapshot();
+      else snapshots.sweep(now, index -> machine.purge(index, 0));
     } finally {
       electionTimeout.looked();
     }

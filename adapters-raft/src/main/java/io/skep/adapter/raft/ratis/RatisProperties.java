@@ -132,7 +132,6 @@ public final class RatisProperties {
     RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
     // Otherwise one dead follower keeps the log for ever.
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
-    RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, settings.entriesKept());
   }
 
   private static Duration longer(Duration one, Duration other) {

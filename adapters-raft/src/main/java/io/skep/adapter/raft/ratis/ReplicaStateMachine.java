@@ -22,6 +22,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -47,6 +48,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
   private final LogGuard guard;
   private final Promises promises;
   private final SnapshotChecks inspections;
+  private final long entriesKept;
   private final Runnable stop;
   private final AtomicBoolean failed = new AtomicBoolean();
   private volatile boolean leading;
@@ -55,6 +57,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
   private volatile RaftStorage storage;
   private volatile long configurationTerm;
 
+  /// @param entriesKept how many of the newest entries a snapshot leaves in the log
   /// @param stop makes Ratis let go of the partition; called at most once, when it has failed; must
   ///   not block
   ReplicaStateMachine(
@@ -66,6 +69,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
       LogGuard guard,
       Promises promises,
       SnapshotChecks inspections,
+      long entriesKept,
       Runnable stop) {
     this.partitionId = partitionId;
     this.replica = replica;
@@ -75,6 +79,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
     this.guard = guard;
     this.promises = promises;
     this.inspections = inspections;
+    this.entriesKept = entriesKept;
     this.stop = stop;
   }
 
@@ -239,20 +244,22 @@ final class ReplicaStateMachine extends BaseStateMachine {
   @Override
   public long takeSnapshot() {
     try {
-      snapshots.take(getLastAppliedTermIndex(), this::purge, this::fail);
+      snapshots.take(getLastAppliedTermIndex(), index -> purge(index, entriesKept), this::fail);
     } catch (RuntimeException | Error e) {
       fail(e);
       throw e;
     }
-    // What has been written before; what is being written now lets the log be purged when it is
-    // done.
-    return store.purgeable();
+    // Ratis would purge the log up to the answer. That is done here, once the snapshot is written.
+    return RaftLog.INVALID_LOG_INDEX;
   }
 
-  private void purge(long index) {
+  /// Drops the log's files up to an index, but for those with so many of the newest entries.
+  void purge(long index, long kept) {
     if (index < 0 || closing) return;
     try {
-      getServer().join().getDivision(getGroupId()).getRaftLog().purge(index);
+      RaftLog log = getServer().join().getDivision(getGroupId()).getRaftLog();
+      long upTo = Math.min(index, log.getNextIndex() - 1 - kept);
+      if (upTo >= 0) log.purge(upTo);
     } catch (IOException e) {
       // The partition was closed meanwhile. The next snapshot will do.
       LOG.debug("Partition {}: not purged", partitionId, e);

@@ -27,15 +27,17 @@ final class CheckpointRun {
   ///
   /// @param name as of when the checkpoint is
   /// @param sequence the new file's number
+  /// @param rewrites whether all that is in force is stored again
   static CheckpointRun write(
       StateDirectory directories,
       SnapshotName name,
       int sequence,
       StateArchive archive,
       Checkpoint checkpoint,
+      boolean rewrites,
       BooleanSupplier cancelled)
       throws IOException {
-    return new CheckpointRun(directories, name, sequence, archive, checkpoint, cancelled);
+    return new CheckpointRun(directories, name, sequence, archive, checkpoint, rewrites, cancelled);
   }
 
   private CheckpointRun(
@@ -44,6 +46,7 @@ final class CheckpointRun {
       int sequence,
       StateArchive archive,
       Checkpoint checkpoint,
+      boolean rewrites,
       BooleanSupplier cancelled)
       throws IOException {
     this.disk = directories.disk();
@@ -54,7 +57,10 @@ final class CheckpointRun {
     UUID group = directories.group();
     byte[] head = checkpoint.head();
     long[] ended = checkpoint.ended();
-    this.compaction = Compaction.of(archive.files(), checkpoint, directories.limits());
+    this.compaction =
+        rewrites
+            ? Compaction.ofAll(archive.files())
+            : Compaction.of(archive.files(), checkpoint, directories.limits());
     Tombstones tombstones = compaction.tombstones(ended, sequence);
     FileEntry written;
     try (var out = new StateFileWriter(disk, unfinished, group, sequence, tombstones, cancelled)) {

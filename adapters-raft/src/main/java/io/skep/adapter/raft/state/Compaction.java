@@ -50,6 +50,11 @@ record Compaction(List<StateFile> leaving, List<StateFile> staying) {
         List.copyOf(leaving), files.stream().filter(file -> !leaving.contains(file)).toList());
   }
 
+  /// Takes all files, so that none is left with what has ended.
+  static Compaction ofAll(List<StateFile> files) {
+    return new Compaction(List.copyOf(files), List.of());
+  }
+
   private static void takeGarbage(
       List<Content> contents, long total, double limit, Set<StateFile> leaving) {
     long left = total;

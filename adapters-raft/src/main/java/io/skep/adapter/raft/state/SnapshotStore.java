@@ -142,10 +142,11 @@ public final class SnapshotStore implements StateMachineStorage {
 
   /// Stores a checkpoint, and then removes what is no longer needed. Takes as long as it takes: not
   /// for the apply thread.
-  CheckpointSize save(TermIndex at, Checkpoint checkpoint, BooleanSupplier cancelled)
+  CheckpointSize save(
+      TermIndex at, Checkpoint checkpoint, boolean rewrites, BooleanSupplier cancelled)
       throws IOException {
     var name = new SnapshotName(at.getTerm(), at.getIndex());
-    CheckpointSize size = states.store(name, checkpoint, cancelled);
+    CheckpointSize size = states.store(name, checkpoint, rewrites, cancelled);
     tidy(name);
     return size;
   }
@@ -163,6 +164,28 @@ public final class SnapshotStore implements StateMachineStorage {
     long now = System.nanoTime();
     told.removeIf(sent -> sent != latest && !sent.isNeeded(now));
     states.removeOld(told.stream().map(SentSnapshot::manifest).toList());
+  }
+
+  /// As of which entry the newest is, -1 if there is none.
+  long latestIndex() {
+    SentSnapshot newest = latest;
+    return newest == null ? -1 : newest.getIndex();
+  }
+
+  /// Where the files of the log are.
+  Path logDirectory() {
+    return storage.getStorageDir().getCurrentDir().toPath();
+  }
+
+  /// Removes the snapshots as of before an index, which is [#latestIndex] at most. Not while one is
+  /// being saved.
+  ///
+  /// @return whether they are gone; one that a follower is being sent stays
+  synchronized boolean removeBefore(long index) throws IOException {
+    long now = System.nanoTime();
+    told.removeIf(sent -> sent.getIndex() < index && !sent.isNeeded(now));
+    return states.removeBefore(index, told.stream().map(SentSnapshot::manifest).toList())
+        && told.stream().allMatch(sent -> sent.getIndex() >= index);
   }
 
   public void close() {

@@ -23,6 +23,7 @@ public final class Snapshots {
   private static final long RETRY_NANOS = 10_000_000_000L;
 
   private final SnapshotStore store;
+  private final Scrubbing scrubbing;
   private final Executor writer;
   private final Replica replica;
   private final int partitionId;
@@ -49,6 +50,7 @@ public final class Snapshots {
       InternalApiSettings settings,
       long restNanos) {
     this.store = store;
+    this.scrubbing = new Scrubbing(store);
     this.writer = writer;
     this.replica = replica;
     this.partitionId = partitionId;
@@ -67,6 +69,8 @@ public final class Snapshots {
   public boolean isDue(long now) {
     if (busy.get() || closed || entries == 0 || now - notBefore < 0) return false;
     if (replica.postponesCheckpoint()) return false;
+    long erased = replica.erasedIndex();
+    if (!scrubbing.isDone(erased) && scrubbing.wantsCheckpoint(erased, now)) return true;
     return entries >= entriesBetween
         // Not if the log has grown by less than the last one took: that would be more writing than
         // reading the log.
@@ -83,12 +87,13 @@ public final class Snapshots {
   public void take(TermIndex at, LongConsumer saved, Consumer<Exception> broken) {
     if (closed || entries == 0 || store.isBeingReplaced() || !busy.compareAndSet(false, true))
       return;
+    long erased = replica.erasedIndex();
     Checkpoint checkpoint = replica.checkpoint();
     entries = 0;
     bytes = 0;
     takenAt = System.nanoTime();
     try {
-      writer.execute(() -> write(at, checkpoint, saved, broken));
+      writer.execute(() -> write(at, erased, checkpoint, saved, broken));
     } catch (RejectedExecutionException e) {
       // The server is being closed.
       checkpoint.failed();
@@ -97,10 +102,16 @@ public final class Snapshots {
   }
 
   private void write(
-      TermIndex at, Checkpoint checkpoint, LongConsumer saved, Consumer<Exception> broken) {
+      TermIndex at,
+      long erased,
+      Checkpoint checkpoint,
+      LongConsumer saved,
+      Consumer<Exception> broken) {
     try {
       long start = System.nanoTime();
-      CheckpointSize size = store.save(at, checkpoint, () -> closed);
+      boolean rewrites = scrubbing.needsRewrite(erased);
+      CheckpointSize size = store.save(at, checkpoint, rewrites, () -> closed);
+      scrubbing.stored(erased, rewrites ? System.nanoTime() - start : 0);
       lastBytes = size.bytes();
       LOG.info(
           "Partition {}: wrote a checkpoint as of index {} in {} ms: {} bytes, {} records that changed and {} copied; all take"
@@ -143,6 +154,42 @@ public final class Snapshots {
     // Due again, however few entries come.
     entries = Math.max(entries, 1);
     takenAt = notBefore - intervalNanos;
+  }
+
+  /// Whether files from before the replica's last erasure are still there.
+  public boolean keepsErased() {
+    return !scrubbing.isDone(replica.erasedIndex());
+  }
+
+  /// Has the writing thread delete files from before an erasure, if some can go. To be called at
+  /// regular times; does not wait.
+  ///
+  /// @param purge drops the log's files up to an index
+  public void sweep(long now, LongConsumer purge) {
+    long erased = replica.erasedIndex();
+    if (closed || scrubbing.isDone(erased) || busy.get() || !scrubbing.isSweepDue(erased, now))
+      return;
+    if (!busy.compareAndSet(false, true)) return;
+    try {
+      writer.execute(() -> sweepNow(purge));
+    } catch (RejectedExecutionException e) {
+      // The server is being closed.
+      busy.set(false);
+    }
+  }
+
+  private void sweepNow(LongConsumer purge) {
+    try {
+      if (!closed) scrubbing.sweep(purge);
+    } catch (IOException e) {
+      if (!closed)
+        LOG.warn(
+            "Partition {}: expected to delete files from before an erasure, but: {}. It is tried again",
+            partitionId,
+            e.toString());
+    } finally {
+      busy.set(false);
+    }
   }
 
   /// Ends what is being written.

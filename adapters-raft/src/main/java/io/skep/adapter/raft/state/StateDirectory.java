@@ -6,6 +6,7 @@ import io.skep.disk.PlainDigits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -105,6 +106,20 @@ public final class StateDirectory {
           .sorted(Comparator.comparing(SnapshotName::of).reversed())
           .toList();
     }
+  }
+
+  /// The manifests as of an index or a later one, without those that are damaged.
+  List<Manifest> readableFrom(long index) throws IOException {
+    var readable = new ArrayList<Manifest>();
+    for (Path file : manifests()) {
+      if (SnapshotName.of(file).index() < index) continue;
+      try {
+        readable.add(Manifest.read(file, group).withoutHead());
+      } catch (IOException _) {
+        // Nothing can be restored from it.
+      }
+    }
+    return readable;
   }
 
   /// A number that no file has, and higher than all that are there.

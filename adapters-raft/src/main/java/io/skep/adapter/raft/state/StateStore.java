@@ -85,6 +85,13 @@ public final class StateStore implements AutoCloseable {
   /// @throws io.skep.domain.engine.store.ArchiveException if what was stored before is damaged
   public CheckpointSize store(SnapshotName name, Checkpoint checkpoint, BooleanSupplier cancelled)
       throws IOException {
+    return store(name, checkpoint, false, cancelled);
+  }
+
+  /// @param rewrites whether all that is in force is stored again, so that no older file is needed
+  CheckpointSize store(
+      SnapshotName name, Checkpoint checkpoint, boolean rewrites, BooleanSupplier cancelled)
+      throws IOException {
     int before;
     StateArchive files;
     synchronized (this) {
@@ -95,7 +102,7 @@ public final class StateStore implements AutoCloseable {
     int sequence = -1;
     try {
       sequence = directory.nextSequence();
-      var run = CheckpointRun.write(directory, name, sequence, files, checkpoint, ended);
+      var run = CheckpointRun.write(directory, name, sequence, files, checkpoint, rewrites, ended);
       publish(run, files, before);
       return run.size();
     } catch (IOException | RuntimeException | Error e) {
@@ -148,6 +155,23 @@ public final class StateStore implements AutoCloseable {
     var needed = new HashSet<>(alsoNeeded);
     needed.addAll(good);
     directory.removeAllBut(needed);
+  }
+
+  /// Removes the snapshots as of before an index, and the files that only they need. The newest
+  /// must not be among them.
+  ///
+  /// @param alsoNeeded manifests that have to stay with their files all the same
+  /// @return whether it was done
+  synchronized boolean removeBefore(long index, Collection<Manifest> alsoNeeded)
+      throws IOException {
+    if (beingReplaced) return false;
+    good.removeIf(manifest -> manifest.name().index() < index);
+    olderIndex = good.size() < KEPT ? -1 : good.getFirst().name().index();
+    var needed = new HashSet<>(alsoNeeded);
+    needed.addAll(good);
+    needed.addAll(directory.readableFrom(index));
+    directory.removeAllBut(needed);
+    return true;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.skep.adapter.rest.command;
 
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
+import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.Command;
 import io.skep.http.Problem;
 import io.skep.port.in.TenantScope;
@@ -47,6 +48,19 @@ final class Tenants {
         "FORBIDDEN",
         "Expected somebody who may use all tenants, but the caller has %s"
             .formatted(request.tenants().tenantIds()));
+  }
+
+  /// For calls that would show values past their masks.
+  ///
+  /// @param action to stand behind "to"
+  /// @throws Problem if some variables are masked for the caller
+  static void requireUnmasked(Request request, String action) {
+    if (request.tenants().masked().isEmpty()) return;
+    String reason =
+        "Expected the permission %s, or the role administer, to %s, which can show personal data, but the caller has neither"
+            .formatted(MaskedVariables.REVEAL, action);
+    request.refused(reason);
+    throw new Problem(403, "FORBIDDEN", reason);
   }
 
   private static void check(String tenantId, TenantScope.Problem problem) {

@@ -17,6 +17,7 @@ import io.skep.http.Client;
 import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.port.in.CommandRoom;
+import io.skep.port.in.admin.ClusterClock.UnreachableException;
 import io.skep.port.in.query.QueryRejectedException;
 import io.skep.port.in.query.ReadForbiddenException;
 import io.skep.port.in.query.ReadingException;
@@ -92,6 +93,8 @@ public final class ReadCall {
     if (cause instanceof QueryRejectedException rejected) return problemOf(rejected);
     if (cause instanceof ReadForbiddenException forbidden)
       return new Problem(403, "FORBIDDEN", forbidden.getMessage());
+    if (cause instanceof UnreachableException away)
+      return new Problem(503, "UNAVAILABLE", away.getMessage());
     if (!(cause instanceof ReadingException refused))
       return cause instanceof RuntimeException told ? told : new IllegalStateException(cause);
     return switch (refused.reply()) {

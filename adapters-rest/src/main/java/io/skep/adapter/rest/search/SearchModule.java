@@ -10,6 +10,10 @@ import io.skep.adapter.rest.http.RouteTable;
 public interface SearchModule {
   @Binds
   @IntoSet
+  RouteTable.Source personalData(PersonalDataRoutes routes);
+
+  @Binds
+  @IntoSet
   RouteTable.Source searches(SearchRoutes routes);
 
   @Binds

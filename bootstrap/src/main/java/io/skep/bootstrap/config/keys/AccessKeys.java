@@ -139,7 +139,8 @@ public final class AccessKeys {
             content,
             initial.passwords()),
         new DirectorySettings(
-            idPattern(configuration), configuration.of(AuthenticationKeys.TENANT_API)));
+            idPattern(configuration), configuration.of(AuthenticationKeys.TENANT_API)),
+        PersonalDataKeys.masked(configuration));
   }
 
   public static boolean hasIssuer(Configuration configuration) {

@@ -68,6 +68,8 @@ public final class RecordKeys {
     }
     Path file = configuration.file(FILE);
     if (file != null) exporters.add(JsonLinesExporter.to(file));
+    exporters.replaceAll(
+        each -> each.masking(PersonalDataKeys.maskedFor(each.id(), configuration)));
     return new ExportSettings(
         configuration.of(BrokerKeys.NODE_ID),
         configuration.of(BrokerKeys.CLUSTER_NAME),

@@ -33,6 +33,12 @@ public final class BatchTable implements Journal.Undoable {
     return null;
   }
 
+  /// Whether one of a type has not ended.
+  public boolean hasAny(BatchType type) {
+    for (RunningBatch batch : batches) if (batch.work().type() == type) return true;
+    return false;
+  }
+
   /// The oldest one that may go on, `null` if there is none.
   public @Nullable RunningBatch next() {
     for (RunningBatch batch : batches) if (!batch.isSuspended()) return batch;

@@ -196,6 +196,11 @@ public enum Operation {
   /// Each reference is answered by itself, with its value or with why it is denied.
   REVEAL_SECRETS(ADMINISTER, Lack.FINDS_NOTHING, on(ResourceType.SECRET, PermissionType.REVEAL)),
 
+  // ---- personal data
+
+  /// Also tells how far the last erasure is.
+  ERASE_INSTANCES(OPERATE, on(ResourceType.PERSONAL_DATA, DELETE)),
+
   // ---- the directory
 
   SEARCH_USERS(ADMINISTER, Lack.FINDS_NOTHING, on(USER, READ)),

@@ -12,6 +12,14 @@ public interface ScheduledBackups {
   /// Why the last one that was due is not there, empty if nothing is wrong.
   String problem();
 
+  /// When all backups that have begun by a time will be deleted, if none fails. Both are epoch
+  /// milliseconds.
+  ///
+  /// @return 0 if that takes somebody's hand: none are deleted, or none are taken in their place
+  default long deletedByMs(long begunMs) {
+    return 0;
+  }
+
   /// How many were due and have failed since the start.
   long failures();
 }

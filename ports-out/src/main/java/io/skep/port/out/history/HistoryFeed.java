@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /// Methods return at once unless they say that they wait. Stages fail with [HistoryException].
 public interface HistoryFeed {
 
-  /// Whether a history is kept. If not, only [#close] and [#delete] are called.
+  /// Whether a history is kept. If not, only [#close], [#delete] and [#keptDeleted] are called.
   boolean isOpen();
 
   /// For how many milliseconds what has ended is kept.
@@ -67,6 +67,12 @@ public interface HistoryFeed {
 
   /// The gaps that are recorded, oldest first. Empty while the store is not written to.
   List<HistoryGap> gaps(int partitionId);
+
+  /// Where rows may still be that the turns up to a position have deleted, in words for operators;
+  /// empty if they are nowhere.
+  default List<String> keptDeleted(int partitionId, long position) {
+    return List.of();
+  }
 
   /// Completes when everything up to a position is on the disk, and no survey is under way.
   CompletionStage<Void> whenSecured(int partitionId, long position);

@@ -1,0 +1,165 @@
+package io.skep.bootstrap;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.bootstrap.BrokerWithCallers.Api;
+import io.skep.port.in.Caller;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// An erasure on a broker with files: log, state, records, history and documents.
+class ErasureTest {
+  private static final String PERSONAL = "ada@example.com";
+  private static final String OTHER = "bob@example.com";
+  private static final String MODEL =
+      """
+      <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" targetNamespace="x">
+        <process id="order" isExecutable="true">
+          <startEvent id="start"/><sequenceFlow id="flow" sourceRef="start" targetRef="call"/>
+          <callActivity id="call"><extensionElements><zeebe:calledElement processId="check"/></extensionElements></callActivity>
+        </process>
+        <process id="check" isExecutable="true">
+          <startEvent id="begin"/><sequenceFlow id="next" sourceRef="begin" targetRef="task"/>
+          <serviceTask id="task"><extensionElements><zeebe:taskDefinition type="work"/></extensionElements></serviceTask>
+        </process>
+      </definitions>
+      """;
+
+  @TempDir Path directory;
+
+  private BrokerWithCallers start() throws IOException {
+    return new BrokerWithCallers(
+        directory,
+        "skep.broker.data.inMemory=false",
+        "zeebe.broker.cluster.partitionsCount=2",
+        "zeebe.broker.exporting.distributionInterval=100ms",
+        "skep.broker.recordLog.file=" + directory.resolve("records.jsonl"),
+        "skep.personalData.variables=email");
+  }
+
+  @Test
+  void shouldLeaveTheValueInNoFileAndEverythingElseAsItWas() throws Exception {
+    String other;
+    String shared;
+    try (var broker = start()) {
+      // given: an ended and a running instance of one person, and one of another
+      Api api = broker.as(Caller.ANYBODY);
+      api.upload("deployments", "resources", Map.of("order.bpmn", MODEL)).json();
+      String own = upload(api, "the passport of " + PERSONAL);
+      shared = upload(api, "terms");
+      String ended = create(api, "{'email':'%s','files':[%s,%s]}".formatted(PERSONAL, own, shared));
+      String running = create(api, "{'email':'%s'}".formatted(PERSONAL));
+      other = create(api, "{'email':'%s','terms':%s}".formatted(OTHER, shared));
+      await(
+          () -> kindsOfFilesWith(PERSONAL).equals(Set.of("document", "history", "log", "records")));
+      // An erasure of nothing has a checkpoint written.
+      api.post("process-instances/erasure", "{'filter':{'processDefinitionId':'none'}}").json();
+      await(() -> kindsOfFilesWith(PERSONAL).contains("state"));
+      cancel(api, ended);
+      String filter =
+          "{'filter':{'processDefinitionId':'order','variables':[{'name':'email','value':'%s'}]}}"
+              .formatted(PERSONAL);
+
+      // when
+      JsonNode tried = api.post("process-instances/erasure/dry-run", filter).json();
+      cancel(api, running);
+      JsonNode begun = api.post("process-instances/erasure", filter).json();
+      await(() -> api.get("personal-data/erasure").json().path("files").isEmpty());
+
+      // then
+      assertEquals(
+          List.of(2, 1, 1),
+          counts(tried, "erasedInstances", "runningInstances", "sharedDocuments"));
+      assertEquals(
+          List.of(4, 0, 1),
+          counts(begun, "erasedInstances", "runningInstances", "erasedDocuments"));
+      await(() -> !kindsOfFilesWith(PERSONAL).contains("document"));
+      assertEquals(Set.of(), kindsOfFilesWith(PERSONAL));
+      assertEquals(2, api.search("process-instances", "{}").items().size());
+      String lines = Files.readString(directory.resolve("records.jsonl"));
+      assertTrue(lines.contains("[masked]") && lines.contains("\"valueType\":\"ERASURE\""));
+      assertFalse(lines.contains(OTHER));
+    }
+    try (var broker = start()) {
+      // then: what was left is there after a restart, and nothing is to be done again
+      Api api = broker.as(Caller.ANYBODY);
+      await(() -> api.get("personal-data/erasure").json().path("files").isEmpty());
+      assertTrue(api.get("personal-data/erasure").json().hasNonNull("erasedAt"));
+      String jobs = "{'type':'work','timeout':60000,'maxJobsToActivate':9}";
+      JsonNode job = api.post("jobs/activation", jobs).json().path("jobs").get(0);
+      assertEquals(OTHER, job.at("/variables/email").asText());
+      assertEquals(
+          "terms", api.get("documents/" + job.at("/variables/terms/documentId").asText()).body());
+      assertEquals("ACTIVE", api.get("process-instances/" + other).json().path("state").asText());
+    }
+  }
+
+  private static String upload(Api api, String content) {
+    return api.upload("documents", "file", Map.of("a.txt", content)).json().toString();
+  }
+
+  private static String create(Api api, String variables) {
+    String body = "{'processDefinitionId':'order','variables':%s}".formatted(variables);
+    return api.post("process-instances", body).json().path("processInstanceKey").asText();
+  }
+
+  private static void cancel(Api api, String key) {
+    assertEquals(204, api.post("process-instances/" + key + "/cancellation", "{}").status());
+    assertEquals("TERMINATED", api.get("process-instances/" + key).json().path("state").asText());
+  }
+
+  private static List<Integer> counts(JsonNode answer, String... names) {
+    return List.of(names).stream().map(name -> answer.get(name).asInt()).toList();
+  }
+
+  private Set<String> kindsOfFilesWith(String text) throws IOException {
+    var kinds = new TreeSet<String>();
+    addKinds(directory, text, kinds);
+    return kinds;
+  }
+
+  /// Files come and go meanwhile.
+  private static void addKinds(Path path, String text, Set<String> kinds) throws IOException {
+    try {
+      if (Files.isDirectory(path)) {
+        try (var children = Files.list(path)) {
+          for (Path child : children.toList()) addKinds(child, text, kinds);
+        }
+      } else if (Files.readString(path, ISO_8859_1).contains(text)) {
+        kinds.add(kindOf(path));
+      }
+    } catch (NoSuchFileException _) {
+      // It has nothing any more.
+    }
+  }
+
+  private static String kindOf(Path file) {
+    String name = file.getFileName().toString();
+    if (file.getParent().endsWith("document-copies")) return "document";
+    if (file.getParent().endsWith("history")) return "history";
+    if (name.startsWith("log_")) return "log";
+    if (name.startsWith("state.")) return "state";
+    return name.endsWith(".records") ? "records" : name;
+  }
+
+  private static void await(Callable<Boolean> condition) throws Exception {
+    long deadline = System.nanoTime() + 120_000_000_000L;
+    while (!condition.call()) {
+      assertTrue(System.nanoTime() - deadline < 0, "in two minutes");
+      Thread.sleep(100);
+    }
+  }
+}

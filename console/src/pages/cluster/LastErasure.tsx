@@ -1,0 +1,46 @@
+// Where values of the last erasure may still be. Shows nothing if there was none.
+import { get, unlessForbidden } from '../../api/client';
+import type { ErasureStatus } from '../../api/types/erasure';
+import { useLive } from '../../app/live';
+import { ERASE } from '../../app/needs';
+import { may } from '../../app/user';
+import { Time } from '../../ui/Time';
+
+export function LastErasure() {
+  const { data: status } = useLive(
+    async (signal) => (may(ERASE) ? unlessForbidden(get<ErasureStatus>('personal-data/erasure', signal), null) : null),
+    [],
+    { concerns: () => false, poll: true, everyMs: 5000 },
+  );
+  if (!status?.erasedAt) return null;
+  return (
+    <section class="stack cluster-part" aria-label="Last erasure">
+      <h2>Last erasure</h2>
+      <p>
+        <Time iso={status.erasedAt} />:{' '}
+        {status.files.length ? 'its values may still be in these files.' : 'its values are in no file of any broker.'}
+      </p>
+      {status.files.length > 0 && (
+        <ul>
+          {status.files.map(({ brokerId, partitionId, what }) => (
+            <li key={`${brokerId} ${partitionId} ${what}`} class="user-text">
+              Broker {brokerId}, partition {partitionId}: {what}
+            </li>
+          ))}
+        </ul>
+      )}
+      {status.backups.length > 0 && (
+        <p>
+          Backups that may have them: {status.backups.map(({ backupId }) => backupId).join(', ')}.{' '}
+          {status.backupsGoneBy ? (
+            <>
+              The schedule deletes the last by <Time iso={status.backupsGoneBy} />.
+            </>
+          ) : (
+            'No schedule deletes these.'
+          )}
+        </p>
+      )}
+    </section>
+  );
+}

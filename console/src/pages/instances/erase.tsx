@@ -1,0 +1,28 @@
+// Erases the selected instances, after the server has said what that takes and leaves.
+import { post } from '../../api/client';
+import type { Erasure, ErasureExtent } from '../../api/types/erasure';
+import { notify } from '../../app/notice';
+import { Dialog, show } from '../../ui/Dialog';
+import { counted } from '../../ui/format';
+import { NOTHING_TO_DO, type Selected } from './batch';
+
+export async function askToErase({ filter, onBegun }: Selected) {
+  const extent = await post<ErasureExtent>('process-instances/erasure/dry-run', { filter });
+  if (!extent.erasedInstances) throw new Error(NOTHING_TO_DO);
+  const number = counted(extent.erasedInstances, 'instance');
+  async function erase() {
+    const { filesGoneBy } = await post<Erasure>('process-instances/erasure', { filter });
+    notify(`Erased. The values leave the brokers’ files by ${new Date(filesGoneBy).toLocaleTimeString()}`);
+    onBegun();
+  }
+  show(
+    <Dialog title="Erase instances" confirm={`Erase ${number}`} done="" danger onConfirm={erase}>
+      <p>
+        <strong>{number}</strong> that have ended, called ones included, will be erased with their documents: from the
+        history, and from the files of all brokers. This cannot be undone. Backups keep them until they are deleted.
+      </p>
+      {extent.runningInstances > 0 && <p>Still running, and not erased: {counted(extent.runningInstances, 'instance')}.</p>}
+      {extent.sharedDocuments > 0 && <p>Kept, as others refer to them: {counted(extent.sharedDocuments, 'document')}.</p>}
+    </Dialog>,
+  );
+}

@@ -1,0 +1,62 @@
+package io.skep.domain.access;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.search.Wildcards;
+import java.util.List;
+
+/// The variables whose values somebody does not get to see.
+///
+/// @param patterns for whole names, see [Wildcards]; upper and lower case differ
+public record MaskedVariables(List<String> patterns) {
+  /// Nothing is masked.
+  public static final MaskedVariables NONE = new MaskedVariables(List.of());
+
+  /// Lifts the masks.
+  public static final Permit REVEAL = new Permit(ResourceType.PERSONAL_DATA, PermissionType.REVEAL);
+
+  /// What is shown in the place of a value.
+  public static final String MASK = "[masked]";
+
+  /// [#MASK] as canonical JSON.
+  public static final String MASK_JSON = "\"" + MASK + "\"";
+
+  public MaskedVariables {
+    patterns = List.copyOf(patterns);
+  }
+
+  /// Whether nothing is masked.
+  public boolean isEmpty() {
+    return patterns.isEmpty();
+  }
+
+  /// Whether the variable of this name is masked.
+  public boolean has(String name) {
+    for (String pattern : patterns) if (Wildcards.matches(pattern, name)) return true;
+    return false;
+  }
+
+  /// The same variables, with the mask for each value that is not to be seen.
+  public JsonObject mask(JsonObject variables) {
+    var masked = new JsonObject.Builder();
+    for (int i = 0; i < variables.size(); i++) {
+      String name = variables.name(i);
+      if (has(name)) masked.append(name, MASK_JSON.getBytes(UTF_8));
+      else masked.append(name, variables, i);
+    }
+    return masked.build();
+  }
+
+  /// Without the masks that somebody sends back, as a form does with all that it shows. They would
+  /// take the place of the values.
+  public JsonObject withoutMasks(JsonObject variables) {
+    byte[] mask = MASK_JSON.getBytes(UTF_8);
+    var own = new JsonObject.Builder();
+    for (int i = 0; i < variables.size(); i++) {
+      String name = variables.name(i);
+      if (!variables.hasValue(i, mask) || !has(name)) own.append(name, variables, i);
+    }
+    return own.build();
+  }
+}

@@ -1,0 +1,155 @@
+package io.skep.gateway.query;
+
+import static io.skep.domain.access.MaskedVariables.MASK_JSON;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.skep.domain.access.MaskedVariables;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.Search;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.TaskEntryFields;
+import io.skep.domain.view.TaskFields;
+import io.skep.domain.view.VariableFields;
+import io.skep.domain.view.VariableValueFields;
+import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Field;
+import io.skep.domain.view.field.Hit;
+import io.skep.domain.view.field.Operator;
+import io.skep.domain.view.field.TypedField;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/// Keeps the values of personal variables from a caller: hits have a mask in their place, and no
+/// filter or order tells anything of them.
+record Masking(MaskedVariables masked) {
+
+  /// A search that passes over masked variables wherever it looks at values.
+  Search blind(Search search) {
+    Condition condition = blind(search.condition());
+    for (var order : search.orders())
+      if (isValue(order.field())) condition = Condition.all(condition, isShown(order.field()));
+    return search.with(condition);
+  }
+
+  /// A filter in which no comparison holds for a masked value.
+  Condition blind(Condition filter) {
+    return switch (filter) {
+      case Condition.All(var all) -> new Condition.All(all.stream().map(this::blind).toList());
+      case Condition.Any(var any) -> new Condition.Any(any.stream().map(this::blind).toList());
+      case Condition.Related related -> blindRelation(related);
+      case Condition.Unrelated(var related) -> new Condition.Unrelated(blindRelation(related));
+      case Condition.Compare compare -> blind(filter, compare.field());
+      case Condition.Member member -> blind(filter, member.compare().field());
+    };
+  }
+
+  private Condition blind(Condition comparison, Field field) {
+    return isValue(field) ? Condition.all(comparison, isShown(field)) : comparison;
+  }
+
+  private Condition.Related blindRelation(Condition.Related related) {
+    return new Condition.Related(
+        related.entity(), related.theirs(), related.ours(), blind(related.condition()));
+  }
+
+  private static boolean isValue(Field field) {
+    return List.<Field>of(
+            VariableFields.VALUE,
+            VariableFields.IS_TRUNCATED,
+            VariableValueFields.VALUE,
+            VariableValueFields.IS_TRUNCATED)
+        .contains(field);
+  }
+
+  /// Holds for the items of a value's entity whose variable is not masked.
+  private Condition isShown(Field value) {
+    Field variableKey =
+        Entity.VARIABLE.has(value) ? VariableFields.VARIABLE_KEY : VariableValueFields.VARIABLE_KEY;
+    return new Condition.Unrelated(
+        new Condition.Related(
+            Entity.VARIABLE, VariableFields.VARIABLE_KEY, variableKey, hasMaskedName()));
+  }
+
+  private Condition hasMaskedName() {
+    return new Condition.Any(
+        masked.patterns().stream()
+            .map(pattern -> VariableFields.NAME.compare(Operator.LIKE, pattern))
+            .toList());
+  }
+
+  /// A page with masks in the place of values.
+  ///
+  /// @param variables finds all variables of which a condition holds, whoever may read them
+  CompletionStage<Hits> mask(
+      Entity entity, Hits page, Function<Condition, CompletionStage<List<Hit>>> variables) {
+    return switch (entity) {
+      case VARIABLE -> completedFuture(each(page, this::maskVariable));
+      case VARIABLE_VALUE -> maskFormerValues(page, variables);
+      case TASK -> completedFuture(each(page, maskObject(TaskFields.COMPLETION_VARIABLES)));
+      case TASK_ENTRY -> completedFuture(each(page, maskObject(TaskEntryFields.VARIABLES)));
+      default -> completedFuture(page);
+    };
+  }
+
+  private Hit maskVariable(Hit variable) {
+    return masked.has(requireNonNull(VariableFields.NAME.of(variable)))
+        ? with(
+            variable, Map.of(VariableFields.VALUE, MASK_JSON, VariableFields.IS_TRUNCATED, false))
+        : variable;
+  }
+
+  /// A former value does not have its variable's name. One whose variable is not found is masked.
+  private CompletionStage<Hits> maskFormerValues(
+      Hits page, Function<Condition, CompletionStage<List<Hit>>> variables) {
+    if (page.hits().isEmpty()) return completedFuture(page);
+    List<Long> keys =
+        page.hits().stream().map(VariableValueFields.VARIABLE_KEY::of).distinct().toList();
+    Map<Field, Object> mask =
+        Map.of(VariableValueFields.VALUE, MASK_JSON, VariableValueFields.IS_TRUNCATED, false);
+    return variables
+        .apply(VariableFields.VARIABLE_KEY.in(keys))
+        .thenApply(
+            found -> {
+              Set<Long> shown =
+                  found.stream()
+                      .filter(each -> !masked.has(requireNonNull(VariableFields.NAME.of(each))))
+                      .map(VariableFields.VARIABLE_KEY::of)
+                      .collect(Collectors.toSet());
+              return each(
+                  page,
+                  value ->
+                      shown.contains(VariableValueFields.VARIABLE_KEY.of(value))
+                          ? value
+                          : with(value, mask));
+            });
+  }
+
+  private UnaryOperator<Hit> maskObject(TypedField<String> field) {
+    return hit -> {
+      String json = field.of(hit);
+      if (json == null) return hit;
+      JsonObject variables = JsonObject.ofCanonical(json.getBytes(UTF_8));
+      return with(hit, Map.of(field, masked.mask(variables).toString()));
+    };
+  }
+
+  private static Hits each(Hits page, UnaryOperator<Hit> change) {
+    return new Hits(
+        page.hits().stream().map(change).toList(), page.total(), page.isTotalOpen(), page.isCut());
+  }
+
+  private static Hit with(Hit hit, Map<Field, Object> changes) {
+    var values = new ArrayList<>(hit.values());
+    changes.forEach((field, value) -> values.set(field.index(), value));
+    return new Hit(hit.id(), values);
+  }
+}

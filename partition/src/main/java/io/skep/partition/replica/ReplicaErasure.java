@@ -1,0 +1,89 @@
+package io.skep.partition.replica;
+
+import io.skep.domain.engine.State;
+import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.engine.erasure.Scrub;
+import io.skep.domain.protocol.ErasureReport;
+import io.skep.partition.leader.LogPadding;
+import io.skep.port.out.Clock;
+import io.skep.port.out.PartitionLog;
+import io.skep.port.out.RecordSink;
+import io.skep.port.out.history.HistoryFeed;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Follows a partition's last erasure, and tells which of this replica's files it has not left yet.
+final class ReplicaErasure {
+  private final int partitionId;
+  private final Clock clock;
+  private final RecordSink records;
+  private final HistoryFeed history;
+  private final LogPadding padding;
+  private volatile Scrub scrub = Scrub.NONE;
+  private volatile boolean isDeleting;
+
+  /// The history has all deletions once it is written up to here.
+  private volatile long deletedAt;
+
+  /// Of the erasure that is known to be through. Later deletions are not its business.
+  private volatile long donePosition;
+
+  private volatile long doneAtMs;
+
+  ReplicaErasure(
+      int partitionId, Clock clock, RecordSink records, HistoryFeed history, LogPadding padding) {
+    this.partitionId = partitionId;
+    this.clock = clock;
+    this.records = records;
+    this.history = history;
+    this.padding = padding;
+  }
+
+  /// An entry was applied, or the state was restored. With the engine's lock held.
+  @SuppressWarnings("ReferenceEquality") // The state has another object after each change.
+  void follow(State state, long position) {
+    Scrub last = state.scrubs().last();
+    if (last.position() > donePosition) {
+      boolean wasDeleting = isDeleting;
+      boolean deletes = state.batches().hasAny(BatchType.DELETE_PROCESS_INSTANCE);
+      if (wasDeleting || last.position() != scrub.position()) deletedAt = position;
+      isDeleting = deletes;
+    }
+    if (last == scrub) return;
+    scrub = last;
+    padding.changed(last);
+  }
+
+  /// See [io.skep.port.out.Replica#erasedIndex].
+  long logIndex() {
+    return scrub.logIndex();
+  }
+
+  /// From any thread; lists directories while something is left.
+  ///
+  /// @return `null` if the partition has seen no erasure
+  @Nullable ErasureReport report(PartitionLog log) {
+    Scrub last = scrub;
+    if (!last.isOrdered()) return null;
+    List<String> left = last.position() == donePosition ? List.of() : left(last, log);
+    if (left.isEmpty() && last.position() != donePosition) {
+      doneAtMs = clock.nowMs();
+      donePosition = last.position();
+    }
+    return new ErasureReport(last.position(), last.atMs(), left, left.isEmpty() ? doneAtMs : 0);
+  }
+
+  private List<String> left(Scrub last, PartitionLog log) {
+    var left = new ArrayList<String>();
+    if (log.keepsErased()) left.add("files of the log and the state");
+    if (records.keepsBefore(partitionId, last.position()))
+      left.add(
+          records.isOpen()
+              ? "records that an exporter has not acknowledged"
+              : "records of exporters that are configured no more: delete the directory 'records'");
+    if (isDeleting) left.add("the history: a batch operation that deletes instances has not ended");
+    else left.addAll(history.keptDeleted(partitionId, deletedAt));
+    return List.copyOf(left);
+  }
+}
