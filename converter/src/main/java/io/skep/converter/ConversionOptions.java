@@ -1,0 +1,50 @@
+package io.skep.converter;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/// What a model of Camunda 7 does not say.
+///
+/// @param correlationKey FEEL, without `=`, for messages that have no key of their own
+/// @param keysByMessage the same by the names of messages, as the model writes them
+public record ConversionOptions(String correlationKey, Map<String, String> keysByMessage) {
+  /// Senders of Camunda 7 mostly choose an instance by its business key, or else by its id.
+  public static final String BUSINESS_ID_OR_KEY =
+      "get or else(camunda.processInstance.businessId, string(camunda.processInstance.key))";
+
+  public ConversionOptions {
+    keysByMessage = Map.copyOf(keysByMessage);
+  }
+
+  /// Correlates by [#BUSINESS_ID_OR_KEY].
+  public static ConversionOptions defaults() {
+    return new ConversionOptions(BUSINESS_ID_OR_KEY, Map.of());
+  }
+
+  /// @param feel with or without a leading `=`
+  /// @throws IllegalArgumentException if it is blank
+  public ConversionOptions withCorrelationKey(String feel) {
+    return new ConversionOptions(bare(feel), keysByMessage);
+  }
+
+  /// @param feel with or without a leading `=`
+  /// @throws IllegalArgumentException if it is blank
+  public ConversionOptions withCorrelationKey(String messageName, String feel) {
+    var keys = new HashMap<>(keysByMessage);
+    keys.put(messageName, bare(feel));
+    return new ConversionOptions(correlationKey, keys);
+  }
+
+  /// FEEL, without `=`.
+  public String correlationKeyOf(String messageName) {
+    return keysByMessage.getOrDefault(messageName, correlationKey);
+  }
+
+  private static String bare(String feel) {
+    String text = feel.strip().replaceFirst("^=", "").strip();
+    if (text.isEmpty())
+      throw new IllegalArgumentException(
+          "Expected a correlation key such as 'orderId', but it is empty");
+    return text;
+  }
+}

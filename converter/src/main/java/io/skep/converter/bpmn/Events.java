@@ -1,0 +1,188 @@
+package io.skep.converter.bpmn;
+
+import io.skep.converter.ConversionOptions;
+import io.skep.converter.juel.Feel;
+import io.skep.converter.juel.JuelParser;
+import io.skep.converter.report.Report;
+import io.skep.converter.xml.Element;
+import java.util.Arrays;
+import java.util.List;
+
+/// Messages, signals, errors, escalations and conditions.
+final class Events {
+  private final Model model;
+  private final ConversionOptions options;
+  private final Expressions expressions;
+  private final Mappings mappings;
+  private final Calls calls;
+  private final Report report;
+
+  Events(
+      Model model,
+      ConversionOptions options,
+      Expressions expressions,
+      Mappings mappings,
+      Calls calls,
+      Report report) {
+    this.model = model;
+    this.options = options;
+    this.expressions = expressions;
+    this.mappings = mappings;
+    this.calls = calls;
+    this.report = report;
+  }
+
+  static boolean isThrowing(Element event) {
+    return event.is("endEvent") || event.is("intermediateThrowEvent");
+  }
+
+  /// Translates the names of messages and signals. Runs last, as options go by the former names.
+  void convertNames() {
+    for (Element each : model.definitions().children()) {
+      if (!each.is("message") && !each.is("signal")) continue;
+      if (!each.get("name").isEmpty())
+        each.set("name", expressions.attribute(each, each.get("name")));
+    }
+  }
+
+  /// @param holder a receive task, or the message definition of an event that catches
+  void receive(Element node, Element holder) {
+    Element message = model.find(holder.get("messageRef"));
+    if (message == null) {
+      message = model.addRootElement("message", node.id() + "_message").set("name", node.id());
+      holder.set("messageRef", message.id());
+      report.review(
+          node,
+          "The element named no message, and now waits for the message '%s'.".formatted(node.id()),
+          "Publish that message where the execution was signalled.");
+    }
+    if (message.get("name").isBlank()) message.set("name", message.id());
+    boolean startsProcess = node.is("startEvent") && Model.parentOf(node).is("process");
+    if (startsProcess || Model.findZeebe(message, "subscription") != null) return;
+    String key = options.correlationKeyOf(message.get("name"));
+    Model.zeebe(message, "subscription").set("correlationKey", "=" + key);
+    if (key.equals(ConversionOptions.BUSINESS_ID_OR_KEY)) {
+      report.review(
+          node,
+          "The message %s is correlated by the instance's business id, or by its key if it has none."
+              .formatted(Report.quote(message.get("name"))),
+          "Publish it with that as its correlation key. If senders chose by a variable, name it with --message-key.");
+    }
+  }
+
+  void convertSignal(Element event, Element definition) {
+    List<Element> payload = Model.takeExtensions(definition, "in");
+    calls.map(event, "input", payload, false);
+    for (Element each : payload) {
+      if (!Calls.isAll(each) && each.get("businessKey").isEmpty()) continue;
+      report.handwork(
+          each,
+          "A signal carries neither all variables nor a business key, only those of its input mappings.",
+          "Add an input mapping for each variable that receivers need.");
+    }
+  }
+
+  /// @param kind `error` or `escalation`
+  void convertCoded(Element event, Element definition, String kind) {
+    String reference = definition.get(kind + "Ref");
+    Element coded = model.find(reference);
+    if (coded == null && !reference.isEmpty() && kind.equals("error")) {
+      // Camunda 7 takes a reference that leads nowhere for the code.
+      coded = model.addRootElement(kind, event.id() + "_error").set("errorCode", reference);
+      definition.set("errorRef", coded.id());
+    }
+    String code = coded == null ? "" : coded.get(kind + "Code");
+    if (isThrowing(event)) {
+      if (kind.equals("error") && !isCaught(event, code)) {
+        report.review(
+            event,
+            "Nothing around it catches the error %s. If no caller does either, that is an incident now; in Camunda 7 the path just ended."
+                .formatted(Report.quote(code)),
+            "Catch it, or use a plain end event.");
+      }
+      return;
+    }
+    if (code.isEmpty()) definition.take(kind + "Ref");
+    if (code.matches("([a-z]\\w*\\.)+[A-Z]\\w*")) {
+      report.review(
+          event,
+          "The event caught exceptions of the class %s, and now catches that code only."
+              .formatted(code),
+          "Have the worker throw a BPMN error with that code.");
+    }
+    String variable = Model.take(definition, kind + "CodeVariable");
+    if (!variable.isEmpty() && !code.isEmpty())
+      mappings.add(event, "output", event, Feel.quote(code), variable);
+    else if (!variable.isEmpty()) unset(event, variable, "code");
+    String messageVariable = Model.take(definition, "errorMessageVariable");
+    if (messageVariable.isEmpty()) return;
+    unset(event, messageVariable, "message");
+    if (!Mappings.targets(event, "output").isEmpty())
+      mappings.add(
+          event,
+          "output",
+          event,
+          expressions.variable(event, messageVariable).text(),
+          messageVariable);
+  }
+
+  private void unset(Element event, String variable, String part) {
+    report.handwork(
+        event,
+        "The variable '%s' is not set to the %s of what was thrown.".formatted(variable, part),
+        "Have the worker throw it with a variable of that name.");
+  }
+
+  /// By an event on the edge or in an event sub-process of a scope around it.
+  private boolean isCaught(Element thrower, String code) {
+    for (Element definition : Model.processOf(thrower).tree()) {
+      Element catcher = definition.parent();
+      if (!definition.is("errorEventDefinition") || catcher == null) continue;
+      if (!catcher.is("boundaryEvent") && !catcher.is("startEvent")) continue;
+      Element error = model.find(definition.get("errorRef"));
+      String caught = error == null ? definition.get("errorRef") : error.get("errorCode");
+      if (!caught.isEmpty() && !caught.equals(code)) continue;
+      String scope =
+          catcher.is("startEvent")
+              ? Model.parentOf(Model.parentOf(catcher)).id()
+              : catcher.get("attachedToRef");
+      for (Element at = thrower; at != null; at = at.parent())
+        if (at.id().equals(scope)) return true;
+    }
+    return false;
+  }
+
+  void convertConditional(Element definition) {
+    for (Element condition : definition.children("condition")) convertCondition(condition);
+    String variable = Model.take(definition, "variableName");
+    List<String> events =
+        Arrays.asList(Model.take(definition, "variableEvents").split("\\s*,\\s*"));
+    List<String> kept = events.stream().filter(each -> each.matches("create|update")).toList();
+    if (!kept.isEmpty())
+      Model.zeebe(definition, "conditionalFilter").set("variableEvents", String.join(",", kept));
+    if (!variable.isEmpty() || events.contains("delete")) {
+      report.review(
+          definition,
+          "The condition is evaluated when any variable that it names is created or updated, not for %s."
+              .formatted(variable.isEmpty() ? "deletions" : Report.quote(variable) + " alone"),
+          "Check that it names the variable to watch, and no other that changes.");
+    }
+  }
+
+  /// Converts the condition of an event or a sequence flow.
+  void convertCondition(Element condition) {
+    String language = condition.take("language").strip();
+    String resource = Model.take(condition, "resource");
+    String source = condition.text();
+    // Exports name the language by its specification.
+    if (language.matches("(?i).*/feel/.*")) language = "feel";
+    else if (language.contains("/") && JuelParser.hasExpression(source)) language = "";
+    Feel feel;
+    if (language.isEmpty() && resource.isEmpty() && !JuelParser.hasExpression(source)) {
+      feel = expressions.failing(condition, source, "it is plain text, and no condition");
+    } else {
+      feel = expressions.script(condition, language, source, resource);
+    }
+    condition.setText("=" + feel.text());
+  }
+}

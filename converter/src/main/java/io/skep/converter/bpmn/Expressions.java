@@ -1,0 +1,167 @@
+package io.skep.converter.bpmn;
+
+import io.skep.converter.juel.Feel;
+import io.skep.converter.juel.Feel.Binding;
+import io.skep.converter.juel.Feel.Type;
+import io.skep.converter.juel.Juel;
+import io.skep.converter.juel.JuelParser;
+import io.skep.converter.juel.Translator;
+import io.skep.converter.juel.Translator.Translation;
+import io.skep.converter.juel.UntranslatableException;
+import io.skep.converter.report.Report;
+import io.skep.converter.report.Translations;
+import io.skep.converter.xml.Element;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/// Translates the expressions and scripts of a model, each with the names that its place knows.
+final class Expressions {
+  private static final Map<String, String> COUNTERS =
+      Map.of(
+          "nrOfInstances", "numberOfInstances",
+          "nrOfActiveInstances", "numberOfActiveInstances",
+          "nrOfCompletedInstances", "numberOfCompletedInstances");
+  private static final Feel FROM_ZERO =
+      new Feel("loopCounter - 1", Type.NUMBER, false, Binding.SUM);
+
+  private final Report report;
+  private final Translations translations;
+  private final IdentityHashMap<Element, Feel> loopSizes = new IdentityHashMap<>();
+  private final Set<String> read = new LinkedHashSet<>();
+  private Map<String, Feel> extraNames = Map.of();
+
+  Expressions(Report report) {
+    this.report = report;
+    translations = new Translations(report);
+  }
+
+  /// From now on expressions in the activity know `loopCounter` and `nrOfInstances`.
+  void enterLoop(Element activity, Feel size) {
+    loopSizes.put(activity, size);
+  }
+
+  /// Translates with further names.
+  <T> T with(Map<String, Feel> names, Supplier<T> translation) {
+    extraNames = names;
+    try {
+      return translation.get();
+    } finally {
+      extraNames = Map.of();
+    }
+  }
+
+  /// The variables that expressions have read since [#forgetRead].
+  Set<String> read() {
+    return read;
+  }
+
+  void forgetRead() {
+    read.clear();
+  }
+
+  /// For an attribute that takes text or an expression: text stays text.
+  String attribute(Element at, String source) {
+    boolean isText = !JuelParser.hasExpression(source) && !source.startsWith("=");
+    return isText ? source : "=" + feel(at, source).text();
+  }
+
+  /// @param source text, with or without `${...}`
+  Feel feel(Element at, String source) {
+    return feel(at, source, () -> JuelParser.parse(source));
+  }
+
+  Feel feel(Element at, String source, Supplier<Juel> syntax) {
+    Translation translation = translations.translate(at, source, syntax, namesAt(at));
+    read.addAll(translation.variables());
+    if (translation.variables().contains("nrOfInstances") && !at.is("completionCondition")) {
+      report.review(
+          at,
+          "nrOfInstances is computed anew from the loop's collection or cardinality.",
+          "Check that these do not change while the loop runs.");
+    }
+    return translation.feel();
+  }
+
+  Feel variable(Element at, String name) {
+    return feel(at, name, () -> new Juel.Name(name));
+  }
+
+  /// Whether it can be translated, and shows no sign of a bean. Reports nothing.
+  boolean needsNoJava(Element at, Juel syntax) {
+    try {
+      return Translator.translate(syntax, namesAt(at)).doubts().stream()
+          .noneMatch(doubt -> doubt.contains("bean"));
+    } catch (UntranslatableException _) {
+      return false;
+    }
+  }
+
+  /// A script that gives a value.
+  ///
+  /// @param resource the file that has it; empty if it stands in the model
+  Feel script(Element at, String language, String source, String resource) {
+    if (!resource.isEmpty()) return failing(at, resource, "it is a script in a file of its own");
+    return switch (language.toLowerCase(Locale.ROOT)) {
+      case "", "juel" -> feel(at, source);
+      case "feel" -> ownFeel(at, source);
+      case "javascript", "js", "ecmascript", "groovy" -> likeJuel(at, language, source);
+      default -> failing(at, source, "it is a script in " + language);
+    };
+  }
+
+  Feel failing(Element at, String source, String reason) {
+    return translations.failing(at, source, reason).feel();
+  }
+
+  private Feel ownFeel(Element at, String source) {
+    if (source.matches("(?s).*\\b(loopCounter|nrOf\\w*Instances|execution)\\b.*")) {
+      report.review(
+          at,
+          "The FEEL %s is kept, but loopCounter counts from 1 here, and neither nrOfInstances nor execution exist."
+              .formatted(Report.quote(source)),
+          "Change it where it relies on them.");
+    }
+    return new Feel(source, Type.ANY, true, Binding.IF);
+  }
+
+  /// Most scripts in conditions are one comparison, which reads the same in JUEL.
+  private Feel likeJuel(Element at, String language, String source) {
+    String bare = source.strip().replaceFirst("^return\\s", "").replaceFirst(";$", "");
+    Juel syntax;
+    try {
+      // These mean something else in scripts: joining texts, and values within texts.
+      if (bare.contains("+") || bare.contains("$")) throw new UntranslatableException("");
+      syntax = JuelParser.parseBare(bare.replaceAll("(?<=\\s[=!]=)=(?=\\s)", ""));
+      Translator.translate(syntax, namesAt(at));
+    } catch (UntranslatableException _) {
+      return failing(at, source, "it is a script in " + language);
+    }
+    Feel feel = feel(at, source, () -> syntax);
+    report.review(
+        at,
+        "The %s script %s was read like JUEL, and became %s."
+            .formatted(language, Report.quote(source), Report.quote(feel.text())),
+        "Check that it does not rely on texts, numbers or lists counting as true.");
+    return feel;
+  }
+
+  private Map<String, Feel> namesAt(Element at) {
+    var names = new HashMap<>(extraNames);
+    if (at.is("completionCondition"))
+      COUNTERS.forEach((name, ours) -> names.put(name, Feel.atom(ours, Type.NUMBER)));
+    for (Element each = at; each != null; each = each.parent()) {
+      if (each.name().matches(".*(Task|Event|Activity)|task|subProcess"))
+        names.putIfAbsent("execution.currentActivityId", Feel.string(each.id()));
+      Feel size = loopSizes.get(each);
+      if (size == null) continue;
+      names.putIfAbsent("loopCounter", FROM_ZERO);
+      names.putIfAbsent("nrOfInstances", size);
+    }
+    return names;
+  }
+}

@@ -1,0 +1,171 @@
+package io.skep.converter.bpmn;
+
+import io.skep.converter.report.Report;
+import io.skep.converter.xml.Element;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Sequence flows: their conditions, their order and their listeners.
+final class Flows {
+  private static final String XSI = "http://www.w3.org/2001/XMLSchema-instance";
+  private static final String CONDITION = "conditionExpression";
+  private static final Set<String> BEFORE_OUTGOING =
+      Set.of(
+          "documentation",
+          "extensionElements",
+          "auditing",
+          "monitoring",
+          "categoryValueRef",
+          "incoming");
+
+  private final Model model;
+  private final Events events;
+  private final Diagram diagram;
+  private final Report report;
+
+  Flows(Model model, Events events, Report report) {
+    this.model = model;
+    this.events = events;
+    this.report = report;
+    diagram = new Diagram(model);
+  }
+
+  /// Converts the flows of a process or a sub-process. Runs before its nodes, which get listeners.
+  void convert(Element scope) {
+    Map<String, List<Element>> leaving = flowsBy(scope, "sourceRef");
+    Map<String, List<Element>> arriving = flowsBy(scope, "targetRef");
+    for (Element node : scope.children()) {
+      List<Element> flows = leaving.getOrDefault(node.id(), List.of());
+      for (Element flow : flows)
+        moveListeners(
+            flow, flows.size(), arriving.getOrDefault(flow.get("targetRef"), List.of()).size());
+      if (!flows.isEmpty()) convertConditions(node, flows);
+      else if (node.is("boundaryEvent") && !Model.isEvent(node, "compensate")) end(node);
+    }
+  }
+
+  private static Map<String, List<Element>> flowsBy(Element scope, String end) {
+    return scope.children("sequenceFlow").stream()
+        .filter(flow -> !flow.get(end).isEmpty())
+        .collect(Collectors.groupingBy(flow -> flow.get(end)));
+  }
+
+  private void convertConditions(Element node, List<Element> flows) {
+    boolean ignoresConditions = node.is("parallelGateway") || node.is("eventBasedGateway");
+    boolean hasCondition = false;
+    for (Element flow : flows) {
+      for (Element condition : flow.children(CONDITION)) {
+        boolean isEmpty =
+            condition.text().isEmpty()
+                && condition.attributes().stream()
+                    .noneMatch(each -> each.name().equals("resource"));
+        if (isEmpty || ignoresConditions || isDefault(node, flow)) {
+          condition.remove();
+        } else {
+          events.convertCondition(condition);
+          hasCondition = true;
+        }
+      }
+    }
+    boolean isChoice = node.is("exclusiveGateway") || node.is("inclusiveGateway");
+    boolean hasDefault = flows.size() > 1 && flows.stream().anyMatch(flow -> isDefault(node, flow));
+    if (isChoice) choose(node, flows);
+    else if (!node.name().endsWith("Gateway") && (hasCondition || hasDefault))
+      choose(split(node, flows), flows);
+  }
+
+  private void choose(Element gateway, List<Element> flows) {
+    if (flows.size() == 1) return;
+    List<Element> tested = flows.stream().filter(flow -> !isDefault(gateway, flow)).toList();
+    for (Element flow : tested) {
+      if (flow.child(CONDITION) != null) continue;
+      Element condition = flow.add(CONDITION).setText("=true");
+      condition.set(
+          XSI, "xsi", "type", condition.qualifiedName().replace(CONDITION, "tFormalExpression"));
+      if (gateway.is("exclusiveGateway")) {
+        report.review(
+            flow,
+            "The flow has no condition and is not the default, so it now has the condition true: it is taken unless a flow before it is.",
+            "Make it the default flow, or give it a condition.");
+      }
+    }
+    if (!gateway.is("exclusiveGateway") || tested.size() < 2) return;
+    Element scope = Model.parentOf(gateway);
+    for (int i = 0; i < tested.size() / 2; i++)
+      scope.swap(tested.get(i), tested.get(tested.size() - 1 - i));
+    report.noteOnce(
+        gateway,
+        "Where several conditions of an exclusive gateway hold, Camunda 7 takes the first flow of the file and Skep the last. Their order is reversed, so the same one is taken.",
+        "Nothing. Conditions that exclude each other do not depend on the order.");
+  }
+
+  /// Only gateways have conditions here; an inclusive one does what the activity did.
+  private Element split(Element node, List<Element> flows) {
+    Element gateway = addBehind(node, "inclusiveGateway", "_split", flows);
+    String fallback = node.take("default");
+    if (!fallback.isEmpty()) gateway.set("default", fallback);
+    report.note(
+        node,
+        "Only flows out of gateways have conditions, so the inclusive gateway '%s' is added."
+            .formatted(gateway.id()),
+        "Tidy the diagram there.");
+    return gateway;
+  }
+
+  private void end(Element boundary) {
+    Element end = addBehind(boundary, "endEvent", "_end", List.of());
+    report.note(
+        boundary,
+        "A boundary event needs an outgoing flow, so the end event '%s' is added."
+            .formatted(end.id()),
+        "Tidy the diagram there.");
+  }
+
+  /// Adds a node between one and its outgoing flows.
+  private Element addBehind(Element node, String kind, String suffix, List<Element> flows) {
+    Element scope = Model.parentOf(node);
+    Element added = model.identify(scope.add(kind).moveBehind(node), node.id() + suffix);
+    Element link = model.identify(scope.add("sequenceFlow").moveBehind(node), added.id() + "_flow");
+    link.set("sourceRef", node.id()).set("targetRef", added.id());
+    node.children("outgoing").forEach(Element::remove);
+    node.add("outgoing").moveBehind(BEFORE_OUTGOING).setText(link.id());
+    added.add("incoming").setText(link.id());
+    for (Element flow : flows) {
+      flow.set("sourceRef", added.id());
+      added.add("outgoing").setText(flow.id());
+    }
+    diagram.drawNext(node, link, added, flows);
+    return added;
+  }
+
+  /// Flows have no listeners here. One that is the only way in or out gives them to that node.
+  private void moveListeners(Element flow, int leavingSource, int arrivingAtTarget) {
+    List<Element> listeners = Model.extensions(flow, "executionListener");
+    Element source = model.find(flow.get("sourceRef"));
+    Element target = model.find(flow.get("targetRef"));
+    if (listeners.isEmpty() || source == null || target == null) return;
+    boolean toSource = leavingSource == 1 && flow.child(CONDITION) == null && takes(source, "end");
+    if (!toSource && !(arrivingAtTarget == 1 && takes(target, "start"))) return;
+    Element node = toSource ? source : target;
+    report.review(
+        flow,
+        "Sequence flows have no listeners, so those of this one are now %s listeners of '%s'."
+            .formatted(toSource ? "end" : "start", node.id()),
+        "Check that they do not depend on the element that they run in.");
+    for (Element listener : toSource ? listeners : listeners.reversed()) {
+      Model.extensionElements(node).append(listener).set("event", toSource ? "end" : "start");
+      if (!toSource) listener.moveBehind(Set.of());
+    }
+  }
+
+  private static boolean takes(Element node, String event) {
+    return Listeners.supports(node, event)
+        && node.child("multiInstanceLoopCharacteristics") == null;
+  }
+
+  private static boolean isDefault(Element node, Element flow) {
+    return node.get("default").equals(flow.id());
+  }
+}

@@ -1,0 +1,89 @@
+package io.skep.converter.bpmn;
+
+import io.skep.converter.report.Report;
+import io.skep.converter.xml.Element;
+import java.util.List;
+import java.util.Set;
+
+/// Goes through the settings of Camunda 7 that no conversion has taken. Those without meaning here
+/// are removed; all others stay in the file and are reported.
+final class Leftovers {
+  /// Each step is persisted here, and an instance takes one at a time.
+  private static final List<String> WITHOUT_MEANING =
+      List.of(
+          "async",
+          "asyncBefore",
+          "asyncAfter",
+          "exclusive",
+          "jobPriority",
+          "taskPriority",
+          "diagramRelationId",
+          "modelerTemplate",
+          "modelerTemplateVersion");
+
+  private static final Set<String> CONTAINERS = Set.of("taskHeaders", "ioMapping", "properties");
+
+  private Leftovers() {}
+
+  static void sweep(Element element, Report report) {
+    for (String name : WITHOUT_MEANING) Model.take(element, name);
+    Model.takeExtensions(element, "failedJobRetryTimeCycle");
+    for (Element properties : Model.takeExtensions(element, "properties"))
+      for (Element each : properties.children())
+        Model.addProperty(
+            element, each.get("name").isEmpty() ? each.id() : each.get("name"), each.get("value"));
+    for (var attribute : element.attributes()) {
+      if (!Model.SOURCES.contains(attribute.namespace())) continue;
+      if (attribute.value().isBlank()) element.take(attribute.namespace(), attribute.name());
+      else
+        report(
+            element,
+            attribute.name(),
+            attribute.qualifiedName() + "=" + Report.quote(attribute.value()),
+            report);
+    }
+    for (Element child : element.children()) {
+      if (Model.isSource(child)) {
+        if (child.isEmpty() && child.attributes().isEmpty()) child.remove();
+        else report(child, child.name(), child.qualifiedName(), report);
+      } else if (child.namespace().equals(Model.ZEEBE)) {
+        if (child.isEmpty() && CONTAINERS.contains(child.name())) child.remove();
+      } else if (child.namespace().equals(Model.BPMN)) {
+        sweep(child, report);
+        if (child.is("extensionElements") && child.isEmpty()) child.remove();
+      }
+    }
+  }
+
+  private static void report(Element at, String name, String shown, Report report) {
+    String message = shown + " stays in the file, and has no effect.";
+    switch (name) {
+      case "candidateStarterUsers",
+          "candidateStarterGroups",
+          "potentialStarter",
+          "isStartableInTasklist" ->
+          report.review(
+              at,
+              message,
+              "Grant the permission to create instances of this process to those who may start it.");
+      case "errorMessage" ->
+          report.review(
+              at,
+              message,
+              "If a catching event needs the text, set a variable before the error is thrown.");
+      case "initiator" ->
+          report.handwork(at, message, "Give that variable when the instance is created.");
+      case "executionListener" ->
+          report.handwork(
+              at, message, "Put a service task there, or move the listener to an activity.");
+      case "taskListener" ->
+          report.handwork(
+              at,
+              message,
+              "For a timeout, put a timer that does not interrupt on the task's edge.");
+      case "variableMappingClass", "variableMappingDelegateExpression" ->
+          report.handwork(at, message, "Write what the class does as input and output mappings.");
+      default -> report.handwork(at, message, "Model what it did by other means, or remove it.");
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package io.skep.converter.bpmn;
+
+import io.skep.converter.juel.Feel;
+import io.skep.converter.juel.Feel.Binding;
+import io.skep.converter.juel.Feel.Type;
+import io.skep.converter.juel.JuelParser;
+import io.skep.converter.report.Report;
+import io.skep.converter.xml.Element;
+
+/// Multi-instance activities.
+final class Loops {
+  private final Expressions expressions;
+  private final Report report;
+
+  Loops(Expressions expressions, Report report) {
+    this.expressions = expressions;
+    this.report = report;
+  }
+
+  /// Runs before the activity's other settings, which are evaluated within the loop.
+  void convert(Element activity) {
+    Element loop = activity.child("multiInstanceLoopCharacteristics");
+    if (loop == null) return;
+    String collection = Model.take(loop, "collection");
+    String item = Model.take(loop, "elementVariable");
+    String cardinality = takeText(loop, "loopCardinality");
+    String reference = takeText(loop, "loopDataInputRef");
+    if (collection.isEmpty()) collection = reference;
+    for (Element input : loop.children("inputDataItem")) {
+      if (item.isEmpty()) item = input.get("name");
+      input.remove();
+    }
+    Model.takeExtensions(loop, "failedJobRetryTimeCycle");
+
+    String list = collection.isEmpty() ? "" : collection(loop, collection);
+    Feel size = Feel.atom("count(" + list + ")", Type.NUMBER);
+    if (!cardinality.isEmpty()) {
+      size = cardinality(loop, cardinality);
+      String count = size.within(Binding.ATOM);
+      String range =
+          list.isEmpty()
+              ? "for i in 1..%s return i"
+              : "sublist(" + list.replace("%", "%%") + ", 1, %s)";
+      list = range.formatted(count);
+      // A range from 1 to 0 counts down.
+      if (!count.matches("[1-9]\\d*")) list = "if %s = 0 then [] else %s".formatted(count, list);
+    } else if (list.isEmpty()) {
+      list =
+          expressions
+              .failing(loop, activity.id(), "the loop has neither a collection nor a cardinality")
+              .text();
+    }
+    Element converted = Model.zeebe(loop, "loopCharacteristics").set("inputCollection", "=" + list);
+    if (!item.isEmpty() && !collection.isEmpty()) converted.set("inputElement", item);
+    expressions.enterLoop(activity, size);
+
+    for (Element condition : loop.children("completionCondition")) {
+      if (condition.text().isEmpty()) condition.remove();
+      else condition.setText("=" + expressions.feel(condition, condition.text()).text());
+    }
+    report.noteOnce(
+        loop,
+        "In a multi-instance, loopCounter counts from 1 and the variables nrOf... do not exist. Expressions are converted to allow for that.",
+        "Change workers, forms and called processes that read them.");
+    if (Model.isTrue(loop.get("isSequential")) && !collection.isEmpty()) {
+      report.noteOnce(
+          loop,
+          "A sequential multi-instance reads its collection once, not again for each item.",
+          "Check whether the loop changes its own collection.");
+    }
+  }
+
+  private String collection(Element loop, String source) {
+    return JuelParser.hasExpression(source)
+        ? expressions.feel(loop, source).text()
+        : expressions.variable(loop, source).text();
+  }
+
+  private Feel cardinality(Element loop, String source) {
+    if (source.matches("\\d{1,9}")) return Feel.atom("" + Integer.parseInt(source), Type.NUMBER);
+    Feel count = expressions.feel(loop, source);
+    // Camunda 7 takes a number or its text, and cuts off a fraction.
+    return switch (count.type()) {
+      case NUMBER -> count;
+      case DOUBLE -> Feel.atom("floor(" + count.text() + ")", Type.NUMBER);
+      default -> Feel.atom("floor(number(string(" + count.text() + ")))", Type.NUMBER);
+    };
+  }
+
+  private static String takeText(Element loop, String name) {
+    Element child = loop.child(name);
+    if (child == null) return "";
+    child.remove();
+    return child.text();
+  }
+}

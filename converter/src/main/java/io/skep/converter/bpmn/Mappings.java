@@ -1,0 +1,124 @@
+package io.skep.converter.bpmn;
+
+import io.skep.converter.juel.Feel;
+import io.skep.converter.juel.JuelParser;
+import io.skep.converter.report.Report;
+import io.skep.converter.xml.Element;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
+
+/// Input and output parameters.
+final class Mappings {
+  private final Expressions expressions;
+  private final Report report;
+
+  Mappings(Expressions expressions, Report report) {
+    this.expressions = expressions;
+    this.report = report;
+  }
+
+  /// Converts `inputParameter`s. They come before whatever else is mapped in.
+  void convertInputs(Element node) {
+    for (Element group : Model.extensions(node, "inputOutput"))
+      for (Element parameter : Model.parts(group, "inputParameter"))
+        convert(node, "input", parameter);
+  }
+
+  /// Converts `outputParameter`s. They come after whatever else is mapped out.
+  void convertOutputs(Element node) {
+    for (Element group : Model.takeExtensions(node, "inputOutput"))
+      for (Element parameter : Model.parts(group, "outputParameter"))
+        convert(node, "output", parameter);
+  }
+
+  static boolean hasOutputParameters(Element node) {
+    return Model.extensions(node, "inputOutput").stream()
+        .anyMatch(group -> !Model.parts(group, "outputParameter").isEmpty());
+  }
+
+  /// @param direction `input` or `output`
+  static List<String> targets(Element node, String direction) {
+    Element mapping = Model.findZeebe(node, "ioMapping");
+    if (mapping == null) return List.of();
+    return mapping.children(direction).stream().map(each -> each.get("target")).toList();
+  }
+
+  /// Converts a parameter of the element or of its connector.
+  void convert(Element node, String direction, Element parameter) {
+    expressions.forgetRead();
+    String value = valueOf(parameter);
+    checkOrder(parameter, expressions.read(), targets(node, direction));
+    add(node, direction, parameter, value, parameter.get("name"));
+  }
+
+  /// Reports a source that reads what a mapping before it has set.
+  void checkOrder(Element at, Set<String> read, List<String> earlierTargets) {
+    for (String name : read) {
+      if (!earlierTargets.contains(name)) continue;
+      report.review(
+          at,
+          "This mapping reads '%s', and gets the value that a mapping before it has set. In Camunda 7 it may have got the former value."
+              .formatted(name),
+          "If the former value is meant, put this mapping first.");
+    }
+  }
+
+  /// @param at where findings point to
+  /// @param feel without `=`
+  void add(Element node, String direction, Element at, String feel, String target) {
+    String name = target;
+    if (!Feel.isPlainName(target)) {
+      name = "_" + target.replaceAll("\\W", "_");
+      report.handwork(
+          at,
+          "A mapping cannot set the variable %s, and sets '%s' instead."
+              .formatted(Report.quote(target), name),
+          "Give it a name of letters, digits and _ that is no word of FEEL, here and wherever it is read.");
+    }
+    Element mapping = Model.zeebe(node, "ioMapping").add(direction);
+    if (direction.equals("input")) mapping.moveBehind(Set.of("input"));
+    mapping.set("source", "=" + feel).set("target", name);
+  }
+
+  /// The FEEL for a parameter, or for an entry of a list or a map.
+  String valueOf(Element holder) {
+    for (Element child : holder.children()) if (Model.isSource(child)) return structured(child);
+    return holder.text().isEmpty() ? "null" : expressions.feel(holder, holder.text()).text();
+  }
+
+  private String structured(Element value) {
+    return switch (value.name()) {
+      case "list" -> {
+        var items = new StringJoiner(", ", "[", "]");
+        for (Element item : value.children()) items.add(structured(item));
+        yield items.toString();
+      }
+      case "map" -> map(value);
+      case "script" ->
+          expressions
+              .script(value, value.get("scriptFormat"), value.text(), value.get("resource"))
+              .text();
+      default -> valueOf(value);
+    };
+  }
+
+  private String map(Element map) {
+    var literal = new StringJoiner(", ", "{", "}");
+    var pairs = new StringJoiner(", ", "context([", "])");
+    var keys = new HashSet<String>();
+    boolean isLiteral = true;
+    for (Element entry : map.children()) {
+      String key = expressions.feel(entry, entry.get("key")).text();
+      String value = valueOf(entry);
+      // In a literal, a key hides the variable of its name from the entries behind it.
+      isLiteral &= !JuelParser.hasExpression(entry.get("key"));
+      isLiteral &= expressions.read().stream().noneMatch(keys::contains);
+      keys.add(entry.get("key"));
+      literal.add(key + ": " + value);
+      pairs.add("{value: %s, key: %s}".formatted(value, key));
+    }
+    return isLiteral ? literal.toString() : pairs.toString();
+  }
+}

@@ -1,0 +1,189 @@
+package io.skep.converter.bpmn;
+
+import io.skep.converter.juel.Feel;
+import io.skep.converter.juel.JuelParser;
+import io.skep.converter.report.Report;
+import io.skep.converter.xml.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Timers: ISO 8601, the cron expressions of Quartz, and expressions.
+final class Timers {
+  private static final Pattern DATE =
+      Pattern.compile(
+          "(\\d{4}-\\d\\d-\\d\\d)(?:T(\\d\\d)(:\\d\\d)?(:\\d\\d(?:\\.\\d+)?)?)?(?:(Z)|([-+]\\d\\d):?(\\d\\d)?)?");
+  private static final Pattern DURATION =
+      Pattern.compile("P((?:\\d+Y)?(?:\\d+M)?)(?:(\\d{1,8})W)?(.*)");
+  private static final Pattern WEEKDAY = Pattern.compile("(?<![/#\\d])[1-7](?!\\d)");
+  private static final List<String> WEEKDAYS =
+      List.of("SUN", "MON", "TUE", "WED", "THU", "FRI", "SAT");
+
+  private final Expressions expressions;
+  private final Report report;
+
+  Timers(Expressions expressions, Report report) {
+    this.expressions = expressions;
+    this.report = report;
+  }
+
+  void convert(Element event, Element definition) {
+    boolean startsProcess = event.is("startEvent") && Model.parentOf(event).is("process");
+    boolean repeats =
+        startsProcess
+            || event.get("cancelActivity").equals("false")
+            || event.get("isInterrupting").equals("false");
+    List<Element> times =
+        definition.children().stream().filter(each -> each.name().startsWith("time")).toList();
+    // Some modelers write all three.
+    times.stream().filter(time -> time.text().isEmpty()).forEach(Element::remove);
+    for (Element time : times) {
+      String source = time.text();
+      if (source.isEmpty()) continue;
+      if (JuelParser.hasExpression(source)) expression(time, repeats);
+      else if (time.is("timeDate")) time.setText(date(time, source));
+      else if (time.is("timeCycle")) cycle(time, repeats);
+      else if (startsProcess) once(time);
+      else time.setText(source);
+    }
+  }
+
+  /// A date and time with its offset. What is none stays as it is, and is refused.
+  String date(Element at, String source) {
+    Matcher date = DATE.matcher(source);
+    if (!date.matches()) return source;
+    String offset = date.group(6) == null ? "Z" : date.group(6) + ":" + or(date.group(7), "00");
+    if (date.group(5) == null && date.group(6) == null) {
+      report.review(
+          at,
+          "The date %s was in the server's time zone, and is now in UTC."
+              .formatted(Report.quote(source)),
+          "Replace its Z by an offset such as +01:00 if the server had another zone.");
+    }
+    return date.group(1)
+        + "T"
+        + or(date.group(2), "00")
+        + or(date.group(3), ":00")
+        + or(date.group(4), ":00")
+        + offset;
+  }
+
+  /// FEEL keeps months and days in different kinds of durations, and has no weeks.
+  static String asFeel(String duration) {
+    Matcher parts = DURATION.matcher(duration);
+    var terms = new ArrayList<String>();
+    if (parts.matches()) {
+      if (!parts.group(1).isEmpty()) terms.add("P" + parts.group(1));
+      if (parts.group(2) != null) terms.add("P" + 7 * Integer.parseInt(parts.group(2)) + "D");
+      if (!parts.group(3).isEmpty()) terms.add("P" + parts.group(3));
+    }
+    if (terms.isEmpty()) terms.add(duration);
+    return String.join(
+        " + ", terms.stream().map(term -> "duration(" + Feel.quote(term) + ")").toList());
+  }
+
+  private void expression(Element time, boolean repeats) {
+    String source = time.text();
+    String feel = expressions.feel(time, source).text();
+    if (time.is("timeCycle") && !repeats) {
+      time.rename("timeDuration");
+      feel = "substring after(%s, \"/\")".formatted(feel);
+      report.review(
+          time,
+          "The event occurs once, so its cycle %s is now the duration behind the slash."
+              .formatted(Report.quote(source)),
+          "Check that the cycle is like R3/PT1H, and no cron expression.");
+    } else if (time.is("timeCycle")) {
+      report.review(
+          time,
+          "If %s gives a cron expression, its weekdays count from 0 or 7 for Sunday now, it has no year, and its times are in UTC."
+              .formatted(Report.quote(source)),
+          "Check the values that occur.");
+    } else if (time.is("timeDate")) {
+      report.noteOnce(
+          time,
+          "Dates that expressions give to timers need an offset, as in 2027-01-31T09:00:00+01:00.",
+          "Check the values that occur.");
+    }
+    time.setText("=" + feel);
+  }
+
+  private void once(Element time) {
+    time.rename("timeCycle");
+    time.setText("R1/" + time.text());
+  }
+
+  private void cycle(Element time, boolean repeats) {
+    String source = time.text();
+    if (!source.startsWith("R")) {
+      time.setText(cron(time, source));
+      if (!repeats)
+        unsupported(time, source, "the event occurs once, and takes no cron expression");
+      return;
+    }
+    String[] parts = source.split("/", -1);
+    if (parts.length < 2 || parts.length > 3 || !parts[parts.length - 1].startsWith("P")) {
+      unsupported(time, source, "a cycle cannot have an end date");
+    } else if (repeats) {
+      if (parts.length == 3) parts[1] = date(time, parts[1]);
+      time.setText(String.join("/", parts));
+    } else if (parts.length == 2) {
+      time.rename("timeDuration");
+      time.setText(parts[1]);
+    } else {
+      unsupported(time, source, "the event occurs once, and takes no cycle with a start");
+    }
+  }
+
+  private void unsupported(Element time, String source, String reason) {
+    Element event = Model.parentOf(Model.parentOf(time));
+    if (event.is("startEvent") && Model.parentOf(event).is("process")) {
+      report.error(
+          time,
+          "The cycle %s is not supported: %s.".formatted(Report.quote(source), reason),
+          "Write one like R5/2027-01-31T09:00:00Z/P1D, or a cron expression of six fields.");
+      return;
+    }
+    time.rename("timeDate");
+    time.setText("=" + expressions.failing(time, source, reason).text());
+  }
+
+  /// Quartz counts weekdays from 1 for Sunday, and may name years.
+  private String cron(Element time, String source) {
+    var fields = new ArrayList<>(List.of(source.split("\\s+")));
+    if (fields.size() == 7 && fields.getLast().equals("*")) fields.removeLast();
+    if (fields.size() != 6) {
+      report.error(
+          time,
+          "The cycle %s is no cron expression of six fields; years are not supported."
+              .formatted(Report.quote(source)),
+          "Leave the year out, or use a date.");
+      return source;
+    }
+    String days = fields.get(5).equals("L") ? "7" : fields.get(5).replaceFirst("^\\*/", "1/");
+    if (days.contains("/")) {
+      report.review(
+          time,
+          "Steps through the weekdays, as in %s, begin and end on other days here."
+              .formatted(Report.quote(source)),
+          "List the days by their names.");
+    }
+    fields.set(
+        5,
+        WEEKDAY.matcher(days).replaceAll(day -> WEEKDAYS.get(Integer.parseInt(day.group()) - 1)));
+    if (!fields.get(2).equals("*") || !(fields.get(3) + fields.get(4) + days).matches("[*?]+")) {
+      report.review(
+          time,
+          "The cron expression %s was in the server's time zone, and is now in UTC."
+              .formatted(Report.quote(source)),
+          "Append a zone such as [Europe/Berlin] if the server had another one.");
+    }
+    return String.join(" ", fields);
+  }
+
+  private static String or(@Nullable String part, String otherwise) {
+    return part == null ? otherwise : part;
+  }
+}

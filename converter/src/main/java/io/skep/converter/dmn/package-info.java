@@ -1,0 +1,5 @@
+/// Converts DMN files.
+@NullMarked
+package io.skep.converter.dmn;
+
+import org.jspecify.annotations.NullMarked;

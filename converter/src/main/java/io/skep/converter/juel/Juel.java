@@ -1,0 +1,39 @@
+package io.skep.converter.juel;
+
+import java.math.BigDecimal;
+import java.util.List;
+
+/// The syntax of an expression.
+public sealed interface Juel {
+
+  record Null() implements Juel {}
+
+  record Bool(boolean value) implements Juel {}
+
+  /// @param isWhole whether it is written without a point and an exponent
+  record Numeral(BigDecimal value, boolean isWhole) implements Juel {}
+
+  record Text(String value) implements Juel {}
+
+  /// A variable or a bean: the syntax does not tell them apart.
+  record Name(String name) implements Juel {}
+
+  /// `target.key` and `target[key]`.
+  record Member(Juel target, Juel key) implements Juel {}
+
+  record Method(Juel target, String name, List<Juel> arguments) implements Juel {}
+
+  /// @param name with its prefix, if it has one
+  record Function(String name, List<Juel> arguments) implements Juel {}
+
+  /// @param operator `-`, `!` or `empty`
+  record Unary(String operator, Juel operand) implements Juel {}
+
+  /// @param operator in its spelling with signs, such as `&&` for `and`
+  record Binary(String operator, Juel left, Juel right) implements Juel {}
+
+  record Choice(Juel condition, Juel then, Juel otherwise) implements Juel {}
+
+  /// Two or more texts and expressions, whose values are joined as text.
+  record Template(List<Juel> parts) implements Juel {}
+}

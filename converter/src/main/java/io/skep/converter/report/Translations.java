@@ -1,0 +1,61 @@
+package io.skep.converter.report;
+
+import io.skep.converter.juel.Feel;
+import io.skep.converter.juel.Juel;
+import io.skep.converter.juel.Translator;
+import io.skep.converter.juel.Translator.Translation;
+import io.skep.converter.juel.UntranslatableException;
+import io.skep.converter.xml.Element;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/// Translates expressions, and reports where that fails or is in doubt.
+public final class Translations {
+  private final Report report;
+
+  public Translations(Report report) {
+    this.report = report;
+  }
+
+  /// What cannot be translated becomes an expression that raises an incident.
+  ///
+  /// @param source as the model has it
+  /// @param syntax parses it
+  public Translation translate(
+      Element at, String source, Supplier<Juel> syntax, Map<String, Feel> replacements) {
+    Translation translation;
+    try {
+      translation = Translator.translate(syntax.get(), replacements);
+    } catch (UntranslatableException e) {
+      return failing(at, source, String.valueOf(e.getMessage()));
+    }
+    for (String doubt : translation.doubts()) {
+      report.review(
+          at,
+          "%s became %s, but %s."
+              .formatted(Report.quote(source), Report.quote(translation.feel().text()), doubt),
+          "Check it against the values that occur.");
+    }
+    if (!translation.variables().isEmpty()) {
+      report.noteOnce(
+          at,
+          "Names in expressions are taken for variables of the types that they are used as. FEEL knows no beans, does not take the text \"5\" for a number, and reads an unknown name as null.",
+          "Have a worker put into variables what beans gave.");
+    }
+    return translation;
+  }
+
+  /// An expression that raises an incident, so that no instance takes a wrong way.
+  ///
+  /// @param reason a clause
+  public Translation failing(Element at, String source, String reason) {
+    report.handwork(
+        at,
+        "%s has no FEEL: %s. An instance that gets here has an incident."
+            .formatted(Report.quote(source), reason),
+        "Replace the assert() by FEEL, or have a worker put the value into a variable before.");
+    return new Translation(Feel.failing("Not converted: " + source.strip()), List.of(), Set.of());
+  }
+}
