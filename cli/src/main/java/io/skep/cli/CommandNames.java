@@ -19,6 +19,8 @@ public final class CommandNames {
           "resume",
           "delete",
           "erase",
+          "export",
+          "import",
           "operations",
           "history",
           "fail",

@@ -85,7 +85,7 @@ final class Server {
     return api().upload(path, upload);
   }
 
-  private URI base() {
+  URI base() {
     String text = address;
     for (String name : new String[] {"SKEP_ADDRESS", "CAMUNDA_REST_ADDRESS", "ZEEBE_REST_ADDRESS"})
       if (text == null || text.isBlank()) text = variables.get(name);

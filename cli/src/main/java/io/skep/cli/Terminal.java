@@ -99,6 +99,8 @@ public final class Terminal {
       case "suspend" -> Suspend.class;
       case "resume" -> Resume.class;
       case "erase" -> Erase.class;
+      case "export" -> ExportCommand.class;
+      case "import" -> ImportCommand.class;
       case "delete" -> Delete.class;
       case "operations" -> Operations.class;
       case "history" -> History.class;
@@ -175,6 +177,7 @@ public final class Terminal {
         toClose.add(monitoring::close);
       }
       if (made instanceof Batch batch) batch.use(keyboard);
+      if (made instanceof ProgressBar bar) bar.use(keyboard);
       return made;
     }
   }

@@ -1,5 +1,6 @@
 package io.skep.mover;
 
+import io.skep.mover.skep.SkepKind;
 import io.skep.mover.source.MoveException;
 import io.skep.mover.source.SourceKind;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ public final class Sources {
   public static List<SourceKind> all() {
     var all = new ArrayList<SourceKind>();
     // Skep.
+    all.add(new SkepKind());
 
     // Camunda 8.
 

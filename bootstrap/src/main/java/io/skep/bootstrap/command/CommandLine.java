@@ -64,6 +64,8 @@ public record CommandLine(Task task, Role role, Path configFile, List<String> se
         evaluate WHAT     Evaluates a decision or a FEEL expression; decisions lists evaluations
         migrate KEY       Has an instance go on by another version; --dry-run tells what would happen
         modify KEY        Moves, activates and terminates elements; likewise
+        export [KEY..]    Writes running instances with their models to a file
+        import FILE       Installs them; --from takes them from another Skep, Camunda 8, Camunda 7 or Operaton
         jobs, incidents   List jobs and what went wrong
         workers           Lists job types with their backlog, and who asks for them
         messages          Lists published messages; --why KEY tells why one met nobody

@@ -125,6 +125,8 @@ class ArchitectureTest {
     "library io.camunda.zeebe.model.., domain.ReadsModels",
     "raftHasNoCycles, adapter.raft.log.KnowsItsCaller",
     "commandLineKnowsNothingOfTheRest, cli.KnowsAnAdapter",
+    "moverKnowsNothingOfTheRest, mover.KnowsAnAdapter",
+    "onlyTheCommandLineKnowsTheMover, gateway.Moves",
     "library org.apache.hc.., adapter.raft.CallsOtherHosts",
     "onlyTheGuardConnects, adapter.connector.rest.GoesAroundTheGuard",
     "library java.sql.., adapter.raft.SpeaksSql",

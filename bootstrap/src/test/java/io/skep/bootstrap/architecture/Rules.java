@@ -243,7 +243,28 @@ record Rules(String root) {
         .resideInAPackage(in("cli.."))
         .should()
         .dependOnClassesThat(
-            resideInAnyPackage(root + "..").and(not(resideInAnyPackage(in("cli..")))));
+            resideInAnyPackage(root + "..")
+                .and(not(resideInAnyPackage(in("cli.."), in("mover.."), in("converter..")))));
+  }
+
+  /// It reads and writes by the public APIs, so it works with a cluster of another version.
+  ArchRule moverKnowsNothingOfTheRest() {
+    return noClasses()
+        .that()
+        .resideInAPackage(in("mover.."))
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage(root + "..")
+                .and(not(resideInAnyPackage(in("mover.."), in("converter..")))));
+  }
+
+  /// A broker loads none of its classes.
+  ArchRule onlyTheCommandLineKnowsTheMover() {
+    return noClasses()
+        .that(resideOutsideOfPackages(in("mover.."), in("cli..")))
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(in("mover.."));
   }
 
   /// A connector with a client of its own would call hosts that are not on the list.
@@ -401,6 +422,8 @@ record Rules(String root) {
     rules.put("onlyTheGuardConnects", onlyTheGuardConnects());
     rules.put("raftHasNoCycles", raftHasNoCycles());
     rules.put("commandLineKnowsNothingOfTheRest", commandLineKnowsNothingOfTheRest());
+    rules.put("moverKnowsNothingOfTheRest", moverKnowsNothingOfTheRest());
+    rules.put("onlyTheCommandLineKnowsTheMover", onlyTheCommandLineKnowsTheMover());
     rules.put("partitionHasNoCycles", partitionHasNoCycles());
     rules.put("gatewayHasNoCycles", gatewayHasNoCycles());
     rules.put("useCasesAreHidden", useCasesAreHidden());

@@ -6,8 +6,15 @@ import org.jspecify.annotations.Nullable;
 /// An instance that a source has listed. It should be light: all may be held at once where the
 /// source has a [Control].
 ///
-/// @param id at the source, as the instance's `sourceId` has it
-public record Candidate(String id, Supplier<@Nullable Reading> reader) {
+/// @param id at the source, as the instance has it
+/// @param place where it stands, for its faults: "orders.jsonl, line 12"; empty if nowhere
+/// @param heldBytes about how much of it is in memory already, if that is more than its id
+public record Candidate(
+    String id, Supplier<@Nullable Reading> reader, String place, long heldBytes) {
+
+  public Candidate(String id, Supplier<@Nullable Reading> reader) {
+    this(id, reader, "", 0);
+  }
 
   /// The instance with those it has called, as it is now. May be called several times; two readings
   /// of an instance that stands still have to be equal.

@@ -9,15 +9,15 @@ package io.skep.mover.source;
 /// Any call may be repeated after an interruption. So none fails if the instance is in that state
 /// already, or is gone.
 public interface Control {
-  /// @param id the `sourceId` of one instance, which may be a called one
+  /// @param id the `id` of one instance, which may be a called one
   void suspend(String id);
 
-  /// @param id the `sourceId` of one instance, which may be a called one
+  /// @param id the `id` of one instance, which may be a called one
   void resume(String id);
 
   /// Ends a suspended instance with those it has called, with as few effects as the source allows:
   /// no listeners, no mappings.
   ///
-  /// @param id the `sourceId` of an instance that no other has called
+  /// @param id the `id` of an instance that no other has called
   void delete(String id);
 }

@@ -49,6 +49,12 @@ public interface Source extends AutoCloseable {
     return List.of();
   }
 
+  /// Whether it is a file of instances. It is read several times, and nothing of it is installed
+  /// unless all can be.
+  default boolean isFile() {
+    return false;
+  }
+
   /// `null` if instances cannot be suspended and deleted there.
   default @Nullable Control control() {
     return null;

@@ -1,0 +1,131 @@
+package io.skep.mover;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.mover.deploy.Needs;
+import io.skep.mover.deploy.Version;
+import io.skep.mover.file.ExportWriter;
+import io.skep.mover.source.Candidate;
+import io.skep.mover.source.Deployment;
+import io.skep.mover.source.DocumentReferences;
+import io.skep.mover.source.InstanceTree;
+import io.skep.mover.source.Source;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// One run of `skep export`: instances with their documents, then the models that they need.
+public final class Export {
+  /// An instance is whole in memory until it is written, and may have megabytes.
+  private static final Pipeline PIPELINE = new Pipeline(1, 8);
+
+  /// Which models go into the file.
+  public enum Models {
+    NONE,
+    NEEDED,
+    ALL
+  }
+
+  /// @param running how many of the instances are not suspended, with all that they have called
+  /// @param ended the ids of those that did not run when they were read
+  /// @param refused a sentence for each instance that could not be read
+  /// @param losses a sentence for each document that is not there
+  public record Result(
+      long instances,
+      long running,
+      int deployments,
+      List<String> ended,
+      List<String> refused,
+      List<String> losses) {}
+
+  private final Source source;
+  private final ExportWriter out;
+  private final Set<Version> used = new HashSet<>();
+  private final Set<String> documentIds = new HashSet<>();
+  private final List<String> ended = new ArrayList<>();
+  private final List<String> refused = new ArrayList<>();
+  private final List<String> losses = new ArrayList<>();
+  private long instances;
+  private long running;
+
+  private Export(Source source, ExportWriter out) {
+    this.source = source;
+    this.out = out;
+  }
+
+  /// @param total of the candidates; -1 if it is not known
+  /// @throws io.skep.mover.source.MoveException if the source is lost. The file then lacks its end
+  public static Result run(
+      Source source,
+      Stream<Candidate> candidates,
+      long total,
+      Models models,
+      Writer writer,
+      Observer observer)
+      throws IOException {
+    var export = new Export(source, new ExportWriter(writer));
+    try {
+      PIPELINE.run(
+          candidates.iterator(),
+          batch -> {
+            batch.forEach(passage -> passage.attempt(passage::read));
+            return batch;
+          },
+          passage -> {
+            export.write(passage);
+            observer.progress("Exporting instances", export.instances, total);
+          });
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+    observer.progress("Exporting models", 0, -1);
+    return export.end(models);
+  }
+
+  private void write(Passage passage) {
+    passage.attempt(() -> writeDocuments(passage.instance));
+    String id = passage.candidate.id();
+    if (!passage.faults.isEmpty()) refused.add(id + ": " + passage.faults.getFirst().message());
+    else if (!passage.isOpen()) ended.add(id);
+    if (!passage.isOpen()) return;
+    try {
+      out.instance(passage.instance);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    Renaming.addVersions(passage.instance, used);
+    instances++;
+    if (!InstanceTree.of(passage.instance).running().isEmpty()) running++;
+  }
+
+  private void writeDocuments(ObjectNode instance) {
+    for (ObjectNode reference : DocumentReferences.within(instance)) {
+      String id = reference.path("documentId").asText();
+      if (documentIds.contains(id)) continue;
+      byte[] content = Documents.content(source, reference);
+      documentIds.add(id);
+      try {
+        if (content != null) out.document(id, content);
+        else losses.add("A variable refers to document '%s', which is not there".formatted(id));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  private Result end(Models models) throws IOException {
+    List<Deployment> deployments =
+        switch (models) {
+          case NONE -> List.of();
+          case NEEDED -> Needs.of(source.deployments(), used::contains, true);
+          case ALL -> source.deployments();
+        };
+    for (Deployment deployment : deployments) out.deployment(deployment);
+    out.end();
+    return new Result(instances, running, deployments.size(), ended, refused, losses);
+  }
+}

@@ -1,0 +1,151 @@
+package io.skep.mover;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.mover.MoveOptions.Flag;
+import io.skep.mover.Outcome.Fault;
+import io.skep.mover.http.Endpoint;
+import io.skep.mover.http.Refusal;
+import io.skep.mover.source.MoveException;
+import io.skep.mover.source.Notes;
+import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+/// Makes instances fit for the target, and has it install or check them. Any thread may call.
+final class Installer {
+  /// A quarter of what a gateway takes by default.
+  private static final int MAX_BODY_BYTES = 1 << 20;
+
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(3);
+  private static final int MAX_TRIES = 25;
+
+  private final Endpoint api;
+  private final Renaming renaming;
+  private final Documents documents;
+  private final MoveOptions options;
+  private final boolean isDryRun;
+
+  Installer(
+      Endpoint api, Renaming renaming, Documents documents, MoveOptions options, boolean isDryRun) {
+    this.api = api;
+    this.renaming = renaming;
+    this.documents = documents;
+    this.options = options;
+    this.isDryRun = isDryRun;
+  }
+
+  /// Of an instance that is read.
+  void prepare(Passage passage) {
+    passage.attempt(() -> renaming.apply(passage));
+    passage.attempt(() -> documents.bring(passage));
+    boolean isLossy = !passage.notes.of(Notes.Kind.LOST).isEmpty();
+    if (passage.isOpen() && isLossy && options.has(Flag.STRICT))
+      passage.refuse("Expected nothing to be lost, as --strict says, but something would be");
+  }
+
+  /// Reads and installs some, in as few requests as their sizes allow.
+  List<Passage> move(List<Passage> all) {
+    var batch = new ArrayList<Sent>();
+    long bytes = 0;
+    for (Passage passage : all) {
+      passage.attempt(passage::read);
+      prepare(passage);
+      if (!passage.isOpen()) continue;
+      Sent sent = Sent.of(passage);
+      passage.instance = passage.instance.objectNode();
+      if (bytes + sent.json.length > MAX_BODY_BYTES) {
+        install(batch);
+        batch.clear();
+        bytes = 0;
+      }
+      batch.add(sent);
+      bytes += sent.json.length;
+    }
+    install(batch);
+    return all;
+  }
+
+  /// Of one that is prepared.
+  void install(Passage passage) {
+    install(List.of(Sent.of(passage)));
+  }
+
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  private record Sent(Passage passage, byte[] json) {
+    static Sent of(Passage passage) {
+      return new Sent(passage, passage.instance.toString().getBytes(UTF_8));
+    }
+  }
+
+  private void install(List<Sent> batch) {
+    List<Sent> rest = batch;
+    for (int tries = 1; !rest.isEmpty(); tries++) {
+      rest = send(rest);
+      if (rest.isEmpty()) return;
+      if (tries == MAX_TRIES)
+        throw new MoveException.Unavailable(
+            "Expected the cluster to take instances, but: "
+                + rest.getFirst().passage.result.at("/faults/0/message").asText(),
+            null);
+      LockSupport.parkNanos(
+          Math.min(MAX_PAUSE.toNanos(), Duration.ofMillis(20L << tries).toNanos()));
+    }
+  }
+
+  /// @return those that have to be sent again
+  private List<Sent> send(List<Sent> batch) {
+    JsonNode results;
+    try {
+      String path = "/process-instances/import" + (isDryRun ? "/dry-run" : "");
+      results = api.send("POST", path, "application/json", body(batch)).path("results");
+    } catch (Refusal e) {
+      if (e.status() != 400 && e.status() != 413)
+        throw new MoveException.Unavailable(
+            "Expected %s to take instances, but: %s".formatted(api.base(), e.detail()), e);
+      // One of them is beyond a limit of requests, or all together are.
+      if (batch.size() == 1) batch.getFirst().passage.refuse(e.detail());
+      else batch.forEach(one -> install(List.of(one)));
+      return List.of();
+    }
+    if (results.size() != batch.size())
+      throw new MoveException.Unavailable(
+          "Expected %d results from %s, but got %d"
+              .formatted(batch.size(), api.base(), results.size()),
+          null);
+    var failed = new ArrayList<Sent>();
+    for (int i = 0; i < batch.size(); i++) {
+      batch.get(i).passage.result = results.get(i);
+      if (results.get(i).path("status").asText().equals("FAILED")) failed.add(batch.get(i));
+      else take(batch.get(i).passage, results.get(i));
+    }
+    return failed;
+  }
+
+  private static void take(Passage passage, JsonNode result) {
+    for (JsonNode each : result.path("workedOut"))
+      passage.notes.workedOut(each.path("path").asText(), each.path("message").asText());
+    for (JsonNode each : result.path("faults")) {
+      var fault = new Fault(each.path("path").asText(""), each.path("message").asText());
+      boolean isOfModel = fault.path().matches(".*\\.(process|form)(\\.\\w+)?");
+      if (!(passage.lacksModel && isOfModel)) passage.faults.add(fault);
+    }
+  }
+
+  private byte[] body(List<Sent> batch) {
+    var body = new ByteArrayOutputStream();
+    String head =
+        (options.has(Flag.SUSPENDED) ? "\"suspended\":true," : "")
+            + (options.has(Flag.AGAIN) ? "\"againIfEnded\":true," : "");
+    body.writeBytes(("{" + head + "\"instances\":[").getBytes(UTF_8));
+    for (int i = 0; i < batch.size(); i++) {
+      if (i > 0) body.write(',');
+      body.writeBytes(batch.get(i).json);
+    }
+    body.writeBytes("]}".getBytes(UTF_8));
+    return body.toByteArray();
+  }
+}

@@ -1,0 +1,18 @@
+package io.skep.mover;
+
+import io.skep.mover.deploy.Placement;
+
+/// Is told how a move or an export goes, by the thread that runs it.
+public interface Observer {
+  Observer NOBODY = new Observer() {};
+
+  /// @param work such as "Moving instances"
+  /// @param total -1 if it is not known
+  default void progress(String work, long done, long total) {}
+
+  /// All files are told before the first instance.
+  default void placed(Placement file) {}
+
+  /// In the order of the source.
+  default void finished(Outcome instance) {}
+}

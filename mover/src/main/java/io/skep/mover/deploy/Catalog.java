@@ -1,0 +1,148 @@
+package io.skep.mover.deploy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.mover.deploy.Name.Kind;
+import io.skep.mover.http.Endpoint;
+import io.skep.mover.http.Pages;
+import io.skep.mover.http.Refusal;
+import io.skep.mover.source.Deployment;
+import io.skep.mover.source.Json;
+import io.skep.mover.source.Resource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// What is deployed on a Skep, as its history lists it.
+public final class Catalog {
+  /// One version of a process, of a file of decisions, of a form or of another file.
+  ///
+  /// @param deployment the same for those that were deployed together, and ascending
+  /// @param isActive false if it is deleted, and only kept for its running instances
+  record Entry(
+      long key, Name name, int version, String fileName, int deployment, boolean isActive) {}
+
+  private final Endpoint api;
+  private final List<Entry> entries = new ArrayList<>();
+  private final Map<Name, List<Entry>> versions = new HashMap<>();
+  private final Map<Long, byte[]> contents = new HashMap<>();
+
+  private Catalog(Endpoint api) {
+    this.api = api;
+  }
+
+  /// @param api at `/v2`
+  public static Catalog of(Endpoint api) {
+    var catalog = new Catalog(api);
+    ObjectNode filter = Json.object();
+    filter.putObject("state").put("$neq", "DELETED");
+    var together = new ArrayList<Entry>();
+    JsonNode before = Json.object();
+    int deployment = 0;
+    for (JsonNode item : Pages.of(api, "deployed-files", filter, "resourceKey").toList()) {
+      var name =
+          new Name(
+              Kind.valueOf(item.path("kind").asText()),
+              item.path("tenantId").asText(),
+              item.path("resourceId").asText());
+      long key = item.path("resourceKey").asLong();
+      if (!isSameMoment(before, item) || !canFollow(together, name, key)) {
+        together.clear();
+        deployment++;
+      }
+      var entry =
+          new Entry(
+              key,
+              name,
+              item.path("version").asInt(),
+              item.path("resourceName").asText(),
+              deployment,
+              item.path("state").asText().equals("ACTIVE"));
+      together.add(entry);
+      catalog.entries.add(entry);
+      catalog.versions.computeIfAbsent(name, _ -> new ArrayList<>()).add(entry);
+      before = item;
+    }
+    return catalog;
+  }
+
+  /// As [#of], but empty if the cluster keeps no history.
+  static Catalog ofTarget(Endpoint api) {
+    try {
+      return of(api);
+    } catch (Refusal e) {
+      if (e.detail().contains("history.enabled")) return new Catalog(api);
+      throw e;
+    }
+  }
+
+  private static boolean isSameMoment(JsonNode one, JsonNode other) {
+    return List.of("tenantId", "deploymentTime", "deployedBy").stream()
+        .allMatch(field -> one.path(field).equals(other.path(field)));
+  }
+
+  /// The history has no key of a deployment, and a clock that is pinned gives many the same time.
+  /// Within one, processes come first, and only processes and decisions take further keys.
+  private static boolean canFollow(List<Entry> together, Name name, long key) {
+    if (together.isEmpty() || together.stream().anyMatch(entry -> entry.name.equals(name)))
+      return false;
+    Entry last = together.getLast();
+    if (last.name.kind() == Kind.PROCESS) return true;
+    return name.kind() != Kind.PROCESS
+        && (last.name.kind() == Kind.DECISIONS || key == last.key + 1);
+  }
+
+  /// With their files, the oldest first.
+  public List<Deployment> deployments() {
+    var grouped = new LinkedHashMap<Integer, List<Entry>>();
+    for (Entry entry : entries)
+      grouped.computeIfAbsent(entry.deployment, _ -> new ArrayList<>()).add(entry);
+    return grouped.values().stream().map(this::deploymentOf).toList();
+  }
+
+  /// `null` if there is no version with that key.
+  @Nullable Entry find(long key) {
+    return entries.stream().filter(entry -> entry.key == key).findFirst().orElse(null);
+  }
+
+  /// The deployment that has made a version.
+  Deployment around(Entry one) {
+    return deploymentOf(
+        entries.stream().filter(entry -> entry.deployment == one.deployment).toList());
+  }
+
+  private Deployment deploymentOf(List<Entry> together) {
+    var files = new ArrayList<Resource>();
+    for (Entry entry : together) {
+      byte[] content = content(entry);
+      // A file may have several processes.
+      Resource file =
+          files.stream()
+              .filter(known -> known.name().equals(entry.fileName))
+              .filter(known -> Arrays.equals(known.content(), content))
+              .findFirst()
+              .orElse(null);
+      if (file == null) {
+        file = new Resource(entry.fileName, content, new LinkedHashMap<>());
+        files.add(file);
+      }
+      if (entry.name.kind() == Kind.PROCESS || entry.name.kind() == Kind.FORM)
+        file.versions().put(entry.name.id(), entry.version);
+    }
+    return new Deployment(together.getFirst().name.tenantId(), files);
+  }
+
+  /// Those that are not deleted, the oldest first.
+  List<Entry> versions(Name name) {
+    return versions.getOrDefault(name, List.of()).stream().filter(Entry::isActive).toList();
+  }
+
+  byte[] content(Entry entry) {
+    return contents.computeIfAbsent(
+        entry.key, key -> api.bytes("/deployed-files/" + key + "/content"));
+  }
+}

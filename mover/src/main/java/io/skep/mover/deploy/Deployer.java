@@ -1,0 +1,232 @@
+package io.skep.mover.deploy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import io.skep.mover.deploy.Catalog.Entry;
+import io.skep.mover.deploy.Name.Kind;
+import io.skep.mover.deploy.Placement.State;
+import io.skep.mover.http.Endpoint;
+import io.skep.mover.http.Multipart;
+import io.skep.mover.http.Refusal;
+import io.skep.mover.journal.Journal;
+import io.skep.mover.source.Deployment;
+import io.skep.mover.source.Resource;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Deploys the files of a source in their order, as far as the cluster does not have them.
+///
+/// A file is here if a version has its bytes, and is not older than the version that the file
+/// before it has become. So a run that is repeated finds all of them, and the source's order holds
+/// whatever was here before.
+public final class Deployer {
+  /// In the journal: the key of a version that has to be made the newest again.
+  private static final String NEWEST = "newest";
+
+  private final Endpoint api;
+  private final UnaryOperator<String> tenantHere;
+  private final Journal journal;
+  private final StartTimers timers;
+  private final boolean isDryRun;
+  private final Catalog catalog;
+  private final Set<ByteBuffer> ofSource = new HashSet<>();
+
+  /// The version here of the source's file that was placed last.
+  private final Map<Name, Integer> reached = new HashMap<>();
+
+  /// The highest version of what this run has deployed, or would have.
+  private final Map<Name, Integer> added = new HashMap<>();
+
+  /// @param api at `/v2`
+  public Deployer(
+      Endpoint api,
+      UnaryOperator<String> tenantHere,
+      Journal journal,
+      StartTimers timers,
+      boolean isDryRun) {
+    this.api = api;
+    this.tenantHere = tenantHere;
+    this.journal = journal;
+    this.timers = timers;
+    this.isDryRun = isDryRun;
+    catalog = Catalog.ofTarget(api);
+  }
+
+  /// @param all that the source has
+  /// @param needed those to be deployed, the oldest first
+  public void deploy(List<Deployment> all, List<Deployment> needed, Consumer<Placement> placed) {
+    for (Deployment deployment : all)
+      for (Resource file : deployment.resources()) ofSource.add(ByteBuffer.wrap(file.content()));
+    for (Deployment deployment : needed) {
+      var files = new ArrayList<Resource>();
+      for (Resource file : deployment.resources())
+        if (file.faults().isEmpty()) files.add(file);
+        else placed.accept(refused(deployment.tenantId(), file, file.faults()));
+      if (!files.isEmpty()) place(deployment.tenantId(), files, placed);
+    }
+    journal.entries(NEWEST).keySet().stream()
+        .map(Long::valueOf)
+        .sorted()
+        .forEach(key -> restore(key, placed));
+    timers.finish();
+  }
+
+  private void place(String tenantId, List<Resource> files, Consumer<Placement> placed) {
+    String tenant = tenantHere.apply(tenantId);
+    List<Contents> contents = files.stream().map(file -> Contents.of(tenant, file)).toList();
+    Map<Name, Integer> versions = find(files, contents);
+    State state = State.ALREADY_HERE;
+    if (versions == null) {
+      state = isDryRun ? State.WOULD_BE_DEPLOYED : State.DEPLOYED;
+      try {
+        for (Contents each : contents) prepare(each);
+        versions = isDryRun ? predict(contents) : send(tenant, files);
+      } catch (Refusal e) {
+        // One file that cannot be deployed is no reason to leave the instances of the others.
+        if (files.size() > 1) files.forEach(file -> place(tenantId, List.of(file), placed));
+        else placed.accept(refused(tenantId, files.getFirst(), List.of(e.detail())));
+        return;
+      }
+      added.putAll(versions);
+    }
+    reached.putAll(versions);
+    for (Contents each : contents) each.timed().forEach(timers::note);
+    for (int i = 0; i < files.size(); i++)
+      placed.accept(
+          new Placement(tenantId, files.get(i), state, byId(contents.get(i), versions), List.of()));
+  }
+
+  /// The versions that the files have here; `null` unless all are here.
+  private @Nullable Map<Name, Integer> find(List<Resource> files, List<Contents> contents) {
+    var candidates = new LinkedHashMap<Name, List<Entry>>();
+    for (int i = 0; i < files.size(); i++) {
+      int before = candidates.size();
+      for (Name name : contents.get(i).defined())
+        if (name.kind() != Kind.DECISION)
+          candidates.put(name, withBytes(name, files.get(i).content()));
+      if (candidates.size() == before) return null;
+    }
+    if (contents.stream().anyMatch(Contents::isBound)) keepTogether(candidates);
+    var versions = new HashMap<Name, Integer>();
+    for (var each : candidates.entrySet()) {
+      if (each.getValue().isEmpty()) return null;
+      versions.put(each.getKey(), each.getValue().getFirst().version());
+    }
+    return versions;
+  }
+
+  /// The best first. The version that was reached comes last: a source may have the same file twice
+  /// in a row, which here is one version or two.
+  private List<Entry> withBytes(Name name, byte[] content) {
+    int from = reached.getOrDefault(name, 0);
+    var same = new ArrayList<Entry>();
+    for (Entry entry : catalog.versions(name))
+      if (entry.version() >= from && Arrays.equals(catalog.content(entry), content))
+        same.add(entry);
+    if (!same.isEmpty() && same.getFirst().version() == from) same.add(same.removeFirst());
+    return same;
+  }
+
+  /// Leaves the candidates of the first deployment that has all files.
+  private static void keepTogether(Map<Name, List<Entry>> candidates) {
+    int common =
+        candidates.values().iterator().next().stream()
+            .mapToInt(Entry::deployment)
+            .filter(
+                deployment ->
+                    candidates.values().stream()
+                        .allMatch(all -> all.stream().anyMatch(e -> e.deployment() == deployment)))
+            .findFirst()
+            .orElse(-1);
+    candidates.values().forEach(all -> all.removeIf(entry -> entry.deployment() != common));
+  }
+
+  private void prepare(Contents contents) {
+    for (Name name : contents.timed()) timers.hold(name, !catalog.versions(name).isEmpty());
+    for (Name name : contents.defined()) {
+      List<Entry> here = catalog.versions(name);
+      if (here.isEmpty() || ofSource.contains(ByteBuffer.wrap(catalog.content(here.getLast()))))
+        continue;
+      String key = Long.toString(here.getLast().key());
+      if (journal.find(NEWEST, key) == null) journal.put(NEWEST, key, BooleanNode.TRUE);
+    }
+  }
+
+  private void restore(long key, Consumer<Placement> placed) {
+    Entry entry = catalog.find(key);
+    if (entry != null) {
+      String tenant = entry.name().tenantId();
+      var file = new Resource(entry.fileName(), catalog.content(entry));
+      Contents contents = Contents.of(tenant, file);
+      List<Resource> files = contents.isBound() ? catalog.around(entry).resources() : List.of(file);
+      try {
+        for (Name name : contents.timed()) timers.hold(name, true);
+        var versions = isDryRun ? predict(List.of(contents)) : send(tenant, files);
+        placed.accept(
+            new Placement(tenant, file, State.KEPT_NEWEST, byId(contents, versions), List.of()));
+      } catch (Refusal e) {
+        placed.accept(refused(tenant, file, List.of(e.detail())));
+      }
+    }
+    journal.remove(NEWEST, Long.toString(key));
+  }
+
+  private Map<Name, Integer> predict(List<Contents> contents) {
+    var versions = new HashMap<Name, Integer>();
+    for (Contents each : contents)
+      for (Name name : each.defined()) {
+        List<Entry> here = catalog.versions(name);
+        versions.put(
+            name, 1 + added.getOrDefault(name, here.isEmpty() ? 0 : here.getLast().version()));
+      }
+    return versions;
+  }
+
+  private Map<Name, Integer> send(String tenant, List<Resource> files) {
+    var body = new Multipart().text("tenantId", "text/plain", tenant);
+    for (Resource file : files) body.file("resources", file.name(), file.content());
+    var versions = new HashMap<Name, Integer>();
+    for (JsonNode made : body.post(api, "/deployments").path("deployments")) {
+      note(versions, Kind.PROCESS, tenant, made, "processDefinition", "processDefinitionVersion");
+      note(versions, Kind.DECISIONS, tenant, made, "decisionRequirements", "version");
+      note(versions, Kind.FORM, tenant, made, "form", "version");
+      note(versions, Kind.OTHER, tenant, made, "resource", "version");
+    }
+    return versions;
+  }
+
+  private static void note(
+      Map<Name, Integer> versions,
+      Kind kind,
+      String tenant,
+      JsonNode made,
+      String member,
+      String version) {
+    JsonNode one = made.path(member);
+    if (one.isObject())
+      versions.put(
+          new Name(kind, tenant, one.path(member + "Id").asText()), one.path(version).asInt());
+  }
+
+  private static Map<String, Integer> byId(Contents contents, Map<Name, Integer> versions) {
+    var byId = new LinkedHashMap<String, Integer>();
+    for (Name name : contents.defined())
+      if ((name.kind() == Kind.PROCESS || name.kind() == Kind.FORM) && versions.containsKey(name))
+        byId.put(name.id(), versions.get(name));
+    return byId;
+  }
+
+  private static Placement refused(String tenantId, Resource file, List<String> faults) {
+    return new Placement(tenantId, file, State.REFUSED, Map.of(), faults);
+  }
+}

@@ -1,0 +1,81 @@
+package io.skep.mover.deploy;
+
+import io.skep.mover.deploy.Contents.Reference;
+import io.skep.mover.source.Deployment;
+import io.skep.mover.source.Resource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/// Picks the deployments that some instances need: those of their own versions, and whatever these
+/// call, decide by, show or link to.
+public final class Needs {
+  private final Map<Name, List<Integer>> definedIn = new HashMap<>();
+  private final List<List<Reference>> references = new ArrayList<>();
+  private final BitSet needed = new BitSet();
+  private final ArrayDeque<Integer> unvisited = new ArrayDeque<>();
+
+  private Needs(List<Deployment> all) {
+    for (Deployment deployment : all) {
+      var own = new ArrayList<Reference>();
+      for (Resource file : deployment.resources()) {
+        Contents contents = Contents.of(deployment.tenantId(), file);
+        own.addAll(contents.references());
+        for (Name name : contents.defined())
+          definedIn.computeIfAbsent(name, _ -> new ArrayList<>()).add(references.size());
+      }
+      references.add(own);
+    }
+  }
+
+  /// @param all the oldest first
+  /// @param isUsed whether an instance may be of that version
+  /// @param knowsAll whether `isUsed` holds for the versions of called instances and of tasks'
+  ///   forms too. If not, any of their versions may be in use
+  /// @return in the same order
+  public static List<Deployment> of(
+      List<Deployment> all, Predicate<Version> isUsed, boolean knowsAll) {
+    var needs = new Needs(all);
+    for (int i = 0; i < all.size(); i++) if (has(all.get(i), isUsed)) needs.add(i);
+    while (!needs.unvisited.isEmpty())
+      for (Reference reference : needs.references.get(needs.unvisited.remove()))
+        needs.follow(reference, knowsAll);
+    return needs.needed.stream().mapToObj(all::get).toList();
+  }
+
+  private static boolean has(Deployment deployment, Predicate<Version> isUsed) {
+    return deployment.resources().stream()
+        .flatMap(file -> Version.of(deployment.tenantId(), file).stream())
+        .anyMatch(isUsed);
+  }
+
+  private void follow(Reference reference, boolean knowsAll) {
+    Name name = reference.name();
+    boolean isAnyVersion =
+        reference.binding().equals("versionTag")
+            || (!knowsAll && (name.kind() == Name.Kind.PROCESS || name.kind() == Name.Kind.FORM));
+    if (reference.binding().equals("deployment") && !isAnyVersion) return;
+    for (List<Integer> versions : versionsOf(name))
+      if (isAnyVersion) versions.forEach(this::add);
+      else add(versions.getLast());
+  }
+
+  private List<List<Integer>> versionsOf(Name name) {
+    if (!name.id().isEmpty())
+      return definedIn.containsKey(name) ? List.of(definedIn.get(name)) : List.of();
+    return definedIn.entrySet().stream()
+        .filter(each -> each.getKey().kind() == name.kind())
+        .filter(each -> each.getKey().tenantId().equals(name.tenantId()))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  private void add(int deployment) {
+    if (!needed.get(deployment)) unvisited.add(deployment);
+    needed.set(deployment);
+  }
+}

@@ -1,0 +1,203 @@
+package io.skep.mover.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.mover.deploy.Name;
+import io.skep.mover.deploy.Version;
+import io.skep.mover.file.Entries.Entry;
+import io.skep.mover.source.Deployment;
+import io.skep.mover.source.Fingerprints;
+import io.skep.mover.source.InstanceTree;
+import io.skep.mover.source.MoveException;
+import io.skep.mover.source.Resource;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/// The first reading of a file: is it whole, and is each thing in it once? What an instance says of
+/// itself is for the cluster to check.
+final class FileCheck {
+  private final Entries entries;
+  private final Consumer<ObjectNode> instanceSink;
+  private final BiConsumer<String, byte[]> documentSink;
+  private final List<Deployment> deployments = new ArrayList<>();
+  private final Fingerprints instanceLines = new Fingerprints();
+  private final Map<Name, Integer> lastVersions = new HashMap<>();
+  private long documents;
+  private boolean hasHeader;
+
+  FileCheck(
+      Entries entries, Consumer<ObjectNode> instanceSink, BiConsumer<String, byte[]> documentSink) {
+    this.entries = entries;
+    this.instanceSink = instanceSink;
+    this.documentSink = documentSink;
+  }
+
+  static boolean isInstance(JsonNode entry) {
+    return entry.has("formatVersion") || entry.has("process");
+  }
+
+  /// @throws MoveException with the place of the first fault
+  void run() {
+    Entry entry = entries.next();
+    if (entry == null) throw entries.fault(1, "Expected instances, but the file has nothing");
+    hasHeader = entry.json().path("format").asText().equals(Kinds.FORMAT);
+    if (hasHeader) {
+      checkHeader(entry);
+      entry = entries.next();
+    }
+    for (; entry != null; entry = entries.next()) {
+      ObjectNode json = entry.json();
+      if (isInstance(json)) addInstance(entry);
+      else if (!hasHeader) throw foreign(entry);
+      else if (json.has(Kinds.DEPLOYMENT)) addDeployment(entry);
+      else if (json.has(Kinds.DOCUMENT)) addDocument(entry);
+      else if (json.has(Kinds.END)) {
+        checkEnd(entry);
+        return;
+      } else throw foreign(entry);
+    }
+    if (hasHeader)
+      throw entries.fault(
+          entries.line(),
+          "Expected a last line with \"end\" behind this one, but there is none. The file is cut: get it again");
+  }
+
+  List<Deployment> deployments() {
+    return deployments;
+  }
+
+  /// Without one, a file that is cut between two lines cannot be told from a whole one.
+  boolean hasHeader() {
+    return hasHeader;
+  }
+
+  private MoveException foreign(Entry entry) {
+    var names = entry.json().propertyStream().map(Map.Entry::getKey).limit(4).toList();
+    String hint =
+        entry.json().has("valueType") ? ". Records are read by skep import --from records" : "";
+    return entries.fault(
+        entry.line(),
+        "Expected %s, but it is an object with %s%s"
+            .formatted(
+                hasHeader
+                    ? "an instance, a deployment, a document or the end"
+                    : "an instance, or the first line of skep export",
+                names.isEmpty() ? "nothing" : names,
+                hint));
+  }
+
+  private void checkHeader(Entry entry) {
+    JsonNode version = entry.json().path("version");
+    if (!version.isInt() || version.asInt() != Kinds.VERSION)
+      throw entries.fault(
+          entry,
+          "$.version",
+          "Expected %d, but it is '%s'. Import it with the version of Skep that has written it"
+              .formatted(Kinds.VERSION, version.asText()));
+  }
+
+  private void checkEnd(Entry entry) {
+    checkCount(entry, "instances", instanceLines.size());
+    checkCount(entry, "deployments", deployments.size());
+    checkCount(entry, "documents", documents);
+    Entry more = entries.next();
+    if (more != null)
+      throw entries.fault(
+          more.line(),
+          "Expected nothing behind the end, but there is more. Import each file alone");
+  }
+
+  private void checkCount(Entry entry, String kind, long found) {
+    JsonNode told = entry.json().path(Kinds.END).path(kind);
+    if (!told.isIntegralNumber() || told.asLong() != found)
+      throw entries.fault(
+          entry,
+          "$.end." + kind,
+          "Expected the number of %s in the file, %d, but it is '%s'. Lines are lost or added; correct the number if that is meant"
+              .formatted(kind, found, told.asText()));
+  }
+
+  private void addInstance(Entry entry) {
+    ObjectNode json = entry.json();
+    String id = json.path("id").asText("");
+    if (id.isEmpty())
+      throw entries.fault(entry, "$.id", "Expected the instance's id, but it has none");
+    String whole = InstanceTree.tenantOf(json) + "\n" + json.path("source").asText() + "\n" + id;
+    int before = instanceLines.add(whole, entry.line());
+    if (before != 0)
+      throw entries.fault(
+          entry,
+          "$.id",
+          "Expected each instance once, but '%s' is in line %d too".formatted(id, before));
+    instanceSink.accept(json);
+  }
+
+  private void addDocument(Entry entry) {
+    JsonNode document = entry.json().path(Kinds.DOCUMENT);
+    documentSink.accept(
+        text(entry, "$.document", document, "documentId"), bytes(entry, "$.document", document));
+    documents++;
+  }
+
+  private void addDeployment(Entry entry) {
+    JsonNode deployment = entry.json().path(Kinds.DEPLOYMENT);
+    String tenantId = InstanceTree.tenantOf(deployment);
+    JsonNode files = deployment.path("files");
+    if (!files.isArray() || files.isEmpty())
+      throw entries.fault(entry, "$.deployment.files", "Expected a list of files, but it is none");
+    var resources = new ArrayList<Resource>();
+    for (int i = 0; i < files.size(); i++) {
+      String path = "$.deployment.files[" + i + "]";
+      Resource file = file(entry, path, files.get(i));
+      for (Version version : Version.of(tenantId, file)) {
+        Integer before = lastVersions.put(version.name(), version.number());
+        if (before != null && before >= version.number())
+          throw entries.fault(
+              entry,
+              path + ".versions",
+              "Expected versions that ascend, but %s follows version %d"
+                  .formatted(version, before));
+      }
+      resources.add(file);
+    }
+    deployments.add(new Deployment(tenantId, resources));
+  }
+
+  private Resource file(Entry entry, String path, JsonNode file) {
+    var versions = new LinkedHashMap<String, Integer>();
+    for (var each : file.path("versions").properties()) {
+      if (!each.getValue().isInt() || each.getValue().asInt() < 1)
+        throw entries.fault(
+            entry,
+            path + ".versions." + each.getKey(),
+            "Expected a version from 1, but it is " + each.getValue());
+      versions.put(each.getKey(), each.getValue().asInt());
+    }
+    byte[] content =
+        file.has("base64")
+            ? bytes(entry, path, file)
+            : text(entry, path, file, "text").getBytes(UTF_8);
+    return new Resource(text(entry, path, file, "name"), content, versions);
+  }
+
+  private byte[] bytes(Entry entry, String path, JsonNode object) {
+    try {
+      return Base64.getDecoder().decode(text(entry, path, object, "base64"));
+    } catch (IllegalArgumentException e) {
+      throw entries.fault(entry, path + ".base64", "Expected Base64, but: " + e.getMessage());
+    }
+  }
+
+  private String text(Entry entry, String path, JsonNode object, String member) {
+    if (object.path(member).isTextual()) return object.path(member).asText();
+    throw entries.fault(entry, path + "." + member, "Expected a text, but there is none");
+  }
+}

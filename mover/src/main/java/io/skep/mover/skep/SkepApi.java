@@ -1,0 +1,68 @@
+package io.skep.mover.skep;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.mover.http.Endpoint;
+import io.skep.mover.http.Refusal;
+import io.skep.mover.source.Control;
+import io.skep.mover.source.Json;
+import io.skep.mover.source.MoveException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/// The calls for single instances of a Skep, whether it is the source or the target.
+///
+/// @param api at `/v2`
+public record SkepApi(Endpoint api) implements Control {
+  private static final int MAX_TRIES = 50;
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
+  /// @param source the name by which the result calls the cluster
+  /// @return `null` if it does not run
+  public @Nullable ObjectNode export(String key, String source) {
+    String path = path(key, "export") + "?source=" + Endpoint.encoded(source);
+    for (int tries = 1; ; tries++) {
+      try {
+        return (ObjectNode) api.get(path);
+      } catch (Refusal e) {
+        if (e.status() == 404) return null;
+        // A message or a signal is halfway into it.
+        if (e.status() != 409 || tries == MAX_TRIES) throw new MoveException(e.detail(), e);
+        LockSupport.parkNanos(PAUSE.toNanos());
+      }
+    }
+  }
+
+  /// Whether the history says that it has run to its end.
+  public boolean isCompleted(String key) {
+    var found = api.find("/process-instances/" + Endpoint.encoded(key));
+    return found != null && found.path("state").asText().equals("COMPLETED");
+  }
+
+  @Override
+  public void suspend(String key) {
+    change(key, "suspension");
+  }
+
+  @Override
+  public void resume(String key) {
+    change(key, "resumption");
+  }
+
+  @Override
+  public void delete(String key) {
+    change(key, "cancellation");
+  }
+
+  private void change(String key, String call) {
+    try {
+      api.post(path(key, call), Json.object());
+    } catch (Refusal e) {
+      if (e.status() != 404 && e.status() != 409) throw e;
+    }
+  }
+
+  private static String path(String key, String call) {
+    return "/process-instances/" + Endpoint.encoded(key) + "/" + call;
+  }
+}
