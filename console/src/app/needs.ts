@@ -18,6 +18,7 @@ export const READ_PROCESS = onProcess('look', 'READ_PROCESS_DEFINITION');
 export const READ_INSTANCE = onProcess('look', 'READ_PROCESS_INSTANCE');
 export const READ_USER_TASK = onProcess('look', 'READ_USER_TASK');
 export const CREATE_INSTANCE = onProcess('work', 'CREATE_PROCESS_INSTANCE');
+export const RESTART_INSTANCE = onProcess('operate', 'CREATE_PROCESS_INSTANCE');
 export const UPDATE_INSTANCE = onProcess('work', 'UPDATE_PROCESS_INSTANCE');
 export const REPAIR_INSTANCE = onProcess('operate', 'UPDATE_PROCESS_INSTANCE');
 export const CANCEL_INSTANCE = onProcess('operate', 'CANCEL_PROCESS_INSTANCE');

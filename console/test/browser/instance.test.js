@@ -151,6 +151,13 @@ test('should lead from a failed job to the end of its instance, and delete it', 
   await expectAccessible(page);
   await screenshots(page, 'instance-timeline');
 
+  const ended = page.url();
+  await button(page, 'Restart').click();
+  await dialog(page).getByLabel('Begin at').selectOption('Check policy');
+  await confirm(page, 'Restart instance');
+  await page.getByText(/^restartOf:\d+$/).waitFor();
+  await page.goto(ended);
+
   await button(page, 'Delete').click();
   await confirm(page, 'Delete instance');
   await page.waitForURL(/#\/instances/);

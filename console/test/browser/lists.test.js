@@ -296,6 +296,18 @@ test('should suspend, resume, cancel and delete none but those in the list', asy
   await suspend(await start('a', 1));
   await forAll(page, 'process=a', 'Cancel');
   await confirm(page, 'Cancel', 4);
+
+  await forAll(page, 'process=a&state=canceled', 'Restart');
+  await button(page, 'Restart 4 instances').click();
+  await page.getByText('4 instances restarted').waitFor();
+  assert.equal(await total({ processDefinitionId: 'a', state: 'ACTIVE' }), 4);
+
+  await forAll(page, 'process=a&state=canceled', 'Erase');
+  await button(page, 'Erase 4 instances').click();
+  await page.getByText(/^Erased\. The values leave/).waitFor();
+  await until(async () => (await total({ processDefinitionId: 'a', state: 'TERMINATED' })) === 0);
+  const cluster = await open('#/cluster', { user: 'admin' });
+  await cluster.getByRole('region', { name: 'Last erasure' }).waitFor();
 });
 
 test('should say so if there are more than the server counts', async () => {

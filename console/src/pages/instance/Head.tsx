@@ -11,6 +11,7 @@ import {
   MODIFY_INSTANCE,
   READ_PROCESS,
   REPAIR_INSTANCE,
+  RESTART_INSTANCE,
   SUSPEND_INSTANCE,
   UPDATE_INSTANCE,
 } from '../../app/needs';
@@ -83,6 +84,7 @@ export function Head(props: HeadProps) {
         </dl>
       </div>
       <div class="actions">
+        {!runs(instance) && !parent && <Restart instance={instance} />}
         {runs(instance) ? <Commands {...props} /> : <Delete instance={instance} />}
         {parent && (
           <a class="button" href={to(['instance', root ?? parent])}>
@@ -170,6 +172,16 @@ function AssignId({ instance }: { instance: ProcessInstance }) {
   return (
     <Button kind="plain" disabled={lacks(UPDATE_INSTANCE, instance.processDefinitionId)} onClick={ask}>
       Set one
+    </Button>
+  );
+}
+
+function Restart({ instance }: { instance: ProcessInstance }) {
+  const { run, busy } = useCommand();
+  const ask = () => run('', async () => (await import('../instances/restart')).askToRestart(instance));
+  return (
+    <Button disabled={lacks(RESTART_INSTANCE, instance.processDefinitionId)} busy={busy} onClick={ask}>
+      Restart
     </Button>
   );
 }

@@ -8,7 +8,9 @@ import {
   ERASE,
   MODIFY_INSTANCE,
   type Need,
+  READ_INSTANCE,
   REPAIR_INSTANCE,
+  RESTART_INSTANCE,
   SUSPEND_INSTANCE,
 } from '../../app/needs';
 import { dismissFailure, notify } from '../../app/notice';
@@ -32,6 +34,7 @@ const COMMANDS: [label: string, ask: (selected: Selected) => Promise<void>, kind
   ['Resume', plain({ path: 'resumption', title: 'Resume instances', text: 'will go on.' })],
   ['Modify', async (selected) => (await import('./modify-many')).askToModify(selected)],
   ['Migrate', async (selected) => (await import('./migrate-many')).askToMigrate(selected)],
+  ['Restart', async (selected) => (await import('./restart')).askToRestartMany(selected)],
   [
     'Cancel',
     plain({
@@ -62,6 +65,7 @@ const NEEDS: Record<string, [whole: Need, each: Need]> = {
   Resume: [createBatch('SUSPEND_PROCESS_INSTANCE'), SUSPEND_INSTANCE],
   Modify: [createBatch('MODIFY_PROCESS_INSTANCE'), MODIFY_INSTANCE],
   Migrate: [createBatch('MIGRATE_PROCESS_INSTANCE'), REPAIR_INSTANCE],
+  Restart: [READ_INSTANCE, RESTART_INSTANCE],
   Cancel: [createBatch('CANCEL_PROCESS_INSTANCE'), CANCEL_INSTANCE],
   Delete: [createBatch('DELETE_PROCESS_INSTANCE'), DELETE_INSTANCE],
   Erase: [ERASE, DELETE_INSTANCE],

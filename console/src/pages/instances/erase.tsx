@@ -21,8 +21,12 @@ export async function askToErase({ filter, onBegun }: Selected) {
         <strong>{number}</strong> that have ended, called ones included, will be erased with their documents: from the
         history, and from the files of all brokers. This cannot be undone. Backups keep them until they are deleted.
       </p>
-      {extent.runningInstances > 0 && <p>Still running, and not erased: {counted(extent.runningInstances, 'instance')}.</p>}
-      {extent.sharedDocuments > 0 && <p>Kept, as others refer to them: {counted(extent.sharedDocuments, 'document')}.</p>}
+      {extent.runningInstances > 0 && (
+        <p>Still running, and not erased: {counted(extent.runningInstances, 'instance')}.</p>
+      )}
+      {extent.sharedDocuments > 0 && (
+        <p>Kept, as others refer to them: {counted(extent.sharedDocuments, 'document')}.</p>
+      )}
     </Dialog>,
   );
 }

@@ -10,7 +10,7 @@ import { askForMany, NOTHING_TO_DO, type Selected } from './batch';
 import { within } from './filters';
 import { withOneVersion } from './one-version';
 
-const CAN_BEGIN = /(task|Gateway|subProcess|callActivity|transaction|intermediate\w+Event|endEvent)$/i;
+export const CAN_BEGIN = /(task|Gateway|subProcess|callActivity|transaction|intermediate\w+Event|endEvent)$/i;
 
 export const askToModify = (selected: Selected) => withOneVersion(selected.filter, (version) => ask(selected, version));
 

@@ -13,6 +13,7 @@ import io.skep.bootstrap.config.BrokerConfig;
 import io.skep.bootstrap.config.Configuration;
 import io.skep.bootstrap.config.Inputs;
 import io.skep.bootstrap.config.Role;
+import io.skep.cli.Terminal;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.http.BodyLimit;
 import io.skep.http.BrowserGuard;
@@ -24,6 +25,8 @@ import io.skep.port.in.TenantScope;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
@@ -131,7 +134,7 @@ final class BrokerWithCallers implements AutoCloseable {
 
     @Override
     public void identify(String authorization, Listener listener) {
-      listener.identified(callers.get(Integer.parseInt(authorization)));
+      listener.identified(callers.get(Integer.parseInt(authorization.replace("Bearer ", ""))));
     }
   }
 
@@ -160,6 +163,21 @@ final class BrokerWithCallers implements AutoCloseable {
 
     Answer post(String path, String body) {
       return send("POST", path, "application/json", body.replace('\'', '"'));
+    }
+
+    /// Runs the command line.
+    ///
+    /// @return the exit code, a line break, and all that it has printed
+    String skep(String... arguments) {
+      var printed = new StringWriter();
+      var both = new PrintWriter(printed);
+      var variables =
+          Map.of(
+              "SKEP_ADDRESS",
+              "http://127.0.0.1:" + server.port(),
+              "SKEP_TOKEN",
+              Integer.toString(caller));
+      return Terminal.run(both, both, variables, List.of(arguments)) + "\n" + printed;
     }
 
     Answer mcp(String message) {

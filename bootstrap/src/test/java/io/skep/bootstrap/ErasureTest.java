@@ -75,6 +75,9 @@ class ErasureTest {
 
       // when
       JsonNode tried = api.post("process-instances/erasure/dry-run", filter).json();
+      String told =
+          api.skep("erase", "--process", "order", "--where", "email=" + PERSONAL, "--dry-run");
+      String unconfirmed = api.skep("erase", ended);
       cancel(api, running);
       JsonNode begun = api.post("process-instances/erasure", filter).json();
       await(() -> api.get("personal-data/erasure").json().path("files").isEmpty());
@@ -83,6 +86,14 @@ class ErasureTest {
       assertEquals(
           List.of(2, 1, 1),
           counts(tried, "erasedInstances", "runningInstances", "sharedDocuments"));
+      assertTrue(
+          told.startsWith("0\nWould erase 2 instances\nStill running, and not erased: 1 instance"),
+          told);
+      assertTrue(
+          unconfirmed.startsWith("2\nErase 2 instances for good? Expected --yes"), unconfirmed);
+      String status = api.skep("erase", "--status", "--wait");
+      assertTrue(
+          status.startsWith("0\n") && status.contains("is in no file of any broker"), status);
       assertEquals(
           List.of(4, 0, 1),
           counts(begun, "erasedInstances", "runningInstances", "erasedDocuments"));

@@ -224,6 +224,7 @@ class RouteRolesTest {
       OPERATE POST /v2/process-instances/migration/dry-run
       OPERATE POST /v2/process-instances/modification
       OPERATE POST /v2/process-instances/modification/dry-run
+      OPERATE POST /v2/process-instances/restart
       OPERATE POST /v2/process-instances/resumption
       OPERATE POST /v2/process-instances/suspension
       OPERATE POST /v2/process-instances/{}/cancellation
@@ -233,6 +234,7 @@ class RouteRolesTest {
       OPERATE POST /v2/process-instances/{}/migration/dry-run
       OPERATE POST /v2/process-instances/{}/modification
       OPERATE POST /v2/process-instances/{}/modification/dry-run
+      OPERATE POST /v2/process-instances/{}/restart
       OPERATE POST /v2/process-instances/{}/resumption
       OPERATE POST /v2/process-instances/{}/suspension
       OPERATE POST /v2/resources/{}/deletion

@@ -21,6 +21,7 @@ public final class CommandNames {
           "erase",
           "export",
           "import",
+          "restart",
           "operations",
           "history",
           "fail",

@@ -98,6 +98,7 @@ public final class Terminal {
       case "business-id" -> AssignBusinessId.class;
       case "suspend" -> Suspend.class;
       case "resume" -> Resume.class;
+      case "restart" -> Restart.class;
       case "erase" -> Erase.class;
       case "export" -> ExportCommand.class;
       case "import" -> ImportCommand.class;

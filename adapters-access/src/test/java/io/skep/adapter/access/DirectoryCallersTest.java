@@ -121,6 +121,23 @@ class DirectoryCallersTest implements DirectoryCopy {
   }
 
   @Test
+  void shouldMaskForAllButAdministratorsAndWhoMayReveal() throws Exception {
+    // given
+    identities.addAll(List.of(user("ada", "one"), user("bob", "two"), user("cy", "three")));
+    members.add(new Member(IdentityType.ROLE, "admin", USER, "ada"));
+    authorizations.add(
+        new Authorization(
+            1, USER, "bob", ResourceType.PERSONAL_DATA, "*", null, List.of(PermissionType.REVEAL)));
+    grant(USER, "cy");
+    start(null, true);
+
+    // then
+    assertFalse(access.tenants(caller(basic("ada", "one"))).masked().has("email"));
+    assertFalse(access.tenants(caller(basic("bob", "two"))).masked().has("email"));
+    assertTrue(access.tenants(caller(basic("cy", "three"))).masked().has("email"));
+  }
+
+  @Test
   void shouldForgetAPasswordAsSoonAsItIsChangedOrItsUserIsGone() throws Exception {
     // given
     identities.add(user("ada", "one"));
@@ -298,7 +315,7 @@ class DirectoryCallersTest implements DirectoryCopy {
             hasAuthorizations,
             CopySettings.OPTIONAL,
             DirectorySettings.DEFAULT,
-            MaskedVariables.NONE);
+            new MaskedVariables(List.of("email")));
     access = new ConfiguredAccess(settings, this, new SettableClock(), RefusedAttempts.NONE);
     publish();
     return settings;

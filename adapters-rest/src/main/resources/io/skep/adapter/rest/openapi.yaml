@@ -1904,6 +1904,75 @@ paths:
                   batchOperationType: {type: string}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{key}/restart:
+    post:
+      tags: [instances]
+      operationId: restartInstance
+      summary: Begin an ended root instance anew, with its variables, tags and business id
+      description: Skep's own. The new instance has the tag `restartOf:KEY`, by which a repeated call makes no second one.
+      parameters:
+        - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                startInstructions:
+                  type: array
+                  description: Where to begin. Without any it is where the ended instance began.
+                  items:
+                    type: object
+                    required: [elementId]
+                    properties:
+                      elementId: {type: string}
+                processDefinitionVersion: {type: integer, description: '-1 is the newest. Without it, that of the ended instance.'}
+                variables: {type: object, additionalProperties: true, description: They take the place of those with the same names.}
+                again: {type: boolean, description: Also if the history knows a restart of it.}
+      responses:
+        '200':
+          description: There is a new instance.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Restart'}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/restart:
+    post:
+      tags: [batches]
+      operationId: restartMany
+      summary: Restart the ended root instances that a filter finds, 1,000 at most
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                filter: {type: object, additionalProperties: true, description: As in the search of process instances}
+                startInstructions:
+                  type: array
+                  description: Where to begin. Without any it is where the ended instance began.
+                  items:
+                    type: object
+                    required: [elementId]
+                    properties:
+                      elementId: {type: string}
+                processDefinitionVersion: {type: integer, description: '-1 is the newest. Without it, that of the ended instance.'}
+                variables: {type: object, additionalProperties: true, description: They take the place of those with the same names.}
+                again: {type: boolean, description: Also if the history knows a restart of it.}
+      responses:
+        '200':
+          description: What has become of each.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [results]
+                properties:
+                  results: {type: array, items: {$ref: '#/components/schemas/Restart'}}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/erasure:
     post:
       tags: [batches]
@@ -3876,6 +3945,14 @@ components:
       description: There was no answer in time. It may have been done.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
   schemas:
+    Restart:
+      type: object
+      required: [endedProcessInstanceKey, status]
+      properties:
+        endedProcessInstanceKey: {$ref: '#/components/schemas/Key'}
+        status: {type: string, enum: [RESTARTED, ALREADY_RESTARTED, REFUSED, FAILED], description: After FAILED the call can be repeated.}
+        processInstanceKey: {$ref: '#/components/schemas/Key'}
+        message: {type: string}
     RetryPolicy:
       type: object
       description: It needs backoff, noRetryOn or both. Durations are ISO 8601, of 365 days at most.

@@ -3,6 +3,7 @@ package io.skep.gateway.query;
 import dagger.Binds;
 import dagger.Module;
 import io.skep.port.in.Erasures;
+import io.skep.port.in.Restarts;
 import io.skep.port.in.query.BatchSelection;
 import io.skep.port.in.query.ChangeWatch;
 import io.skep.port.in.query.DefinitionFiles;
@@ -24,6 +25,9 @@ import io.skep.port.in.query.Worklist;
 public interface QueryModule {
   @Binds
   Erasures erasures(ErasuresUseCase useCase);
+
+  @Binds
+  Restarts restarts(RestartsUseCase useCase);
 
   @Binds
   Queries queries(QueriesUseCase useCase);

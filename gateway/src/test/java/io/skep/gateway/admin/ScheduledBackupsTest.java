@@ -1,6 +1,7 @@
 package io.skep.gateway.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer.BackupMarked;
@@ -16,6 +17,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ScheduledBackupsTest {
   private static final long MINUTE_MS = 60_000;
@@ -104,6 +107,25 @@ class ScheduledBackupsTest {
     // then
     assertEquals(4, store.ids().size());
     assertEquals(List.of(), errors);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3,", "0,PT5H", "2,PT5H", "9,PT2H"})
+  void shouldHaveDeletedABackupByTheTimeThatItNames(int keep, Duration window) throws Exception {
+    // given
+    var schedule = schedule(0, HOURLY, keep, window);
+    run(schedule, 1, Progress.COMPLETED);
+    long first = store.ids().iterator().next();
+    long namedMs = schedule.deletedByMs(fixture.time.nowMs());
+
+    // when
+    while (store.ids().contains(first) && fixture.time.nowMs() <= namedMs)
+      run(schedule, 1, Progress.COMPLETED);
+
+    // then
+    assertFalse(store.ids().contains(first));
+    assertTrue(namedMs - fixture.time.nowMs() <= 120 * MINUTE_MS, "and not long before");
+    assertEquals(0, schedule(0, HOURLY, 0, null).deletedByMs(SOME_YEAR_MS));
   }
 
   @Test

@@ -10,6 +10,13 @@ public final class Problems {
   private Problems() {}
 
   public static Problem of(Rejection rejection, Command command) {
+    // The others are Zeebe's, and so are the words around the message.
+    return of(
+        rejection, command.kind().isNamed() ? rejection.textFor(command) : rejection.message());
+  }
+
+  /// With the status of the rejection's reason.
+  public static Problem of(Rejection rejection, String detail) {
     int status =
         switch (rejection.reason()) {
           case INVALID_ARGUMENT, EXCEEDED_BATCH_RECORD_SIZE -> 400;
@@ -18,8 +25,6 @@ public final class Problems {
           case ALREADY_EXISTS, INVALID_STATE -> 409;
           case PROCESSING_ERROR -> 500;
         };
-    // The others are Zeebe's, and so are the words around the message.
-    String detail = command.kind().isNamed() ? rejection.textFor(command) : rejection.message();
     return new Problem(status, rejection.reason().name(), detail);
   }
 

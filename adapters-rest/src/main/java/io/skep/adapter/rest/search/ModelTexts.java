@@ -61,6 +61,32 @@ public final class ModelTexts implements Tasks.ModelReader {
     }
   }
 
+  @Override
+  public List<String> behindTrigger(String xml, String startEventId) {
+    var targets = new ArrayList<String>();
+    boolean isWithin = false;
+    boolean hasTrigger = false;
+    try {
+      for (XMLStreamReader reader = open(xml); reader.hasNext(); ) {
+        int event = reader.next();
+        if (event == XMLStreamConstants.END_ELEMENT && reader.getLocalName().equals("startEvent"))
+          isWithin = false;
+        if (event != XMLStreamConstants.START_ELEMENT) continue;
+        String name = reader.getLocalName();
+        if (name.equals("startEvent"))
+          isWithin = startEventId.equals(reader.getAttributeValue(null, "id"));
+        hasTrigger |=
+            isWithin && (name.endsWith("EventDefinition") || name.equals("eventDefinitionRef"));
+        if (name.equals("sequenceFlow")
+            && startEventId.equals(reader.getAttributeValue(null, "sourceRef")))
+          targets.add(reader.getAttributeValue(null, "targetRef"));
+      }
+    } catch (XMLStreamException e) {
+      throw notXml(e);
+    }
+    return hasTrigger ? targets : List.of();
+  }
+
   private static IllegalStateException notXml(XMLStreamException e) {
     return new IllegalStateException("Expected a deployed model to be XML, but: " + e, e);
   }

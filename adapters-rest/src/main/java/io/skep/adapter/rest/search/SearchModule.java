@@ -14,6 +14,10 @@ public interface SearchModule {
 
   @Binds
   @IntoSet
+  RouteTable.Source restarts(RestartRoutes routes);
+
+  @Binds
+  @IntoSet
   RouteTable.Source searches(SearchRoutes routes);
 
   @Binds

@@ -20,6 +20,9 @@ public record InstanceDetails(
   /// Of an instance that was given nothing.
   public static final InstanceDetails NONE = new InstanceDetails(List.of(), "", List.of());
 
+  /// The most tags that an instance may have.
+  public static final int MAX_TAGS = 10;
+
   /// The most characters that a business id may have.
   public static final int MAX_BUSINESS_ID = 256;
 

@@ -24,7 +24,6 @@ import java.util.regex.Pattern;
 
 /// Creates process instances.
 final class Creations {
-  private static final int MAX_TAGS = 10;
   private static final Pattern TAG = Pattern.compile("[A-Za-z][A-Za-z0-9_\\-:.]{0,99}");
   private static final int MAX_BUSINESS_ID = 256;
 
@@ -110,8 +109,9 @@ final class Creations {
 
   /// Why an instance cannot have these, `null` if it can.
   private static String problemOf(InstanceDetails details, ProcessDefinition definition) {
-    if (details.tags().size() > MAX_TAGS)
-      return "it has %d tags, which may be %d at most".formatted(details.tags().size(), MAX_TAGS);
+    if (details.tags().size() > InstanceDetails.MAX_TAGS)
+      return "it has %d tags, which may be %d at most"
+          .formatted(details.tags().size(), InstanceDetails.MAX_TAGS);
     for (String tag : details.tags())
       if (!TAG.matcher(tag).matches())
         return "'%s' is no tag: one begins with a letter, then come letters, digits and _-:. up to 100 characters in all"

@@ -39,6 +39,10 @@ public interface Tasks {
 
     /// Whether a `zeebe:formDefinition` has this `formId`.
     boolean namesForm(String xml, String formId);
+
+    /// The ids of the elements that follow a start event which waits for a message, signal, timer
+    /// or condition. Empty for one that waits for nothing.
+    List<String> behindTrigger(String xml, String startEventId);
   }
 
   /// Its deployed or embedded form. Empty if it has none, or one that only others know.

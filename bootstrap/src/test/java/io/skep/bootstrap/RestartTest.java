@@ -1,0 +1,190 @@
+package io.skep.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.bootstrap.BrokerWithCallers.Answer;
+import io.skep.bootstrap.BrokerWithCallers.Api;
+import io.skep.domain.access.MaskedVariables;
+import io.skep.port.in.Caller;
+import io.skep.port.in.Role;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Ended instances begin anew, by the REST API and the command line.
+class RestartTest {
+  private static final String MODEL =
+      """
+      <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" targetNamespace="x">
+        <message id="ordered" name="ordered"/>
+        <process id="order" isExecutable="true">
+          <startEvent id="start"/><sequenceFlow id="f1" sourceRef="start" targetRef="pack"/>
+          <startEvent id="byMessage"><messageEventDefinition messageRef="ordered"/></startEvent>
+          <sequenceFlow id="f2" sourceRef="byMessage" targetRef="ship"/>
+          <serviceTask id="pack"><extensionElements><zeebe:taskDefinition type="pack"/></extensionElements></serviceTask>
+          <sequenceFlow id="f3" sourceRef="pack" targetRef="ship"/>
+          <serviceTask id="ship"><extensionElements><zeebe:taskDefinition type="ship"/></extensionElements></serviceTask>
+        </process>
+        <process id="caller" isExecutable="true">
+          <startEvent id="begin"/><sequenceFlow id="f4" sourceRef="begin" targetRef="call"/>
+          <callActivity id="call"><extensionElements><zeebe:calledElement processId="order"/></extensionElements></callActivity>
+        </process>
+        <process id="quick" isExecutable="true"><startEvent id="only"/></process>
+      </definitions>
+      """;
+
+  private static BrokerWithCallers broker;
+  private static Api api;
+
+  @BeforeAll
+  static void start(@TempDir Path directory) throws IOException {
+    broker = new BrokerWithCallers(directory);
+    api = broker.as(Caller.ANYBODY);
+    api.upload("deployments", "resources", Map.of("order.bpmn", MODEL)).json();
+  }
+
+  @AfterAll
+  static void stop() {
+    broker.close();
+  }
+
+  @Test
+  void shouldBeginAtTheStartWithWhatItHadAndOnlyOnce() {
+    String note = "x".repeat(20_000);
+    String ended =
+        canceled(
+            "'businessId':'A-1','tags':['rush'],'variables':{'note':'%s','n':1}".formatted(note));
+
+    JsonNode first = restart(ended, "{'variables':{'n':2}}").json();
+    JsonNode repeated = restart(ended, "{}").json();
+    JsonNode again = restart(ended, "{'again':true}").json();
+
+    String key = keyOf(first);
+    assertEquals("RESTARTED", first.path("status").asText());
+    assertEquals(List.of("pack"), activeIn(key));
+    assertEquals(Map.of("note", '"' + note + '"', "n", "2"), variablesOf(key));
+    JsonNode instance = api.get("process-instances/" + key).json();
+    assertEquals("A-1", instance.path("businessId").asText());
+    assertEquals(
+        List.of("restartOf:" + ended, "rush"),
+        instance.path("tags").valueStream().map(JsonNode::asText).sorted().toList());
+    assertEquals(
+        List.of("ALREADY_RESTARTED", key),
+        List.of(repeated.path("status").asText(), keyOf(repeated)));
+    assertNotEquals(key, keyOf(again));
+  }
+
+  @Test
+  void shouldBeginAtAnElementOrBehindTheMessageThatBeganIt() {
+    String byMessage = keyOf(api.post("messages/correlation", "{'name':'ordered'}").json());
+    cancel(byMessage);
+
+    Answer atElement =
+        restart(canceled("'variables':{}"), "{'startInstructions':[{'elementId':'ship'}]}");
+
+    assertEquals(List.of("ship"), activeIn(keyOf(atElement.json())));
+    assertEquals(List.of("ship"), activeIn(keyOf(restart(byMessage, "{}").json())));
+  }
+
+  @Test
+  void shouldRefuseWhatRunsWasCalledOrCannotBeMarked() {
+    String root = keyOf(api.post("process-instances", "{'processDefinitionId':'caller'}").json());
+    assertRefused(409, "cancel it first", restart(root, "{}"));
+    cancel(root);
+    String called =
+        keyOf(
+            api.search("process-instances", "{'parentProcessInstanceKey':'%s'}".formatted(root))
+                .items()
+                .getFirst());
+    String full = canceled("'tags':['a','b','c','d','e','f','g','h','i','j']");
+
+    assertRefused(400, "restart instance '%s'".formatted(root), restart(called, "{}"));
+    assertRefused(400, "nowhere", restart(root, "{'startInstructions':[{'elementId':'nowhere'}]}"));
+    assertRefused(404, "version", restart(root, "{'processDefinitionVersion':9}"));
+    assertRefused(409, "has 10 tags", restart(full, "{}"));
+    assertEquals(List.of("pack"), activeIn(keyOf(restart(full, "{'again':true}").json())));
+  }
+
+  @Test
+  void shouldCopyTheValuesThatAreMaskedForTheCaller() {
+    String ended = canceled("'variables':{'email':'ada@example.com'}");
+    Api masked =
+        broker.as(
+            new Caller("ada", Set.of(Role.OPERATE), List.of()),
+            new MaskedVariables(List.of("email")));
+
+    Answer answer =
+        masked.post(
+            "process-instances/" + ended + "/restart", "{'variables':{'email':'[masked]'}}");
+
+    assertEquals(Map.of("email", "\"ada@example.com\""), variablesOf(keyOf(answer.json())));
+  }
+
+  @Test
+  void shouldRestartManyOnceEachThoughTheNewOnesEndAtOnce() {
+    for (int i = 0; i < 20; i++)
+      api.post("process-instances", "{'processDefinitionId':'quick'}").json();
+
+    String unconfirmed = api.skep("restart", "--process", "quick");
+    String done = api.skep("restart", "--process", "quick", "--yes", "--set", "round=2");
+    String repeated = api.skep("restart", "--process", "quick", "--yes");
+    api.post("process-instances/restart", "{'filter':{'processDefinitionId':'quick'}}").json();
+
+    assertTrue(unconfirmed.startsWith("2\nRestart 20 instances?"), unconfirmed);
+    assertTrue(done.startsWith("0\n"), done);
+    assertTrue(repeated.startsWith("0\n"), repeated);
+    assertEquals(
+        40, api.search("process-instances", "{'processDefinitionId':'quick'}").items().size());
+    assertEquals(20, api.search("variables", "{'name':'round'}").items().size());
+  }
+
+  private static void assertRefused(int status, String part, Answer answer) {
+    assertEquals(status, answer.status(), answer.body());
+    assertTrue(answer.body().contains(part), answer.body());
+  }
+
+  private static Answer restart(String key, String body) {
+    return api.post("process-instances/" + key + "/restart", body);
+  }
+
+  private static String canceled(String fields) {
+    String key =
+        keyOf(
+            api.post("process-instances", "{'processDefinitionId':'order',%s}".formatted(fields))
+                .json());
+    cancel(key);
+    return key;
+  }
+
+  private static void cancel(String key) {
+    assertEquals(204, api.post("process-instances/" + key + "/cancellation", "{}").status());
+  }
+
+  private static String keyOf(JsonNode answer) {
+    return answer.get("processInstanceKey").asText();
+  }
+
+  private static List<String> activeIn(String key) {
+    return api.search("jobs", "{'processInstanceKey':'%s'}".formatted(key)).items().stream()
+        .map(job -> job.path("elementId").asText())
+        .toList();
+  }
+
+  private static Map<String, String> variablesOf(String key) {
+    String filter = "{'filter':{'processInstanceKey':'%s'}}".formatted(key);
+    return api.post("variables/search?truncateValues=false", filter).items().stream()
+        .collect(
+            Collectors.toMap(
+                each -> each.path("name").asText(), each -> each.path("value").asText()));
+  }
+}
