@@ -52,6 +52,7 @@ module io.skep.domain {
   exports io.skep.domain.engine.signal;
   exports io.skep.domain.engine.store;
   exports io.skep.domain.engine.timer;
+  exports io.skep.domain.engine.transfer;
   exports io.skep.domain.engine.usertask;
   exports io.skep.domain.engine.variable;
   exports io.skep.domain.expression;

@@ -126,6 +126,7 @@ class RouteRolesTest {
       LOOK GET /v2/process-definitions/{}/xml
       LOOK GET /v2/process-instances/{}
       LOOK GET /v2/process-instances/{}/call-hierarchy
+      LOOK GET /v2/process-instances/{}/export
       LOOK GET /v2/process-instances/{}/sequence-flows
       LOOK GET /v2/process-instances/{}/statistics/element-instances
       LOOK GET /v2/process-instances/{}/statistics/wait-states
@@ -219,6 +220,8 @@ class RouteRolesTest {
       OPERATE POST /v2/process-instances/deletion
       OPERATE POST /v2/process-instances/erasure
       OPERATE POST /v2/process-instances/erasure/dry-run
+      OPERATE POST /v2/process-instances/import
+      OPERATE POST /v2/process-instances/import/dry-run
       OPERATE POST /v2/process-instances/incident-resolution
       OPERATE POST /v2/process-instances/migration
       OPERATE POST /v2/process-instances/migration/dry-run

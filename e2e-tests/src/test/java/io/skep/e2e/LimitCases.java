@@ -85,6 +85,12 @@ record LimitCases(RestApi rest, GatewayBlockingStub grpc) {
       case "values in a JSON document" ->
           List.of(grpcStart(values(n), 0), restStart(values(n - 2), 0));
       case "entries in all lists of a command" -> List.of(grpcStart("{}", n), restStart("{}", n));
+      case "instances in an import" ->
+          List.of(
+              rest(
+                  "POST",
+                  "/v2/process-instances/import/dry-run",
+                  "{\"instances\":[%s]}".formatted(list(n, _ -> "{}"))));
       case "properties in the body of a command" ->
           List.of(
               rest("PATCH", "/v2/user-tasks/1", "{\"changeset\":%s}".formatted(members(n - 1))));

@@ -8,6 +8,7 @@ import io.skep.gateway.commands.CommandsModule;
 import io.skep.gateway.jobs.JobsModule;
 import io.skep.gateway.query.QueryModule;
 import io.skep.gateway.secret.SecretUseCasesModule;
+import io.skep.gateway.transfer.TransferModule;
 import io.skep.gateway.workers.WorkersModule;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.admin.ProcessTestSettings;
@@ -22,6 +23,7 @@ import io.skep.port.in.admin.ProcessTestSettings;
       SecretUseCasesModule.class,
       WorkersModule.class,
       BatchesModule.class,
+      TransferModule.class,
       QueryModule.class,
       AdminModule.class
     })

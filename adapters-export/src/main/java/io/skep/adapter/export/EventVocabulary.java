@@ -37,6 +37,7 @@ import io.skep.domain.engine.timer.StartPauseChanged;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.Timer;
 import io.skep.domain.engine.timer.TimerEvent;
+import io.skep.domain.engine.transfer.ReceiptChanged;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
 import io.skep.domain.engine.usertask.UserTaskWaiting;
@@ -83,6 +84,7 @@ final class EventVocabulary {
           ClockEvent _,
           BackupEvent _,
           ScrubChanged _,
+          ReceiptChanged _,
           HistoryEvent _,
           AuditEvent _,
           ScaleEvent _,

@@ -19,6 +19,7 @@ import io.skep.adapter.rest.command.JobTypeRoutes;
 import io.skep.adapter.rest.command.MessageRoutes;
 import io.skep.adapter.rest.command.SecretRoutes;
 import io.skep.adapter.rest.command.TimerRoutes;
+import io.skep.adapter.rest.command.TransferRoutes;
 import io.skep.adapter.rest.command.UserTaskRoutes;
 import io.skep.adapter.rest.console.ConsoleRoutes;
 import io.skep.adapter.rest.document.DocumentRoutes;
@@ -80,6 +81,10 @@ public interface RestModule {
   @Binds
   @IntoSet
   RouteTable.Source instances(InstanceRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source transfers(TransferRoutes routes);
 
   @Binds
   @IntoSet

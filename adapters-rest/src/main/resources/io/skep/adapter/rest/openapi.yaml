@@ -534,6 +534,61 @@ paths:
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/import:
+    post:
+      tags: [instances]
+      operationId: importProcessInstances
+      summary: Install running instances, each all or nothing, and once for its id
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/InstanceImport'}
+      responses:
+        '200':
+          description: One result for each instance, in their order.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/InstanceImportResults'}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/import/dry-run:
+    post:
+      tags: [instances]
+      operationId: tryProcessInstanceImport
+      summary: Check instances and work out what they leave out, without installing them
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/InstanceImport'}
+      responses:
+        '200':
+          description: One result for each instance, in their order.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/InstanceImportResults'}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{processInstanceKey}/export:
+    parameters:
+      - {name: processInstanceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [instances]
+      operationId: exportProcessInstance
+      summary: Write a running root instance down, with those it has called
+      parameters:
+        - {name: source, in: query, schema: {type: string, maxLength: 256, default: skep}, description: "What the result calls this cluster"}
+      responses:
+        '200':
+          description: The instance as it is now.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RunningInstance'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{processInstanceKey}/suspension:
     parameters:
       - {name: processInstanceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
@@ -3953,6 +4008,54 @@ components:
         status: {type: string, enum: [RESTARTED, ALREADY_RESTARTED, REFUSED, FAILED], description: After FAILED the call can be repeated.}
         processInstanceKey: {$ref: '#/components/schemas/Key'}
         message: {type: string}
+    RunningInstance:
+      type: object
+      description: A root instance with those it has called. The manual's page instance-format.md has all members.
+      required: [formatVersion, source, id, process]
+      additionalProperties: true
+      properties:
+        formatVersion: {type: integer, format: int32}
+        source: {type: string, maxLength: 256}
+        id: {type: string, maxLength: 256}
+        process: {type: object, additionalProperties: true}
+    InstanceImport:
+      type: object
+      required: [instances]
+      properties:
+        instances: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/RunningInstance'}}
+        suspended: {type: boolean, description: "Installs all of them suspended, or none. Left out, each is as it says"}
+        againIfEnded: {type: boolean, description: "Installs an instance again whose earlier import has ended"}
+    InstanceImportFinding:
+      type: object
+      required: [path, message]
+      properties:
+        path: {type: string, description: "A JSON path into the instance"}
+        message: {type: string}
+    InstanceImportResults:
+      type: object
+      required: [results]
+      properties:
+        results:
+          type: array
+          items:
+            type: object
+            required: [source, id, status, keys, workedOut, faults]
+            properties:
+              source: {type: string}
+              id: {type: string}
+              status: {type: string, enum: [IMPORTED, ALREADY_IMPORTED, IMPORTABLE, REFUSED, FAILED]}
+              processInstanceKey: {$ref: '#/components/schemas/Key'}
+              keys:
+                type: array
+                items:
+                  type: object
+                  required: [kind, id, key]
+                  properties:
+                    kind: {type: string, enum: [PROCESS_INSTANCE, ELEMENT_INSTANCE, JOB, USER_TASK, INCIDENT]}
+                    id: {type: string}
+                    key: {$ref: '#/components/schemas/Key'}
+              workedOut: {type: array, items: {$ref: '#/components/schemas/InstanceImportFinding'}}
+              faults: {type: array, items: {$ref: '#/components/schemas/InstanceImportFinding'}}
     RetryPolicy:
       type: object
       description: It needs backoff, noRetryOn or both. Durations are ISO 8601, of 365 days at most.

@@ -188,6 +188,7 @@ final class LimitsPage {
           FORM_PARTS,
           WEBHOOK_FIELDS,
           WEBHOOK_PARTS,
+          IMPORTED_INSTANCES,
           DEPLOYMENT_FILES ->
           "";
     };

@@ -10,6 +10,9 @@ import io.skep.domain.engine.dryrun.InstanceFate;
 import io.skep.domain.engine.job.ActivatedJob;
 import io.skep.domain.engine.listener.GlobalListener;
 import io.skep.domain.engine.purge.PurgeCommand.SentUpTo;
+import io.skep.domain.engine.transfer.Finding;
+import io.skep.domain.engine.transfer.ImportStatus;
+import io.skep.domain.engine.transfer.NewKey;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.protocol.PartitionResponse;
 import java.util.List;
@@ -38,6 +41,8 @@ public sealed interface Answer extends PartitionResponse
         Answer.ClockRead,
         Answer.Purged,
         Answer.UploadOpened,
+        Answer.InstanceImported,
+        Answer.ImportForwarded,
         Answer.GlobalListenersRead {
 
   /// As bytes, between members.
@@ -178,4 +183,21 @@ public sealed interface Answer extends PartitionResponse
 
   /// @param listeners those that were asked for, or the one that has changed
   record GlobalListenersRead(List<GlobalListener> listeners) implements Answer {}
+
+  /// The result of an import.
+  ///
+  /// @param processInstanceKey 0 unless it is installed
+  /// @param keys for the ids of its source
+  record InstanceImported(
+      ImportStatus status,
+      long processInstanceKey,
+      List<NewKey> keys,
+      List<Finding> workedOut,
+      List<Finding> faults)
+      implements Answer {}
+
+  /// An import goes on at another partition. Gateways see to that; clients never get it.
+  ///
+  /// @param hasBusinessId whether the instance's business id is reserved for it
+  record ImportForwarded(int partitionId, boolean hasBusinessId) implements Answer {}
 }

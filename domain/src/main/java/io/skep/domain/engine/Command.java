@@ -35,6 +35,7 @@ import io.skep.domain.engine.scale.ScaleCommand;
 import io.skep.domain.engine.secret.SecretCommand;
 import io.skep.domain.engine.signal.SignalCommand;
 import io.skep.domain.engine.timer.TimerCommand;
+import io.skep.domain.engine.transfer.ImportCommand;
 import io.skep.domain.engine.usertask.TaskListenerCommand;
 import io.skep.domain.engine.usertask.UserTaskCommand;
 import io.skep.domain.engine.variable.VariableCommand;
@@ -79,6 +80,7 @@ public sealed interface Command extends PartitionRequest
         BusinessIdCommand,
         BackupCommand,
         ErasureCommand,
+        ImportCommand,
         HistoryCommand,
         AuditCommand,
         ScaleCommand {

@@ -89,6 +89,8 @@ import io.skep.domain.engine.store.ArchiveException;
 import io.skep.domain.engine.timer.TimerCommand;
 import io.skep.domain.engine.timer.TimerCommand.TriggerDue;
 import io.skep.domain.engine.timer.Timers;
+import io.skep.domain.engine.transfer.ImportCommand;
+import io.skep.domain.engine.transfer.Imports;
 import io.skep.domain.engine.usertask.TaskListenerCommand;
 import io.skep.domain.engine.usertask.UserTaskCommand;
 import io.skep.domain.engine.usertask.UserTasks;
@@ -540,6 +542,7 @@ public final class Engine {
       case DirectoryCommand c -> Directories.process(c, turn);
       case PurgeCommand c -> Purges.process(c, turn);
       case ErasureCommand c -> Erasures.process(c, turn);
+      case ImportCommand c -> Imports.process(c, turn);
       case BackupCommand c -> Backups.process(c, turn);
       case AuditCommand c -> Audit.process(c, turn);
       case HistoryCommand c -> HistoryCommand.process(c, turn);

@@ -30,6 +30,7 @@ import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartPauseChanged;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.TimerEvent;
+import io.skep.domain.engine.transfer.ReceiptChanged;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
 import io.skep.domain.engine.usertask.UserTaskWaiting;
@@ -67,6 +68,7 @@ public sealed interface Event
         BusinessIdEvent,
         BackupEvent,
         ScrubChanged,
+        ReceiptChanged,
         HistoryEvent,
         AuditEvent,
         ScaleEvent,

@@ -256,6 +256,9 @@ public enum Feature {
 
   // Logic version 8: export, import and restart of instances.
 
+  /// Running instances can be imported.
+  IMPORTS(8),
+
   // Logic version 8: traces.
 
   // Logic version 8: personal data.

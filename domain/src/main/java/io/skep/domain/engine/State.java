@@ -64,6 +64,8 @@ import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.StartTimerTable;
 import io.skep.domain.engine.timer.TimerEvent;
 import io.skep.domain.engine.timer.TimerTable;
+import io.skep.domain.engine.transfer.ReceiptChanged;
+import io.skep.domain.engine.transfer.ReceiptTable;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
 import io.skep.domain.engine.usertask.UserTaskTable;
@@ -109,6 +111,7 @@ public final class State {
   private ProcessSubscriptionTable processSubscriptions;
   private StartLockTable startLocks;
   private ClaimTable claims;
+  private ReceiptTable receipts;
   private SignalSubscriptionTable signalSubscriptions;
   private FollowUpBacklog backlog;
   private BatchTable batches;
@@ -163,6 +166,7 @@ public final class State {
     processSubscriptions = new ProcessSubscriptionTable(elements);
     startLocks = new StartLockTable(journal, aggregates, fingerprints);
     claims = new ClaimTable(journal, aggregates, fingerprints);
+    receipts = new ReceiptTable(journal, aggregates, fingerprints, due);
     signalSubscriptions = new SignalSubscriptionTable(journal, elements, fingerprints);
     backlog = new FollowUpBacklog(journal);
     batches = new BatchTable(journal);
@@ -286,6 +290,7 @@ public final class State {
       }
       case BatchEvent e -> batches.apply(e);
       case BusinessIdEvent e -> claims.apply(e);
+      case ReceiptChanged e -> receipts.apply(e);
       case ClusterVariableEvent e -> clusterVariables.apply(e);
       case DocumentEvent e -> documents.apply(e);
       case DirectoryEvent e -> directory.apply(e);
@@ -445,6 +450,11 @@ public final class State {
   /// Whether business ids are unique, and those in use whose home this partition is.
   public ClaimTable claims() {
     return claims;
+  }
+
+  /// What was imported.
+  public ReceiptTable receipts() {
+    return receipts;
   }
 
   public StartLockTable startLocks() {

@@ -25,6 +25,7 @@ import io.skep.domain.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -153,6 +154,24 @@ public final class Turn {
       contexts.beginTurn();
       return bug;
     }
+  }
+
+  /// Runs the first changes of a turn, and takes them back unless they are to stay.
+  ///
+  /// @param changes says whether they are
+  public void tentatively(BooleanSupplier changes) {
+    int eventsBefore = outcome.events.size();
+    int recordsBefore = outcome.records.size();
+    long positionBefore = position;
+    if (changes.getAsBoolean()) return;
+    state.undoTurn();
+    outcome.events.subList(eventsBefore, outcome.events.size()).clear();
+    outcome.records.subList(recordsBefore, outcome.records.size()).clear();
+    position = positionBefore;
+    followUps.clear();
+    causes.clear();
+    conditions.clear();
+    contexts.beginTurn();
   }
 
   /// By which logic version the next commands are run.

@@ -22,6 +22,7 @@ import io.skep.domain.engine.message.MessageCommand.ImportMessage;
 import io.skep.domain.engine.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.record.Record;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
+import io.skep.domain.engine.transfer.ImportCommand.ImportInstance;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
@@ -47,6 +48,9 @@ public final class Footprint {
   /// An element instance with its job, events and rows.
   private static final int ACTIVATION_BYTES = 2_000;
 
+  /// A member of an imported instance: a variable, a fifth of an element, or only text in a value.
+  private static final int IMPORTED_MEMBER_BYTES = 300;
+
   private static final int XML_ELEMENT_BYTES = 1_000;
   private static final int XML_ATTRIBUTE_BYTES = 100;
   private static final int TERM_BYTES = 200;
@@ -69,6 +73,7 @@ public final class Footprint {
       case CompleteJob complete -> of(complete.variables()) + ofResult(complete.result());
       case PublishMessage publish -> of(publish.variables());
       case ImportMessage message -> of(message.variables());
+      case ImportInstance asked -> ofImport(asked.instance().text());
       case FailJob fail -> of(fail.variables()) + of(fail.errorMessage());
       case ThrowError error -> of(error.variables()) + of(error.errorMessage());
       case SetVariables set -> of(set.variables());
@@ -134,6 +139,13 @@ public final class Footprint {
 
   private static long of(JsonObject variables) {
     return (long) COPIES * variables.text().length + (long) VARIABLE_BYTES * variables.size();
+  }
+
+  /// Colons count the members of an instance well enough, without a parse.
+  private static long ofImport(byte[] text) {
+    long members = 0;
+    for (byte each : text) if (each == ':') members++;
+    return (long) COPIES * text.length + IMPORTED_MEMBER_BYTES * members;
   }
 
   private static long of(String text) {

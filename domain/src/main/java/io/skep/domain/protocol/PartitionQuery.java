@@ -107,4 +107,15 @@ public sealed interface PartitionQuery extends PartitionRequest {
   /// Asks which of some process definitions have running instances on a partition. Answered with
   /// [QueryResult.RunningFound].
   record FindRunning(int partitionId, List<Long> definitionKeys) implements PartitionQuery {}
+
+  /// Asks for a running root instance in the format of imports. Answered with
+  /// [QueryResult.InstanceExported]. A broker that is too old for it refuses it as malformed.
+  ///
+  /// @param source what the result calls this cluster
+  record ExportInstance(long processInstanceKey, String source) implements PartitionQuery {
+    @Override
+    public int partitionId() {
+      return Routing.ofKey(processInstanceKey);
+    }
+  }
 }

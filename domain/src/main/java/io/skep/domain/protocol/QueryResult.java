@@ -8,6 +8,7 @@ import io.skep.domain.engine.document.Document;
 import io.skep.domain.engine.jobtype.JobTypeSetting;
 import io.skep.domain.engine.jobtype.JobTypeUsage;
 import io.skep.domain.engine.jobtype.PausedProcess;
+import io.skep.domain.engine.transfer.Export;
 import io.skep.domain.search.HistoryGap;
 import io.skep.domain.search.HistoryState;
 import java.util.List;
@@ -130,4 +131,7 @@ public sealed interface QueryResult extends PartitionResponse {
 
   /// The process definitions that have running instances, of those that were asked for.
   record RunningFound(List<Long> definitionKeys) implements QueryResult {}
+
+  /// The outcome of an export.
+  record InstanceExported(Export export) implements QueryResult {}
 }

@@ -32,6 +32,7 @@ import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartPauseChanged;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.TimerEvent;
+import io.skep.domain.engine.transfer.ReceiptChanged;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
 import io.skep.domain.engine.usertask.UserTaskWaiting;
@@ -118,6 +119,7 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
           BusinessIdEvent _,
           BackupEvent _,
           ScrubChanged _,
+          ReceiptChanged _,
           HistoryEvent _,
           DocumentEvent _,
           DirectoryEvent _,

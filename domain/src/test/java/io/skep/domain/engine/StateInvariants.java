@@ -16,6 +16,7 @@ import io.skep.domain.engine.timer.DueIndex.Due;
 import io.skep.domain.engine.timer.DueIndex.Kind;
 import io.skep.domain.engine.timer.StartTimer;
 import io.skep.domain.engine.timer.Timer;
+import io.skep.domain.engine.transfer.Receipt;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -90,6 +91,10 @@ public final class StateInvariants {
       messages++;
       due.add(due(message.content().deadlineMs(), Kind.MESSAGE, key));
     }
+    for (long key : state.aggregates().sortedKeys()) {
+      Receipt receipt = state.receipts().get(key);
+      if (receipt != null) due.add(due(receipt.dueAtMs(), Kind.RECEIPT, key));
+    }
     assertEquals(messages, state.messages().size(), "messages");
     assertEquals(messages, state.messages().count(), "messages at addresses");
     int subscriptions = state.messageSubscriptions().size();
@@ -100,6 +105,7 @@ public final class StateInvariants {
             + messages
             + subscriptions
             + state.claims().count()
+            + state.receipts().count()
             + state.processes().residentCount()
             + state.resources().residentCount(),
         state.aggregates().sortedKeys().length,

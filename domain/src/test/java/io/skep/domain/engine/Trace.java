@@ -33,6 +33,7 @@ import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartPauseChanged;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.TimerEvent;
+import io.skep.domain.engine.transfer.ReceiptChanged;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
 import io.skep.domain.engine.usertask.UserTaskWaiting;
@@ -98,6 +99,7 @@ final class Trace {
           ClusterVariableEvent _,
           BackupEvent _,
           ScrubChanged _,
+          ReceiptChanged _,
           HistoryEvent _,
           AuditEvent _,
           ScaleEvent _,

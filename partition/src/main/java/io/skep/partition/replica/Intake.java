@@ -12,6 +12,7 @@ import io.skep.domain.engine.job.JobCommand.StreamJobs;
 import io.skep.domain.engine.message.MessageCommand.ImportMessage;
 import io.skep.domain.engine.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
+import io.skep.domain.engine.transfer.ImportCommand.ImportInstance;
 import io.skep.domain.limit.Footprint;
 import io.skep.domain.protocol.DocumentRequest;
 import io.skep.domain.protocol.ManageBackups;
@@ -210,6 +211,8 @@ final class Intake {
       case PartitionQuery.FindJobTenants query ->
           look(state -> WorkerQueries.answer(query, state), listener);
       case PartitionQuery.ReadJobTypes _ -> look(WorkerQueries::jobTypes, listener);
+      case PartitionQuery.ExportInstance query ->
+          new InstanceExports(sequencer, turns).answer(query, listener);
       case PartitionQuery.FetchInbound query -> inbound.answer(query, listener);
       case PartitionQuery.FindRunning query -> inbound.answer(query, listener);
       case QueryHistory query -> queries.answer(query, listener);
@@ -303,13 +306,15 @@ final class Intake {
               .formatted(DeferredRequests.FULL, partitionId);
       case CreateProcessInstance _,
           EvaluateConditional _,
+          ImportInstance _,
           PublishMessage _,
           ImportMessage _,
           BroadcastSignal _
           when full > 0 ->
           "Expected fewer than %d messages to wait on partition %d for partition %d, but there are as many: try again later"
               .formatted(MailSender.FULL, partitionId, full);
-      case CreateProcessInstance _, EvaluateConditional _ when !heap.instances().isEnough() ->
+      case CreateProcessInstance _, EvaluateConditional _, ImportInstance _
+          when !heap.instances().isEnough() ->
           "%s: partition %d creates no instances until there is room"
               .formatted(heap.instances().shortage(), partitionId);
       case PublishMessage _, ImportMessage _, BroadcastSignal _ when !heap.messages().isEnough() ->

@@ -38,6 +38,7 @@ import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartPauseChanged;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.TimerEvent;
+import io.skep.domain.engine.transfer.ReceiptChanged;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
 import io.skep.domain.engine.usertask.UserTaskWaiting;
@@ -219,6 +220,7 @@ public final class Indexer {
           BusinessIdEvent _,
           BackupEvent _,
           ScrubChanged _,
+          ReceiptChanged _,
           DocumentEvent _,
           DirectoryEvent _,
           ScaleEvent _ -> {}

@@ -27,9 +27,10 @@ final class UserTaskItems {
   }
 
   void apply(UserTaskEvent event, long timeMs) {
+    boolean isOlder = timeMs == Row.UNKNOWN_TIME || UserTaskEvent.IMPORT.equals(event.action());
     Row row =
         event.step() == Step.CREATING
-            ? begin(event, timeMs == Row.UNKNOWN_TIME ? event.createdAtMs() : timeMs)
+            ? begin(event, isOlder ? event.createdAtMs() : timeMs)
             : batch.change(Entity.USER_TASK, event.key());
     UserTaskState state = UserTaskState.after(event.step());
     if (state != null) row.set(UserTaskFields.STATE, state);

@@ -58,6 +58,7 @@ import io.skep.domain.engine.jobtype.JobTypeCommand.PauseProcess;
 import io.skep.domain.engine.jobtype.JobTypeCommand.SetRetryPolicy;
 import io.skep.domain.engine.timer.TimerCommand.PauseStartTimers;
 import io.skep.domain.engine.timer.TimerCommand.ResumeStartTimers;
+import io.skep.domain.engine.transfer.ImportCommand.ImportInstance;
 import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
@@ -75,6 +76,7 @@ public final class Acts {
     return switch (command) {
       case CreateProcessInstance c ->
           Act.on(PROCESS_INSTANCE, CREATE, 0).described(c.bpmnProcessId());
+      case ImportInstance _ -> Act.on(PROCESS_INSTANCE, CREATE, 0).described("import");
       case CancelProcessInstance c -> Act.on(PROCESS_INSTANCE, CANCEL, c.processInstanceKey());
       case ModifyProcessInstance c -> Act.on(PROCESS_INSTANCE, MODIFY, c.processInstanceKey());
       case MigrateProcessInstance c ->

@@ -33,6 +33,7 @@ import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.jobtype.JobTypeCommand.ChangeJobType;
 import io.skep.domain.engine.jobtype.JobTypeCommand.PauseProcess;
 import io.skep.domain.engine.timer.TimerCommand;
+import io.skep.domain.engine.transfer.ImportCommand.ImportInstance;
 import io.skep.domain.engine.variable.VariableEvent.Assignment;
 import io.skep.domain.engine.variable.VariableEvent.VariableCreated;
 import java.util.List;
@@ -124,6 +125,8 @@ public final class Audit {
       events.forEach(this::writeDeployed);
     } else if (command instanceof CreateProcessInstance || command instanceof EvaluateDecision) {
       events.forEach(this::writeStart);
+    } else if (command instanceof ImportInstance) {
+      events.forEach(this::writeStart);
     } else if (act.subject() == Subject.AUTHORIZATION) {
       // The events have the key of a new one, and the content of one that is deleted.
       for (Event event : events)
@@ -149,7 +152,9 @@ public final class Audit {
       long key = created.processInstanceKey();
       var place = new Place(key, key, 0, created.definition(), created.definition().model().root());
       write(
-          Act.on(Subject.PROCESS_INSTANCE, Verb.CREATE, key),
+          command instanceof ImportInstance
+              ? act.at(key)
+              : Act.on(Subject.PROCESS_INSTANCE, Verb.CREATE, key),
           new Context.InInstance(place, key, 0));
     } else if (event instanceof DecisionEvaluated(DecisionResult result, _, var place)
         && place == null) {

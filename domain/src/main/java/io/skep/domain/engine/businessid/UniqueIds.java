@@ -66,6 +66,11 @@ public final class UniqueIds {
     return true;
   }
 
+  /// Whether nobody has an id. To be asked at its home.
+  public static boolean isFree(UniqueId id, Turn turn) {
+    return Claims.isFree(id, turn);
+  }
+
   /// Why no instance can be started with an id.
   public static String inUse(UniqueId id) {
     return "Expected to create an instance of process '%s' with business id '%s', but one with this id is running: business ids are unique"
@@ -99,10 +104,10 @@ public final class UniqueIds {
     release(UniqueId.of(from, businessId), turn);
   }
 
-  // At the home these take effect at once: a follow-up might be left for a later turn, and be
-  // overtaken.
+  /// Counts one more holder of an id. At the home this and [#release] take effect at once: a
+  /// follow-up might be left for a later turn, and be overtaken.
 
-  private static void hold(UniqueId id, Turn turn) {
+  public static void hold(UniqueId id, Turn turn) {
     int home = homeOf(id.businessId(), turn);
     if (home == turn.state().partitionId()) Claims.hold(id, turn);
     else Mail.send(home, new HoldBusinessId(id), turn);
@@ -115,7 +120,8 @@ public final class UniqueIds {
     else Mail.send(home, new ReleaseBusinessId(id), turn);
   }
 
-  private static int homeOf(String businessId, Turn turn) {
+  /// The partition that knows who has an id.
+  public static int homeOf(String businessId, Turn turn) {
     return new Routing(turn.messagePartitionCount()).ofCorrelationKey(businessId);
   }
 }

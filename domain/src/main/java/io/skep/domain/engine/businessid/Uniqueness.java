@@ -24,7 +24,7 @@ public record Uniqueness(
   public static final Uniqueness NEVER = new Uniqueness(false, 0, List.of(), List.of(), List.of());
 
   /// Whether this home knows of all instances that have its ids.
-  boolean isComplete() {
+  public boolean isComplete() {
     return awaited.isEmpty();
   }
 

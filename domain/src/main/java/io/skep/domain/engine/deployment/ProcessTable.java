@@ -95,6 +95,12 @@ public final class ProcessTable implements Journal.Undoable {
     return key == 0 ? null : ofInstance(key);
   }
 
+  /// The newest version with a tag, or `null` if there is none.
+  public ProcessDefinition tagged(String bpmnProcessId, String tag, String tenantId) {
+    long key = versions.of(Tenants.qualify(bpmnProcessId, tenantId), Binding.taggedWith(tag), 0);
+    return key == 0 ? null : ofInstance(key);
+  }
+
   /// The version that an element refers to, or `null` if there is none.
   ///
   /// @param caller the element's process

@@ -94,6 +94,11 @@ public final class ResourceTable {
     return get(versions.get(kind).latest(Tenants.qualify(id, tenantId)));
   }
 
+  /// One version, or `null` if there is none.
+  public DeployedResource version(ResourceKind kind, String id, int version, String tenantId) {
+    return get(versions.get(kind).of(Tenants.qualify(id, tenantId), version));
+  }
+
   /// The version that an element refers to, or `null` if there is none.
   ///
   /// @param caller the element's process

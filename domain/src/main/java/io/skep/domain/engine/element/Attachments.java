@@ -58,6 +58,12 @@ final class Attachments implements Cloneable {
   /// The user who has created a process instance, `null` if that is not known.
   String startedBy;
 
+  /// The system from which a process instance was imported, `null` if it was not.
+  String source;
+
+  /// What that calls it; `null` or empty if that is not known.
+  String sourceId;
+
   /// Where secrets go into its inputs, as stored; `null` of nearly all.
   byte[] secretPlaces;
 

@@ -148,6 +148,20 @@ public sealed interface ElementEvent extends Event {
   /// A process instance was created by a user or a client that has proved who it is.
   record StarterNamed(long key, String username) implements Internal {}
 
+  /// A process instance was imported.
+  ///
+  /// @param source the system that it comes from
+  /// @param id what that calls it; empty if it has not said
+  record SourceNamed(long key, String source, String id) implements Internal {}
+
+  /// A multi-instance body or an ad-hoc sub-process was imported with this progress.
+  record LoopImported(long key, Iterations progress) implements Internal {}
+
+  /// One of several activities was imported.
+  ///
+  /// @param index of its item, from 0 on
+  record IterationImported(long key, int index) implements Internal {}
+
   /// Where secrets go into the inputs of an element instance, from now on.
   record SecretsPlaced(long key, SecretPlaces places) implements Internal {}
 

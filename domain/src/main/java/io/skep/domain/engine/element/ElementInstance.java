@@ -64,6 +64,10 @@ public final class ElementInstance extends Row implements Stored {
     if (starter != null && attachments.startedBy == null) attach().startedBy = starter;
     byte[] places = fields.bytes(110, attachments.secretPlaces);
     if (places != null && attachments.secretPlaces == null) attach().secretPlaces = places;
+    String source = fields.text(120, attachments.source);
+    if (source != null && attachments.source == null) attach().source = source;
+    String sourceId = fields.text(121, attachments.sourceId);
+    if (sourceId != null && attachments.sourceId == null) attach().sourceId = sourceId;
   }
 
   /// What else it has, for reading.
@@ -287,6 +291,16 @@ public final class ElementInstance extends Row implements Stored {
   /// The user who has created this process instance, `null` if that is not known.
   public String startedBy() {
     return attachments.startedBy;
+  }
+
+  /// The system from which this process instance was imported, `null` if it was not.
+  public String source() {
+    return attachments.source;
+  }
+
+  /// What its [#source] calls it; empty if that is not known.
+  public String sourceId() {
+    return attachments.sourceId == null ? "" : attachments.sourceId;
   }
 
   /// What this process instance was given when it was created.

@@ -160,6 +160,15 @@ public final class ElementInstanceTable {
       }
       case ElementEvent.StarterNamed(long key, String username) ->
           rows.edit(key).attach().startedBy = username;
+      case ElementEvent.SourceNamed(long key, String source, String id) -> {
+        Attachments root = rows.edit(key).attach();
+        root.source = source;
+        root.sourceId = id;
+      }
+      case ElementEvent.LoopImported(long key, Iterations progress) ->
+          rows.edit(key).attach().loop = progress;
+      case ElementEvent.IterationImported(long key, int index) ->
+          rows.edit(key).attach().iteration = index;
       case ElementEvent.SecretsPlaced(long key, var places) ->
           rows.edit(key).attach().secretPlaces = places.toBytes();
       case ListenerReached(long key, int listener) -> rows.edit(key).attach().listener = listener;

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /// Creates process instances.
-final class Creations {
+public final class Creations {
   private static final Pattern TAG = Pattern.compile("[A-Za-z][A-Za-z0-9_\\-:.]{0,99}");
   private static final int MAX_BUSINESS_ID = 256;
 
@@ -108,7 +108,7 @@ final class Creations {
   }
 
   /// Why an instance cannot have these, `null` if it can.
-  private static String problemOf(InstanceDetails details, ProcessDefinition definition) {
+  public static String problemOf(InstanceDetails details, ProcessDefinition definition) {
     if (details.tags().size() > InstanceDetails.MAX_TAGS)
       return "it has %d tags, which may be %d at most"
           .formatted(details.tags().size(), InstanceDetails.MAX_TAGS);

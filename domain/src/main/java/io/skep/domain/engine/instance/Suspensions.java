@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 
 /// Suspends process instances and resumes them. What is kept from a suspended one is in
 /// [SuspensionGate].
-final class Suspensions {
+public final class Suspensions {
   private Suspensions() {}
 
   static void suspend(long key, Turn turn) {
@@ -30,6 +30,12 @@ final class Suspensions {
               .formatted(key, root.isSuspended() ? "suspended already" : "being cancelled"));
       return;
     }
+    suspend(root, turn);
+    turn.answer(new Answer.Done(key));
+  }
+
+  /// Suspends a process instance that is neither suspended nor being canceled.
+  public static void suspend(ElementInstance root, Turn turn) {
     turn.append(new InstanceSuspended(root.place()));
     forEach(
         root,
@@ -40,7 +46,6 @@ final class Suspensions {
             ProcessSubscriptions.pause(subscription, turn);
         },
         turn);
-    turn.answer(new Answer.Done(key));
   }
 
   static void resume(long key, Turn turn) {

@@ -57,6 +57,7 @@ import io.skep.domain.engine.timer.TimerCommand.FireTimer;
 import io.skep.domain.engine.timer.TimerCommand.PauseStartTimers;
 import io.skep.domain.engine.timer.TimerCommand.RescheduleTimer;
 import io.skep.domain.engine.timer.TimerCommand.ResumeStartTimers;
+import io.skep.domain.engine.transfer.ImportCommand.ImportInstance;
 import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.SaveTaskDraft;
@@ -79,6 +80,7 @@ public final class CommandPermits {
   static final Permit SUSPEND_INSTANCE = onProcess(PermissionType.SUSPEND_PROCESS_INSTANCE);
   static final Permit EVALUATE_DECISION =
       new Permit(DECISION_DEFINITION, PermissionType.CREATE_DECISION_INSTANCE);
+  static final Permit DEPLOY = new Permit(RESOURCE, PermissionType.CREATE);
   static final Permit DELETE_PROCESS = new Permit(RESOURCE, PermissionType.DELETE_PROCESS);
   static final Permit DELETE_DRD = new Permit(RESOURCE, PermissionType.DELETE_DRD);
   static final Permit DELETE_FORM = new Permit(RESOURCE, PermissionType.DELETE_FORM);
@@ -145,6 +147,7 @@ public final class CommandPermits {
           UPDATING;
       case CreateProcessInstance _, EvaluateConditional _ -> List.of(CREATE_INSTANCE);
       case BroadcastSignal _, CorrelateAtOnce _ -> List.of(CREATE_INSTANCE, UPDATE_INSTANCE);
+      case ImportInstance _ -> List.of(CREATE_INSTANCE, DEPLOY);
       case CancelProcessInstance _ -> List.of(CANCEL_INSTANCE);
       case ModifyProcessInstance _, FireTimer _, RescheduleTimer _ -> List.of(MODIFY_INSTANCE);
       case SuspensionCommand _ -> List.of(SUSPEND_INSTANCE);

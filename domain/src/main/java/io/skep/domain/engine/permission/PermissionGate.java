@@ -7,6 +7,7 @@ import static io.skep.domain.engine.permission.CommandPermits.SUSPEND_INSTANCE;
 import static io.skep.domain.engine.permission.CommandPermits.UPDATE_INSTANCE;
 
 import io.skep.domain.access.Permit;
+import io.skep.domain.access.Reach;
 import io.skep.domain.access.TaskAction;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
@@ -50,6 +51,8 @@ import io.skep.domain.engine.signal.Signals;
 import io.skep.domain.engine.timer.TimerCommand.FireTimer;
 import io.skep.domain.engine.timer.TimerCommand.RescheduleTimer;
 import io.skep.domain.engine.timer.TimerControls;
+import io.skep.domain.engine.transfer.ImportCommand.ImportInstance;
+import io.skep.domain.engine.transfer.Imports;
 import io.skep.domain.engine.usertask.UserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand;
 import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
@@ -133,6 +136,11 @@ public final class PermissionGate {
       // Each item is checked when its turn comes.
       case CreateBatch create -> target(create.work().targetDefinitionKey());
       case CreateProcessInstance create -> creation(create);
+      // It brings job types and headers of its own, as a model does.
+      case ImportInstance asked -> {
+        need(CommandPermits.DEPLOY, Reach.WILDCARD);
+        needAll(CREATE_INSTANCE, Imports.processIds(asked, turn));
+      }
       case EvaluateDecision evaluate -> decision(evaluate);
       case DeleteResource(long key) -> deletion(key);
       case UserTaskCommand asked -> task(asked);

@@ -43,7 +43,9 @@ public final class Aggregate {
     /// A version of decisions, a form or another file. Leaves like that of a process.
     RESOURCE,
     /// A business id that is in use, on its home partition.
-    CLAIM;
+    CLAIM,
+    /// What is remembered of an import.
+    RECEIPT;
 
     /// Whether it was deployed: it never changes, and is dear to bring back.
     public boolean isDefinition() {

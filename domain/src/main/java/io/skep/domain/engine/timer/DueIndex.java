@@ -57,7 +57,9 @@ public final class DueIndex {
     /// The end of a message's time to live.
     MESSAGE(4),
     /// A process that starts by a timer.
-    START(5);
+    START(5),
+    /// The review of what is remembered of an import.
+    RECEIPT(6);
 
     private final int number;
 

@@ -14,6 +14,7 @@ import io.skep.domain.engine.job.JobCommand.ReleaseJob;
 import io.skep.domain.engine.message.MessageCommand.ExpireMessage;
 import io.skep.domain.engine.timer.TimerCommand.*;
 import io.skep.domain.engine.timer.TimerEvent.*;
+import io.skep.domain.engine.transfer.ImportCommand.ReviewReceipt;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.ValueType;
 import io.skep.domain.json.Json;
@@ -36,6 +37,7 @@ public final class Timers {
       case DEPLOYMENT -> new EndDistribution(due.key());
       case MESSAGE -> new ExpireMessage(due.key());
       case START -> new TriggerStart(due.key());
+      case RECEIPT -> new ReviewReceipt(due.key());
     };
   }
 
@@ -59,6 +61,12 @@ public final class Timers {
   /// @return `null` if that cannot be found out: there is an incident then
   public static Timer.Start start(
       ElementInstance self, int event, TimerDefinition timer, Turn turn) {
+    return start(self, event, timer, turn.nowMs(), turn);
+  }
+
+  /// The same for a timer that counts from another time than now, epoch milliseconds.
+  public static Timer.Start start(
+      ElementInstance self, int event, TimerDefinition timer, long fromMs, Turn turn) {
     Evaluation evaluation = turn.evaluate(timer.expression(), self.key());
     if (!(evaluation instanceof Evaluation.Value value && isText(value.type()))) {
       ValueType former =
@@ -71,7 +79,7 @@ public final class Timers {
     }
     String text = Json.unquote(value.json());
     try {
-      return set(event, timer.kind(), text, turn.nowMs());
+      return set(event, timer.kind(), text, fromMs);
     } catch (DateTimeException e) {
       String expression = timer.expression().text();
       String problem =
@@ -139,7 +147,7 @@ public final class Timers {
 
   /// The next time of a cycle counts from when the last was due, not from when it was seen to, so
   /// that it does not drift. Times that nobody could see to are left out.
-  static Timer.Start next(Timer.Start start, long nowMs) {
+  public static Timer.Start next(Timer.Start start, long nowMs) {
     // R0 repeats nothing, as R1 does: it fires once.
     boolean last = start.repetitions() == 0 || start.repetitions() == 1;
     if (start.interval().isEmpty() || last) return null;

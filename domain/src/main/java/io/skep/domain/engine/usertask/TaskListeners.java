@@ -49,17 +49,26 @@ public final class TaskListeners {
     return call(task, global.equals(step.global()) ? step : step.heardBy(global), 0, turn);
   }
 
-  /// Global ones, those of the model, and then global ones that want to come after them.
   private static List<Listener> listeners(UserTask task, UserTaskTransition step) {
-    List<Listener> own = ((NativeUserTask) task.place().element()).listeners();
-    if (step.global().isEmpty()) return own;
+    return listeners((NativeUserTask) task.place().element(), step.event(), step.global());
+  }
+
+  /// Global ones, those of the model, and then global ones that want to come after them.
+  public static List<Listener> listeners(
+      NativeUserTask element, JobKind event, List<GlobalListener> global) {
+    List<Listener> own = element.listeners();
+    if (global.isEmpty()) return own;
     var all = new ArrayList<Listener>();
-    for (GlobalListener each : step.global())
-      if (!each.afterOthers()) all.add(each.asked(step.event()));
+    for (GlobalListener each : global) if (!each.afterOthers()) all.add(each.asked(event));
     all.addAll(own);
-    for (GlobalListener each : step.global())
-      if (each.afterOthers()) all.add(each.asked(step.event()));
+    for (GlobalListener each : global) if (each.afterOthers()) all.add(each.asked(event));
     return all;
+  }
+
+  /// The listener that a change waits for, `null` if the model has none in its place.
+  public static @Nullable Listener asked(UserTask task, UserTaskTransition step) {
+    List<Listener> listeners = listeners(task, step);
+    return step.listener() < listeners.size() ? listeners.get(step.listener()) : null;
   }
 
   /// @return whether somebody is asked, or has to be found out first
@@ -78,7 +87,7 @@ public final class TaskListeners {
   }
 
   /// What the model tells, and what the task is to be like.
-  private static JsonObject headers(UserTask task, UserTaskTransition step) {
+  public static JsonObject headers(UserTask task, UserTaskTransition step) {
     JsonObject own = ((NativeUserTask) task.place().element()).headers();
     var headers = new JsonObject.Builder();
     for (int i = 0; i < own.size(); i++) headers.append(own.name(i), own.value(i));

@@ -37,4 +37,10 @@ public record UserTaskDetails(
         externalForm,
         priority);
   }
+
+  /// The same with another form.
+  public UserTaskDetails withForm(long key, String external) {
+    return new UserTaskDetails(
+        assignee, candidateGroups, candidateUsers, dueDate, followUpDate, key, external, priority);
+  }
 }

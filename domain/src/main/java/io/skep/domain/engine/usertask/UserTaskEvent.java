@@ -28,6 +28,9 @@ public record UserTaskEvent(
     String username)
     implements Event {
 
+  /// The action of the events that install an imported task.
+  public static final String IMPORT = "import";
+
   /// One without a reason for a denial, and without a user.
   public UserTaskEvent(
       long key,

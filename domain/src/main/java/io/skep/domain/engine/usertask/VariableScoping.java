@@ -3,7 +3,7 @@ package io.skep.domain.engine.usertask;
 import io.skep.domain.encoding.Numbered;
 
 /// The scope that gets the variables which are set on a user task.
-enum VariableScoping implements Numbered {
+public enum VariableScoping implements Numbered {
   /// Each to the nearest scope that has it.
   MERGED(1),
   /// All to the task itself.

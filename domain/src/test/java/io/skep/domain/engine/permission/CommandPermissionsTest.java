@@ -353,6 +353,8 @@ class CommandPermissionsTest {
     // commands.
     known.addAll(List.of("AssignUserTask", "UpdateUserTask", "CompleteUserTask", "SaveTaskDraft"));
     known.addAll(List.of("CreateGlobalListener", "UpdateGlobalListener"));
+    // It needs two: see ImportsTest.
+    known.add("ImportInstance");
     // Gateways send these in their own name.
     known.addAll(List.of("YieldJobs", "WithholdJobs", "ListSignalTakers", "ReplaceLayout"));
     known.addAll(List.of("NoteAttempts", "NoteBatchChange"));

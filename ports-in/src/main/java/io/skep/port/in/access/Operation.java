@@ -103,6 +103,8 @@ public enum Operation {
   CREATE_INSTANCE(WORK, on(PROCESS_DEFINITION, CREATE_PROCESS_INSTANCE)),
   /// Of those that the caller may read.
   RESTART_INSTANCES(OPERATE, on(PROCESS_DEFINITION, CREATE_PROCESS_INSTANCE)),
+  /// Each instance also takes the permit of [#CREATE_INSTANCE] on its processes.
+  IMPORT_INSTANCE(OPERATE, on(RESOURCE, CREATE)),
   /// Work on its jobs, set its variables, activate its ad-hoc activities.
   UPDATE_INSTANCE(WORK, on(PROCESS_DEFINITION, UPDATE_PROCESS_INSTANCE)),
   /// Resolve its incidents, migrate it.

@@ -181,7 +181,8 @@ public final class Elements {
     else begin(turn.state().elements().get(key), turn);
   }
 
-  static void give(long processInstanceKey, InstanceDetails details, Turn turn) {
+  /// Gives a process instance that was made just now what it was created with.
+  public static void give(long processInstanceKey, InstanceDetails details, Turn turn) {
     if (details != InstanceDetails.NONE) turn.append(new DetailsGiven(processInstanceKey, details));
   }
 

@@ -119,9 +119,17 @@ public final class InclusiveJoin {
 
   /// The places of those incoming flows of any join over which something in a scope can still come.
   static BitSet stillReached(Element join, ElementInstance scope, Turn turn) {
+    return stillReached(join, scope, List.of(), turn);
+  }
+
+  /// The same in a scope with tokens on their way.
+  ///
+  /// @param aims indexes of the elements at which those arrive
+  public static BitSet stillReached(
+      Element join, ElementInstance scope, List<Integer> aims, Turn turn) {
     ProcessModel model = scope.definition().model();
     BitSet[] reach = new InclusiveJoin(join, before(model.elements())).reach;
-    var living = new ArrayList<Integer>();
+    var living = new ArrayList<>(aims);
     for (long key = scope.firstChild(); key != 0; ) {
       ElementInstance child = turn.state().elements().get(key);
       if (child.endedBy() >= 0) living.add(child.endedBy());

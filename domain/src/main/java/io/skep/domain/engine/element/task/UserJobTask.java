@@ -37,7 +37,7 @@ public record UserJobTask(Node node, JsonObject headers, Assignment assignment) 
   }
 
   /// @return `null` if they cannot be found out: there is an incident then
-  private JsonObject headers(ElementInstance self, Turn turn) {
+  JsonObject headers(ElementInstance self, Turn turn) {
     var found = new Assignments(self, turn);
     var all = new JsonObject.Builder();
     append(all, "assignee", found.text(assignment.assignee()));
