@@ -94,7 +94,10 @@ final class Waits {
       case TimerEvent.TimerTriggered fired ->
           fired(fired.key(), fired.start().dueAtMs(), cause, nowMs);
       case StartTimerTriggered(var timer) -> {
-        assertFalse(areStartsPaused && !(cause instanceof FireTimer), "a paused timer has fired");
+        // Drawn processes have start timers too, which nobody pauses.
+        boolean isPaused =
+            areStartsPaused && timer.definition().bpmnProcessId().equals(Models.TIMED);
+        assertFalse(isPaused && !(cause instanceof FireTimer), "a paused timer has fired");
         fired(timer.key(), timer.start().dueAtMs(), cause, nowMs);
       }
       case TimerEvent.TimerCanceled canceled -> timers.remove(canceled.key());
