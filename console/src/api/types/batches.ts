@@ -16,7 +16,8 @@ export interface Batch {
 export interface BatchItem {
   batchOperationKey: string;
   itemKey: string;
-  processInstanceKey: string;
+  /** Null for a start timer. */
+  processInstanceKey: string | null;
   operationType: string;
   state: string;
   processedDate: string;

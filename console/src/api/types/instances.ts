@@ -85,6 +85,11 @@ export interface Job {
   errorMessage: string | null;
   errorCode: string | null;
   hasFailedWithRetriesLeft: boolean;
+  /** When its back-off ends. */
+  nextRetryTime: string | null;
+  failureCount: number;
+  /** The last ones, the oldest first. */
+  failures: { time: string; retries: number; message: string }[];
   customHeaders: Record<string, string>;
   creationTime: string | null;
   lastUpdateTime: string | null;

@@ -44,3 +44,12 @@ export interface Webhook {
   elementId: string;
   tenantId: string;
 }
+
+/** Durations are ISO 8601; `backoff` may list several, with commas between. */
+export interface RetryPolicy {
+  backoff: string | null;
+  multiplier: number;
+  maxBackoff: string | null;
+  jitter: number;
+  noRetryOn: string[];
+}

@@ -25,6 +25,8 @@ const OPERATIONS: Record<string, string> = {
   SUSPEND_PROCESS_INSTANCE: 'Suspended',
   RESUME_PROCESS_INSTANCE: 'Resumed',
   UPDATE_JOB: 'Job updated',
+  RESCHEDULE_TIMER: 'Timer rescheduled',
+  TRIGGER_TIMER: 'Timer fired by hand',
 };
 
 async function read({ instance: { processInstanceKey }, model }: Standing, limit: number, signal: AbortSignal) {

@@ -12,8 +12,10 @@ import { Button } from '../../ui/Button';
 import { show } from '../../ui/Dialog';
 import { Empty } from '../../ui/Empty';
 import { count, counted, lasted } from '../../ui/format';
+import { TimerActions } from '../timers/TimerActions';
 import { CompleteJob, SendMessage } from './ByHand';
 import { IncidentBox } from './IncidentBox';
+import { JobTries } from './JobTries';
 import { isScope } from './lineage';
 import { type Reason, reasonsOf, USER_TASK_JOB, type Waiter } from './reasons';
 import { obstacleOf, type Standing } from './standing';
@@ -144,11 +146,16 @@ function Actions({ reason, processId, obstacle }: { reason: Reason; processId: s
         <>
           <Button
             kind="plain"
-            disabled={lacks(UPDATE_INSTANCE, processId) ?? obstacle}
+            disabled={
+              lacks(UPDATE_INSTANCE, processId) ??
+              obstacle ??
+              (reason.job.nextRetryTime ? 'The job waits in a back-off. Press “Try now” first.' : undefined)
+            }
             onClick={() => show(<CompleteJob job={reason.job} />)}
           >
             Complete by hand
           </Button>
+          <JobTries job={reason.job} processId={processId} obstacle={obstacle} />
           {reason.job.type === USER_TASK_JOB ? (
             <OpenTask taskKey={reason.job.jobKey} />
           ) : (
@@ -170,6 +177,8 @@ function Actions({ reason, processId, obstacle }: { reason: Reason; processId: s
           Send this message
         </Button>
       );
+    case 'timer':
+      return <TimerActions timer={reason.timer} />;
     case 'task':
       return <OpenTask taskKey={reason.task.userTaskKey} />;
     case 'called':

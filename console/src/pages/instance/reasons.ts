@@ -1,6 +1,7 @@
 // Says in words what an active element waits for, and what else can move it.
 import type { ElementInstance, Incident, Job, MessageSubscription, ProcessInstance } from '../../api/types/instances';
 import type { UserTask } from '../../api/types/tasks';
+import type { Timer } from '../../api/types/timers';
 import type { ModelNode } from '../../diagram/model';
 import { counted, fromNow, span, when } from '../../ui/format';
 
@@ -20,7 +21,7 @@ export interface Waits {
   jobs: Job[];
   tasks: UserTask[];
   messages: MessageSubscription[];
-  timers: (AtEvent & { dueDate: string; repetitions: number })[];
+  timers: Timer[];
   states: (AtEvent & {
     details: { waitStateType?: string; dueDate?: number | string; signalName?: string; expression?: string } | null;
   })[];
@@ -33,6 +34,7 @@ export type Reason = { text: string } & (
   | { kind: 'task'; task: UserTask }
   | { kind: 'message'; subscription: MessageSubscription }
   | { kind: 'called'; instance: ProcessInstance }
+  | { kind: 'timer'; timer: Timer }
   | { kind: 'event' }
 );
 
@@ -73,10 +75,11 @@ export function reasonsOf(waiter: Waiter, waits: Waits, around: Surroundings): R
     found.push({ kind: 'message', subscription, text: say(elementId, what) });
   }
   const timers = own(waits.timers).sort((a, b) => Date.parse(a.dueDate) - Date.parse(b.dueDate));
-  for (const { elementId, dueDate, repetitions } of timers) {
+  for (const timer of timers) {
+    const { elementId, dueDate, repetitions } = timer;
     const again =
       repetitions < 0 ? ', and again' : repetitions > 1 ? `, and ${counted(repetitions - 1, 'more time')}` : '';
-    found.push(event(elementId, time(dueDate) + again));
+    found.push({ kind: 'timer', timer, text: say(elementId, time(dueDate) + again) });
   }
   for (const { elementId, details } of own(waits.states)) {
     const { waitStateType: type, dueDate, signalName, expression } = details ?? {};
@@ -117,20 +120,18 @@ function eventText(event: ModelNode | undefined, waiter: Waiter, nodes: Surround
   return `Listens meanwhile for the ${what} (${name}${event.interrupting ? ', interrupts' : ''})`;
 }
 
-function jobText(
-  { type, worker, retries, deadline, state, errorMessage, kind, listenerEventType, priority, isLeased }: Job,
-  nowMs: number,
-) {
+function jobText(job: Job, nowMs: number) {
+  const { type, worker, retries, deadline, state, errorMessage, kind, listenerEventType, priority, isLeased } = job;
   const name = kind.endsWith('_LISTENER')
     ? `${kind === 'TASK_LISTENER' ? 'task' : 'execution'} listener “${type}” (${listenerEventType.toLowerCase()})`
     : `job “${type}”`;
   const left = `${counted(retries, 'retry', 'retries')} left${priority ? `, priority ${priority}` : ''}`;
   const next = isLeased ? 'a worker with leases' : 'a worker';
   const dueMs = deadline ? Date.parse(deadline) : 0;
-  if (state === 'FAILED') {
-    const why = errorMessage ? `. It failed with: ${errorMessage}` : '';
-    return `Waits for ${next} to try the ${name} again, ${left}${why}`;
-  }
+  const why = errorMessage ? `. It failed with: ${errorMessage}` : '';
+  const again = job.nextRetryTime;
+  if (again) return `The ${name} is tried again ${fromNow(again, nowMs)} (${when(again, nowMs)}), ${left}${why}`;
+  if (state === 'FAILED') return `Waits for ${next} to try the ${name} again, ${left}${why}`;
   if (state === 'TIMED_OUT') {
     const who = worker ? `Worker “${worker}”` : 'The last worker';
     return `Waits for ${next} to take the ${name}, ${left}. ${who} did not finish it in time`;

@@ -49,6 +49,11 @@ export interface BatchCommand {
 /** The key of the batch that this tab has begun last. */
 const begun = store<string | null>(null);
 
+/** Has `Progress` show a batch, to those who may see it. */
+export function follow(batch: Batch) {
+  if (may(READ_BATCH)) begun.set(batch.batchOperationKey);
+}
+
 /** Counts, and asks before anything is changed. Throws if there is nothing to change. */
 export async function askForMany(
   { filter, onBegun }: Selected,
@@ -58,8 +63,7 @@ export async function askForMany(
   if (!page.totalItems) throw new Error(NOTHING_TO_DO);
   const number = counted(page.totalItems, 'instance');
   async function begin() {
-    const batch = await post<Batch>(`process-instances/${path}`, { filter: within(filter, only), ...more });
-    if (may(READ_BATCH)) begun.set(batch.batchOperationKey);
+    follow(await post<Batch>(`process-instances/${path}`, { filter: within(filter, only), ...more }));
     onBegun();
   }
   show(

@@ -168,9 +168,13 @@ function Failures({ batchKey, total }: { batchKey: string; total: number }) {
       <ul class="operation-failures">
         {data?.items.map((item) => (
           <li key={item.itemKey}>
-            <a class="mono" href={to(['instance', item.processInstanceKey])}>
-              {item.processInstanceKey}
-            </a>
+            {item.processInstanceKey ? (
+              <a class="mono" href={to(['instance', item.processInstanceKey])}>
+                {item.processInstanceKey}
+              </a>
+            ) : (
+              <span>Start timer</span>
+            )}
             <span class="user-text">{item.errorMessage}</span>
           </li>
         ))}

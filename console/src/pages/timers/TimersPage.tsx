@@ -12,6 +12,8 @@ import { offset, PAGE, Pager, SortHead, sortOf, Table } from '../../ui/Table';
 import { Tabs } from '../../ui/Tabs';
 import { TextFilters, typedFilter } from '../../ui/TextFilters';
 import { Time } from '../../ui/Time';
+import { Progress } from '../instances/batch';
+import { ManyTimers, TimerActions } from './TimerActions';
 
 const TYPES: Record<Timer['type'], string> = {
   START_EVENT: 'Start event',
@@ -30,13 +32,16 @@ export default function TimersPage() {
   const filter = {
     type: type || undefined,
     processDefinitionId: typedFilter(query.get('process')),
+    elementId: typedFilter(query.get('element')),
     processInstanceKey: instance || undefined,
   };
   const { data, error } = useLive(
-    async (signal) =>
-      isKey
-        ? search<Timer>('timers', { filter, sort: sortOf(address, SORT), limit: PAGE, from: offset(address), signal })
-        : null,
+    async (signal) => {
+      if (!isKey) return null;
+      const asked = { filter, sort: sortOf(address, SORT), limit: PAGE, from: offset(address), signal };
+      // The list of the filter before is kept while this one is read, but its number is not this one's.
+      return { ...(await search<Timer>('timers', asked)), filter: JSON.stringify(filter) };
+    },
     [String(query)],
     { poll: true, keep: true, concerns: () => false },
   );
@@ -57,7 +62,7 @@ export default function TimersPage() {
         )}
       </div>
       <Tabs label="Kind of timer" tabs={tabs} />
-      <TextFilters fields={{ process: 'Process id', instance: 'Instance key' }} />
+      <TextFilters fields={{ process: 'Process id', element: 'Element id', instance: 'Instance key' }} />
       {!isKey && (
         <p class="problem user-text" role="alert">
           Expected the key of an instance, which has only digits, but it is “{instance}”.
@@ -68,6 +73,13 @@ export default function TimersPage() {
         <Empty title={query.size ? 'No such timer is set' : 'No timer is set'}>
           Timers of instances and of start events are listed until they fire or are canceled.
         </Empty>
+      )}
+      <Progress />
+      {data && data.page.totalItems > 1 && data.filter === JSON.stringify(filter) && (
+        <ManyTimers
+          filter={filter}
+          number={`${data.page.hasMoreTotalItems ? 'more than ' : ''}${counted(data.page.totalItems, 'timer')}`}
+        />
       )}
       {!!data?.items.length && <TimerList timers={data.items} />}
       {data && <Pager page={data.page} />}
@@ -93,6 +105,7 @@ function TimerList({ timers }: { timers: Timer[] }) {
           <th>Kind</th>
           <th>Fires</th>
           <th>Instance</th>
+          <th>Actions</th>
         </tr>
       </thead>
       <tbody>
@@ -129,6 +142,11 @@ function TimerList({ timers }: { timers: Timer[] }) {
               ) : (
                 <span class="quiet">Starts one</span>
               )}
+            </td>
+            <td>
+              <div class="row-actions">
+                <TimerActions timer={timer} />
+              </div>
             </td>
           </tr>
         ))}

@@ -1,5 +1,6 @@
 // The workers and the open jobs of one type.
 import { search } from '../../api/client';
+import type { Job } from '../../api/types/instances';
 import type { JobType } from '../../api/types/workers';
 import { to } from '../../app/address';
 import { useLive } from '../../app/live';
@@ -8,8 +9,10 @@ import { count, counted } from '../../ui/format';
 import { PageLink } from '../../ui/PageLink';
 import { Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
+import { JobTries } from '../instance/JobTries';
+import { RetryPolicyOfType } from './RetryPolicy';
 
-interface OpenJob {
+interface OpenJob extends Pick<Job, 'nextRetryTime' | 'failureCount' | 'failures'> {
   jobKey: string;
   creationTime: string | null;
   processDefinitionId: string;
@@ -71,6 +74,7 @@ export function TypeDetails({ type }: { type: JobType }) {
           was leased once.
         </p>
       )}
+      <RetryPolicyOfType jobType={jobType} tenantId={tenantId} />
       {!!data?.items.length && (
         <>
           <h2>Open jobs{data.page.totalItems > SHOWN_JOBS && `: the ${SHOWN_JOBS} with the fewest retries`}</h2>
@@ -85,6 +89,7 @@ export function TypeDetails({ type }: { type: JobType }) {
                 <th class="number">Retries</th>
                 <th class="number">Priority</th>
                 <th>Last error</th>
+                <th>Next try</th>
               </tr>
             </thead>
             <tbody>
@@ -106,6 +111,12 @@ export function TypeDetails({ type }: { type: JobType }) {
                   <td class="number">{job.priority}</td>
                   <td class="user-text">
                     <div class="job-error">{job.errorMessage || '–'}</div>
+                  </td>
+                  <td>
+                    <div class="row-actions">
+                      <Time iso={job.nextRetryTime} />
+                      <JobTries job={job} processId={job.processDefinitionId} />
+                    </div>
                   </td>
                 </tr>
               ))}

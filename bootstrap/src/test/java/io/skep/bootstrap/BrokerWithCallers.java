@@ -180,6 +180,14 @@ final class BrokerWithCallers implements AutoCloseable {
       return Terminal.run(both, both, variables, List.of(arguments)) + "\n" + printed;
     }
 
+    Answer put(String path, String body) {
+      return send("PUT", path, "application/json", body.replace('\'', '"'));
+    }
+
+    Answer delete(String path) {
+      return send("DELETE", path, null, null);
+    }
+
     Answer mcp(String message) {
       return post("/mcp/cluster", message);
     }

@@ -45,13 +45,15 @@ final class Batch {
       throw new Problem.Misuse(
           "Expected either a KEY or a filter such as --process ID or --all, but got "
               + (hasKeys ? "both" : "neither"));
-    // Such as "$PREFIX*" with a variable that is not set.
-    boolean isOpen =
-        conditions.valueStream().allMatch(each -> each.path("$like").asText().matches("\\*+"));
-    if (hasFilter && isOpen && !all)
+    if (hasFilter && isOpen(conditions) && !all)
       throw new Problem.Misuse(
           "Expected a filter that selects some instances, but it would take any. Add --all if that is meant");
     return hasFilter;
+  }
+
+  /// Whether conditions narrow nothing down, such as "$PREFIX*" with a variable that is not set.
+  static boolean isOpen(ObjectNode conditions) {
+    return conditions.valueStream().allMatch(each -> each.path("$like").asText().matches("\\*+"));
   }
 
   /// Whether nobody can be asked, and `--yes` has not answered.
@@ -90,6 +92,13 @@ final class Batch {
                 Operation.counted(count, "instance"),
                 how));
     JsonNode begun = server.post("/process-instances/" + action.call(), body);
+    return follow(begun, detach, server, output);
+  }
+
+  /// Tells of an operation that has begun, and unless it is detached of how it goes on.
+  ///
+  /// @return its key if it was followed to a good end, else `null`
+  static @Nullable String follow(JsonNode begun, boolean detach, Server server, Output output) {
     String key = Output.text(begun, "batchOperationKey");
     output.progress(
         "Began operation %s. It goes on without this command: see 'skep operations %s'"
@@ -111,8 +120,11 @@ final class Batch {
   /// @param question without its mark; worked out only if it is needed
   /// @throws Problem if it is not confirmed
   void confirm(Supplier<String> question) {
-    if (yes) return;
-    String what = question.get();
+    if (!yes) confirm(question.get(), keyboard);
+  }
+
+  /// @throws Problem unless somebody says yes
+  static void confirm(String what, Keyboard keyboard) {
     if (!keyboard.isAttended())
       throw new Problem.Misuse(
           "%s? Expected --yes, as there is no terminal to ask at. Nothing was changed"

@@ -39,7 +39,16 @@ final class Jobs implements Runnable {
             .limit(limit)
             .ask(server);
     var table =
-        new Table("KEY", "TYPE", "STATE", "RETRIES", "WORKER", "ELEMENT", "INSTANCE", "ERROR");
+        new Table(
+            "KEY",
+            "TYPE",
+            "STATE",
+            "RETRIES",
+            "WORKER",
+            "ELEMENT",
+            "INSTANCE",
+            "ERROR",
+            "NEXT TRY");
     Output.fill(
         table,
         answer,
@@ -51,7 +60,8 @@ final class Jobs implements Runnable {
             "worker",
             "elementId",
             "processInstanceKey",
-            "errorMessage"));
+            "errorMessage",
+            "nextRetryTime"));
     output.page(answer, table, "There are no such jobs");
   }
 }

@@ -82,7 +82,10 @@ final class Operation {
     if (failed == 0) return;
     var table = new Table("FAILED INSTANCE", "WHY");
     for (JsonNode item : items.limit(SHOWN_FAILURES).ask(server).path("items"))
-      table.wholeRow(Output.text(item, "processInstanceKey"), Output.text(item, "errorMessage"));
+      table.wholeRow(
+          Output.text(
+              item, item.hasNonNull("processInstanceKey") ? "processInstanceKey" : "itemKey"),
+          Output.text(item, "errorMessage"));
     output.table(table);
     if (failed > SHOWN_FAILURES)
       output.say("and %,d more; 'skep operations %s --json' has all", failed - SHOWN_FAILURES, key);

@@ -59,6 +59,11 @@ final class Search {
     return this;
   }
 
+  /// The conditions so far.
+  ObjectNode filter() {
+    return filter;
+  }
+
   Search newestFirst(String field) {
     return sorted(field, "DESC");
   }

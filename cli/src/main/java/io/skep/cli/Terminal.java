@@ -115,6 +115,11 @@ public final class Terminal {
       case "messages" -> Messages.class;
       case "audit" -> Audit.class;
       case "timers" -> Timers.class;
+      case "fire" -> Fire.class;
+      case "reschedule" -> Reschedule.class;
+      case "start-timers" -> StartTimers.class;
+      case "job" -> Job.class;
+      case "retry-policy" -> RetryPolicies.class;
       case "incidents" -> Incidents.class;
       case "retry" -> Retry.class;
       case "publish" -> Publish.class;
@@ -179,6 +184,7 @@ public final class Terminal {
       }
       if (made instanceof Batch batch) batch.use(keyboard);
       if (made instanceof ProgressBar bar) bar.use(keyboard);
+      if (made instanceof TimerSelection timers) timers.use(keyboard);
       return made;
     }
   }

@@ -54,7 +54,7 @@ final class TimeFilter {
     return new Period(fromMs, toMs);
   }
 
-  private static long time(String option, String text) {
+  static long time(String option, String text) {
     String iso = text.replace(' ', 'T');
     try {
       OffsetDateTime time;

@@ -25,11 +25,7 @@ final class Timers implements Runnable {
       description = "Only those of this process; 'order*' for all that begin like that")
   private @Nullable String process;
 
-  @Option(names = "--instance", paramLabel = "KEY", description = "Only those of this instance")
-  private @Nullable String instance;
-
-  @Option(names = "--type", paramLabel = "TYPE", description = "${COMPLETION-CANDIDATES}")
-  private @Nullable Type type;
+  @Mixin private TimerFilter filter;
 
   @Option(names = "--limit", paramLabel = "N", description = "How many at most: 50")
   private int limit = 50;
@@ -41,13 +37,11 @@ final class Timers implements Runnable {
   public void run() {
     JsonNode answer =
         new Search("timers")
-            .where("processDefinitionId", process)
-            .where("processInstanceKey", instance)
-            .where("type", type == null ? null : type.name())
+            .matching(filter.read(process))
             .sorted("dueDate", "ASC")
             .limit(limit)
             .ask(server);
-    var table = new Table("DUE", "TYPE", "PROCESS", "ELEMENT", "INSTANCE", "FIRES");
+    var table = new Table("DUE", "TYPE", "PROCESS", "ELEMENT", "INSTANCE", "FIRES", "KEY");
     for (JsonNode timer : answer.path("items"))
       table.row(
           Output.text(timer, "dueDate"),
@@ -55,7 +49,8 @@ final class Timers implements Runnable {
           Output.text(timer, "processDefinitionId"),
           Output.text(timer, "elementId"),
           Output.text(timer, "processInstanceKey"),
-          fires(timer));
+          fires(timer),
+          Output.text(timer, "timerKey"));
     output.page(answer, table, "There are no such timers");
   }
 

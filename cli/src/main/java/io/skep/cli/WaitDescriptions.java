@@ -65,6 +65,9 @@ final class WaitDescriptions {
 
   private static String job(JsonNode job) {
     return jobState(job)
+        + (job.hasNonNull("nextRetryTime")
+            ? "; next try at " + Output.text(job, "nextRetryTime")
+            : "")
         + (job.path("isLeased").asBoolean() ? "; only workers with leases get it" : "");
   }
 

@@ -26,7 +26,7 @@ class AnswersTest {
         "POST /v2/timers/search",
         """
         {"items": [{"dueDate": "2030-01-02T03:04:05.000Z", "type": "START_EVENT", "processDefinitionId": "order",
-          "elementId": "night", "repetitions": -1, "interval": "P1D"}]}
+          "timerKey": "7", "elementId": "night", "repetitions": -1, "interval": "P1D"}]}
         """);
 
     // when
@@ -35,8 +35,8 @@ class AnswersTest {
     // then
     assertEquals(
         """
-        DUE                  TYPE         PROCESS  ELEMENT  INSTANCE  FIRES
-        2030-01-02 03:04:05  START_EVENT  order    night              for ever (P1D)
+        DUE                  TYPE         PROCESS  ELEMENT  INSTANCE  FIRES           KEY
+        2030-01-02 03:04:05  START_EVENT  order    night              for ever (P1D)  7
         """,
         result.out());
     assertEquals(

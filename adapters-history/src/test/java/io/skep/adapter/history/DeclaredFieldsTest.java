@@ -176,7 +176,7 @@ class DeclaredFieldsTest {
     engine.publish("payment", "a", "{\"count\":2}");
     engine.throwError(engine.activate("ship"), "LOST", "{}");
     engine.create("shipment");
-    engine.process(new FailJob(engine.activate("ship").key(), 1, 0, "no van", json("{}")));
+    engine.process(new FailJob(engine.activate("ship").key(), 1, 86_400_000, "no van", json("{}")));
     for (Map<String, Object> task : fixture.all(Entity.USER_TASK))
       engine.process(
           new AttributedCommand(

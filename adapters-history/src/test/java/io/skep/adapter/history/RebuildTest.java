@@ -33,6 +33,8 @@ class RebuildTest {
           "deploymentTime",
           "lastUpdateTime",
           "failureTime",
+          "failureCount",
+          "failures",
           "errorMessage",
           "errorHashCode",
           "worker",

@@ -10,6 +10,10 @@ import io.skep.domain.engine.instance.ModificationCommand.Mapping;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.instance.SuspensionCommand;
+import io.skep.domain.engine.timer.TimerChange;
+import io.skep.domain.engine.timer.TimerCommand.PauseStartTimers;
+import io.skep.domain.engine.timer.TimerCommand.RescheduleTimer;
+import io.skep.domain.engine.timer.TimerCommand.ResumeStartTimers;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.TimerFields;
 import java.nio.file.Path;
@@ -156,6 +160,25 @@ class TimersTest {
       // then
       assertEquals(
           List.of("new CATCH_EVENT 2h x1", "new EVENT_SUB_PROCESS 4h x1"), timers(fixture));
+    }
+  }
+
+  @Test
+  void shouldTellAPausedStartTimerWithItsNewDate() {
+    try (var fixture = new HistoryFixture(directory)) {
+      // given
+      fixture.engine.deploy(nightly());
+      long key = fixture.engine.state().startTimers().all().getFirst().key();
+
+      // when
+      fixture.engine.process(new PauseStartTimers("nightly", EngineFixture.TENANT, false));
+      fixture.engine.process(new RescheduleTimer(key, TimerChange.by(3_600_000)));
+
+      // then
+      assertEquals(List.of("nightly START_EVENT 25h x-1"), timers(fixture));
+      assertEquals(1, fixture.all(Entity.TIMER, TimerFields.IS_SUSPENDED.equalTo(true)).size());
+      fixture.engine.process(new ResumeStartTimers("nightly", EngineFixture.TENANT, false));
+      assertEquals(1, fixture.all(Entity.TIMER, TimerFields.IS_SUSPENDED.equalTo(false)).size());
     }
   }
 

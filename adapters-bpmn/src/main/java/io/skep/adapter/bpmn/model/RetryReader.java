@@ -1,6 +1,7 @@
 package io.skep.adapter.bpmn.model;
 
 import io.camunda.zeebe.model.bpmn.instance.BaseElement;
+import io.camunda.zeebe.model.bpmn.instance.SubProcess;
 import io.skep.adapter.bpmn.model.ProcessOutline.Placed;
 import io.skep.adapter.bpmn.model.ProcessOutline.Role;
 import io.skep.domain.engine.job.RetryPolicy;
@@ -20,13 +21,21 @@ final class RetryReader {
 
   private RetryReader() {}
 
-  /// The policies of a process and its elements, by id. A wrong one is reported and left out:
-  /// earlier versions have deployed models with any properties, and those go on.
+  /// The policies of a process and its elements, by id. An element without one has that of the
+  /// nearest sub-process around it. A wrong one is reported and left out: earlier versions have
+  /// deployed models with any properties, and those go on.
   static Map<String, RetryPolicy> read(ProcessOutline outline, Problems problems) {
     var policies = new HashMap<String, RetryPolicy>();
     add(outline.process(), policies, problems);
-    for (Placed placed : outline.nodes())
-      if (placed.role() == Role.ITSELF) add(placed.node(), policies, problems);
+    for (Placed placed : outline.nodes()) {
+      if (placed.role() != Role.ITSELF) continue;
+      // Sub-processes come before what they hold.
+      if (placed.node().getParentElement() instanceof SubProcess around) {
+        RetryPolicy inherited = policies.get(around.getId());
+        if (inherited != null) policies.put(placed.node().getId(), inherited);
+      }
+      add(placed.node(), policies, problems);
+    }
     return policies.isEmpty() ? Map.of() : policies;
   }
 

@@ -1,0 +1,21 @@
+package io.skep.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+@Command(name = "fire", description = "Has timers fire now. A cycle keeps its next date.")
+final class Fire implements Runnable {
+  @Mixin private TimerSelection selection;
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    JsonNode answer =
+        selection.apply("trigger", JsonNodeFactory.instance.objectNode(), "Fire", server, output);
+    if (answer != null)
+      output.say("Fired the timer in instance %s", Output.text(answer, "processInstanceKey"));
+  }
+}

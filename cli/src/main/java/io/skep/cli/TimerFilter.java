@@ -1,0 +1,52 @@
+package io.skep.cli;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// Options that narrow timers down, alike for listing and for changing them.
+final class TimerFilter {
+  @Option(names = "--instance", paramLabel = "KEY", description = "Only those of this instance")
+  private @Nullable String instance;
+
+  @Option(names = "--type", paramLabel = "TYPE", description = "${COMPLETION-CANDIDATES}")
+  private Timers.@Nullable Type type;
+
+  @Option(names = "--element", paramLabel = "ID", description = "Only those of this event")
+  private @Nullable String element;
+
+  @Option(names = "--tenant", paramLabel = "ID", description = "Only those of this tenant")
+  private @Nullable String tenant;
+
+  @Option(
+      names = "--due-from",
+      paramLabel = "TIME",
+      description = "Only those due then or later, such as 2026-03-01T09:00, in UTC")
+  private @Nullable String from;
+
+  @Option(names = "--due-before", paramLabel = "TIME", description = "Only those due earlier")
+  private @Nullable String before;
+
+  /// The filter as the API has it.
+  ///
+  /// @param process `null` for all
+  ObjectNode read(@Nullable String process) {
+    ObjectNode filter =
+        new Search("timers")
+            .where("processDefinitionId", process)
+            .where("processInstanceKey", instance)
+            .where("type", type == null ? null : type.name())
+            .where("elementId", element)
+            .where("tenantId", tenant)
+            .filter();
+    if (from != null) filter.withObjectProperty("dueDate").put("$gte", time("--due-from", from));
+    if (before != null)
+      filter.withObjectProperty("dueDate").put("$lt", time("--due-before", before));
+    return filter;
+  }
+
+  static String time(String option, String text) {
+    return Instant.ofEpochMilli(TimeFilter.time(option, text)).toString();
+  }
+}

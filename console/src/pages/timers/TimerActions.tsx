@@ -1,0 +1,165 @@
+// What can be done to timers: fire them, change their dates, and pause those that start a process.
+import { useState } from 'preact/hooks';
+import { post } from '../../api/client';
+import type { Batch } from '../../api/types/batches';
+import type { Timer } from '../../api/types/timers';
+import { createBatch, MODIFY_INSTANCE, SUSPEND_INSTANCE } from '../../app/needs';
+import { lacks } from '../../app/user';
+import { Button } from '../../ui/Button';
+import { Dialog, show } from '../../ui/Dialog';
+import { Field } from '../../ui/Field';
+import { follow } from '../instances/batch';
+import { fromField, toField } from '../tasks/times';
+
+/** One timer, or those of a filter with the words for their number. */
+type Target = { timer: Timer } | { filter: object; number: string };
+
+async function send(target: Target, path: string, body: object) {
+  if ('timer' in target) await post(`timers/${target.timer.timerKey}/${path}`, body);
+  else follow(await post<Batch>(`timers/${path}`, { filter: target.filter, ...body }));
+}
+
+const nameOf = (target: Target) =>
+  'timer' in target ? `“${target.timer.elementName ?? target.timer.elementId}”` : target.number;
+
+function Fire({ target }: { target: Target }) {
+  return (
+    <Dialog
+      title={`Fire ${nameOf(target)}`}
+      confirm="Fire"
+      done={'timer' in target ? 'The timer has fired' : 'The operation has begun'}
+      danger
+      onConfirm={() => send(target, 'trigger', {})}
+    >
+      <p>
+        The process goes on, or starts, as if the time had come. A cycle uses up one repetition and keeps its next date.
+      </p>
+    </Dialog>
+  );
+}
+
+const UNIT_SECONDS = { minutes: 60, hours: 3600, days: 86_400 };
+
+function Reschedule({ target }: { target: Target }) {
+  const [how, setHow] = useState('date');
+  function change(form: HTMLFormElement) {
+    const { date, amount, unit } = Object.fromEntries(new FormData(form)) as Record<string, string>;
+    if (how === 'date') return send(target, 'rescheduling', { dueDate: fromField(date ?? '') });
+    const seconds = Number(amount) * UNIT_SECONDS[unit as keyof typeof UNIT_SECONDS];
+    return send(target, 'rescheduling', { shiftBy: `${how === 'earlier' ? '-' : ''}PT${seconds}S` });
+  }
+  return (
+    <Dialog
+      title={`Change the date of ${nameOf(target)}`}
+      confirm="Change"
+      done={'timer' in target ? 'The date is changed' : 'The operation has begun'}
+      onConfirm={change}
+    >
+      <p>A date that is past fires at once. A cycle keeps its later dates.</p>
+      <Field label="Due">
+        <select value={how} onChange={(event) => setHow(event.currentTarget.value)}>
+          <option value="date">At a new date</option>
+          <option value="later">Later by</option>
+          <option value="earlier">Earlier by</option>
+        </select>
+      </Field>
+      {how === 'date' ? (
+        <Field key="date" label="New date">
+          <input
+            type="datetime-local"
+            name="date"
+            required
+            defaultValue={'timer' in target ? toField(target.timer.dueDate) : ''}
+          />
+        </Field>
+      ) : (
+        <>
+          <Field label="Amount">
+            <input type="number" name="amount" min={1} max={1_000_000} required />
+          </Field>
+          <Field label="Unit">
+            <select name="unit">
+              {Object.keys(UNIT_SECONDS).map((unit) => (
+                <option key={unit}>{unit}</option>
+              ))}
+            </select>
+          </Field>
+        </>
+      )}
+    </Dialog>
+  );
+}
+
+function Pause({ timer: { processDefinitionId, tenantId } }: { timer: Timer }) {
+  return (
+    <Dialog
+      title={`Pause the start timers of “${processDefinitionId}”`}
+      confirm="Pause"
+      done="The start timers are paused"
+      onConfirm={() => post('start-timers/suspension', { processDefinitionId, tenantId })}
+    >
+      <p>No timer starts this process until you resume, also not in a new version. Its instances go on.</p>
+    </Dialog>
+  );
+}
+
+function Resume({ timer: { processDefinitionId, tenantId } }: { timer: Timer }) {
+  return (
+    <Dialog
+      title={`Resume the start timers of “${processDefinitionId}”`}
+      confirm="Resume"
+      done="The start timers are resumed"
+      onConfirm={(form) =>
+        post('start-timers/resumption', { processDefinitionId, tenantId, catchUp: new FormData(form).has('catchUp') })
+      }
+    >
+      <Field label="Start once for missed dates" hint="Otherwise they are skipped." inline>
+        <input type="checkbox" name="catchUp" />
+      </Field>
+    </Dialog>
+  );
+}
+
+export function TimerActions({ timer }: { timer: Timer }) {
+  const { processDefinitionId: processId, isSuspended } = timer;
+  const isStart = timer.type === 'START_EVENT';
+  const lack = lacks(MODIFY_INSTANCE, processId);
+  return (
+    <>
+      <Button
+        kind="plain"
+        disabled={lack ?? (isSuspended && !isStart && 'The instance is suspended. Resume it first.')}
+        onClick={() => show(<Fire target={{ timer }} />)}
+      >
+        Fire now
+      </Button>
+      <Button kind="plain" disabled={lack} onClick={() => show(<Reschedule target={{ timer }} />)}>
+        Change date
+      </Button>
+      {isStart && (
+        <Button
+          kind="plain"
+          disabled={lacks(SUSPEND_INSTANCE, processId)}
+          onClick={() => show(isSuspended ? <Resume timer={timer} /> : <Pause timer={timer} />)}
+        >
+          {isSuspended ? 'Resume' : 'Pause'}
+        </Button>
+      )}
+    </>
+  );
+}
+
+/** For all timers that a filter finds. */
+export function ManyTimers(target: { filter: object; number: string }) {
+  const lack = lacks(createBatch('MODIFY_PROCESS_INSTANCE')) ?? lacks(MODIFY_INSTANCE);
+  return (
+    <div class="actions">
+      <Button disabled={lack} onClick={() => show(<Fire target={target} />)}>
+        Fire all
+      </Button>
+      <Button disabled={lack} onClick={() => show(<Reschedule target={target} />)}>
+        Change all dates
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,107 @@
+// The retry policy that is set for a job type.
+import { call, get } from '../../api/client';
+import type { RetryPolicy } from '../../api/types/workers';
+import { useCommand } from '../../app/command';
+import { useLive } from '../../app/live';
+import { SUSPEND_INSTANCE } from '../../app/needs';
+import { lacks } from '../../app/user';
+import { Button } from '../../ui/Button';
+import { Dialog, show } from '../../ui/Dialog';
+import { Field } from '../../ui/Field';
+
+interface Named {
+  jobType: string;
+  tenantId: string;
+}
+
+const pathOf = ({ jobType, tenantId }: Named) =>
+  `job-types/${encodeURIComponent(jobType)}/retry-policy?tenantId=${encodeURIComponent(tenantId)}`;
+
+function describePolicy({ backoff, multiplier, maxBackoff, jitter, noRetryOn }: RetryPolicy) {
+  return [
+    backoff && `Waits ${backoff.replaceAll(',', ', ')}`,
+    multiplier > 1 && `then ${multiplier} times as long each time`,
+    maxBackoff && `${maxBackoff} at most`,
+    jitter > 0 && `up to ${Math.round(jitter * 1000) / 10}% less at random`,
+    noRetryOn.length > 0 && `${backoff ? 'no' : 'No'} retry on ${noRetryOn.map((one) => `“${one}”`).join(', ')}`,
+  ]
+    .filter(Boolean)
+    .join('; ');
+}
+
+export function RetryPolicyOfType({ jobType, tenantId }: Named) {
+  const { run, busy } = useCommand();
+  const { data } = useLive(
+    (signal) => get<{ items: (Named & { retryPolicy: RetryPolicy | null })[] }>('job-types', signal),
+    [],
+    { poll: true, concerns: () => false },
+  );
+  if (!data) return null;
+  const type = { jobType, tenantId };
+  const policy = data.items.find((one) => one.jobType === jobType && one.tenantId === tenantId)?.retryPolicy;
+  const lack = lacks(SUSPEND_INSTANCE, '*');
+  return (
+    <>
+      <h2>Retry policy</h2>
+      <p class={policy ? 'user-text' : 'quiet'}>
+        {policy ? describePolicy(policy) : 'None is set for the type. Models may have their own.'}
+      </p>
+      <div class="actions">
+        <Button disabled={lack} onClick={() => show(<EditPolicy type={type} policy={policy} />)}>
+          {policy ? 'Change retry policy' : 'Set retry policy'}
+        </Button>
+        {policy && (
+          <Button
+            kind="plain"
+            busy={busy}
+            disabled={lack}
+            onClick={() => run('The retry policy is removed', () => call('DELETE', pathOf(type)))}
+          >
+            Remove retry policy
+          </Button>
+        )}
+      </div>
+    </>
+  );
+}
+
+function EditPolicy({ type, policy }: { type: Named; policy?: RetryPolicy | null }) {
+  function save(form: HTMLFormElement) {
+    const typed = Object.fromEntries(new FormData(form)) as Record<string, string>;
+    const body = {
+      backoff: typed.backoff,
+      multiplier: Number(typed.multiplier || 1),
+      maxBackoff: typed.maxBackoff,
+      jitter: Number(typed.jitter || 0),
+      noRetryOn: typed.noRetryOn?.split(/\r?\n/).filter((line) => line.trim()),
+    };
+    return call('PUT', pathOf(type), { body });
+  }
+  return (
+    <Dialog title={`Retry policy of “${type.jobType}”`} confirm="Save" done="The retry policy is set" onConfirm={save}>
+      <p>It holds from the next failure on. It comes before the model’s, and after a back-off that the worker names.</p>
+      <Field label="Back-off" hint="Such as PT30S, or one for each failure: PT1M,PT5M,PT1H">
+        <input name="backoff" defaultValue={policy?.backoff ?? ''} autocomplete="off" />
+      </Field>
+      <Field label="Multiplier" hint="By which the last back-off grows with each further failure">
+        <input
+          type="number"
+          name="multiplier"
+          min={1}
+          max={100}
+          step={0.001}
+          defaultValue={`${policy?.multiplier ?? 1}`}
+        />
+      </Field>
+      <Field label="Maximum" hint="Such as PT1H">
+        <input name="maxBackoff" defaultValue={policy?.maxBackoff ?? ''} autocomplete="off" />
+      </Field>
+      <Field label="Jitter" hint="The share that may be taken off at random, 0 to 1">
+        <input type="number" name="jitter" min={0} max={1} step={0.001} defaultValue={`${policy?.jitter ?? 0}`} />
+      </Field>
+      <Field label="No retry on" hint="One text a line. An error message that has it is an incident at once.">
+        <textarea name="noRetryOn" rows={3} defaultValue={policy?.noRetryOn.join('\n') ?? ''} />
+      </Field>
+    </Dialog>
+  );
+}
