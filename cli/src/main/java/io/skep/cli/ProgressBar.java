@@ -2,7 +2,6 @@ package io.skep.cli;
 
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.function.LongSupplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -21,7 +20,6 @@ final class ProgressBar {
   @Option(names = "--no-progress", description = "Does not tell how far it is")
   private boolean isOff;
 
-  private final LongSupplier nanos;
   private Keyboard keyboard = Keyboard.ofProcess();
   private boolean isDrawing;
   private boolean hasBegun;
@@ -31,24 +29,16 @@ final class ProgressBar {
   private long doneBefore;
   private int drawn;
 
-  ProgressBar() {
-    this(System::nanoTime);
-  }
-
-  ProgressBar(LongSupplier nanos) {
-    this.nanos = nanos;
-  }
-
   void use(Keyboard keyboard) {
     this.keyboard = keyboard;
   }
 
   /// @param total -1 if it is not known
   synchronized void show(String what, long done, long total) {
-    if (!what.equals(work) || done < doneBefore) beganAt = nanos.getAsLong();
+    if (!what.equals(work) || done < doneBefore) beganAt = System.nanoTime();
     work = what;
     doneBefore = done;
-    if (isDue()) print(line(what, done, total, Duration.ofNanos(nanos.getAsLong() - beganAt)));
+    if (isDue()) print(line(what, done, total, Duration.ofNanos(System.nanoTime() - beganAt)));
   }
 
   synchronized void show(String status) {
@@ -72,7 +62,7 @@ final class ProgressBar {
 
   private boolean isDue() {
     if (isOff) return false;
-    long now = nanos.getAsLong();
+    long now = System.nanoTime();
     if (!hasBegun) {
       hasBegun = true;
       isDrawing = keyboard.isAttended();

@@ -12,23 +12,28 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /// Picks the deployments that some instances need: those of their own versions, and whatever these
-/// call, decide by, show or link to.
+/// call, decide by, show or link to. The newest version of each comes too: else an old one would
+/// start the new instances here.
 public final class Needs {
   private final Map<Name, List<Integer>> definedIn = new HashMap<>();
   private final List<List<Reference>> references = new ArrayList<>();
+  private final List<List<Name>> defined = new ArrayList<>();
   private final BitSet needed = new BitSet();
   private final ArrayDeque<Integer> unvisited = new ArrayDeque<>();
 
   private Needs(List<Deployment> all) {
     for (Deployment deployment : all) {
       var own = new ArrayList<Reference>();
+      var names = new ArrayList<Name>();
       for (Resource file : deployment.resources()) {
         Contents contents = Contents.of(deployment.tenantId(), file);
         own.addAll(contents.references());
+        names.addAll(contents.defined());
         for (Name name : contents.defined())
           definedIn.computeIfAbsent(name, _ -> new ArrayList<>()).add(references.size());
       }
       references.add(own);
+      defined.add(names);
     }
   }
 
@@ -41,9 +46,7 @@ public final class Needs {
       List<Deployment> all, Predicate<Version> isUsed, boolean knowsAll) {
     var needs = new Needs(all);
     for (int i = 0; i < all.size(); i++) if (has(all.get(i), isUsed)) needs.add(i);
-    while (!needs.unvisited.isEmpty())
-      for (Reference reference : needs.references.get(needs.unvisited.remove()))
-        needs.follow(reference, knowsAll);
+    while (!needs.unvisited.isEmpty()) needs.visit(needs.unvisited.remove(), knowsAll);
     return needs.needed.stream().mapToObj(all::get).toList();
   }
 
@@ -51,6 +54,12 @@ public final class Needs {
     return deployment.resources().stream()
         .flatMap(file -> Version.of(deployment.tenantId(), file).stream())
         .anyMatch(isUsed);
+  }
+
+  private void visit(int deployment, boolean knowsAll) {
+    for (Reference reference : references.get(deployment)) follow(reference, knowsAll);
+    for (Name name : defined.get(deployment))
+      for (List<Integer> versions : versionsOf(name)) add(versions.getLast());
   }
 
   private void follow(Reference reference, boolean knowsAll) {

@@ -97,11 +97,11 @@ public final class Endpoint implements AutoCloseable {
   ///
   /// @throws MoveException.Misuse if it is no address, or has a password
   public static URI address(String text) {
-    try {
-      URI uri = URI.create((text.contains("://") ? text : "http://" + text).replaceAll("/+$", ""));
-      if (uri.getRawUserInfo() != null)
+      if (text.contains("@"))
         throw new MoveException.Misuse(
             "Expected an address without credentials, but it has some. Set SKEP_SOURCE_USERNAME and SKEP_SOURCE_PASSWORD");
+    try {
+      URI uri = URI.create((text.contains("://") ? text : "http://" + text).replaceAll("/+$", ""));
       String scheme = String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT);
       if (uri.getHost() != null && (scheme.equals("http") || scheme.equals("https"))) return uri;
     } catch (IllegalArgumentException _) {
