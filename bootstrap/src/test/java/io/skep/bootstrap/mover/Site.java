@@ -1,0 +1,115 @@
+package io.skep.bootstrap.mover;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.bootstrap.EmbeddedBroker;
+import io.skep.mover.http.Endpoint;
+import io.skep.mover.http.Multipart;
+import io.skep.mover.source.Json;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// A broker in this JVM, and its REST API. Bodies and models have ' for ".
+final class Site implements AutoCloseable {
+  final Endpoint api;
+  final String address;
+  private final EmbeddedBroker broker;
+
+  Site(Path directory, int partitions) {
+    var settings = new HashMap<String, String>();
+    settings.put("zeebe.broker.network.host", "127.0.0.1");
+    for (String name : List.of("commandApi", "internalApi", "monitoringApi"))
+      settings.put("zeebe.broker.network.%s.port".formatted(name), "0");
+    settings.put("server.port", "0");
+    settings.put("skep.broker.data.inMemory", "true");
+    settings.put("zeebe.broker.cluster.partitionsCount", Integer.toString(partitions));
+    settings.put("zeebe.broker.gateway.cluster.requestTimeout", "120s");
+    broker = EmbeddedBroker.start(directory, settings);
+    address = "http://127.0.0.1:" + broker.restPort();
+    api = Endpoint.ofSource(address + "/v2", Map.of());
+  }
+
+  /// A process that begins with the element `a`.
+  static String model(String id, String elements) {
+    return """
+        <definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' targetNamespace='t'
+            xmlns:zeebe='http://camunda.org/schema/zeebe/1.0'>
+          <process id='%s' isExecutable='true'>
+            <startEvent id='start'/><sequenceFlow id='first' sourceRef='start' targetRef='a'/>%s
+          </process>
+        </definitions>"""
+        .formatted(id, elements);
+  }
+
+  static String task(String id, String type) {
+    return model(
+        id,
+        "<serviceTask id='a'><extensionElements><zeebe:taskDefinition type='%s'/></extensionElements></serviceTask>"
+            .formatted(type));
+  }
+
+  static String caller(String id, String called, String binding) {
+    return model(
+        id,
+        "<callActivity id='a'><extensionElements><zeebe:calledElement processId='%s' bindingType='%s'/></extensionElements></callActivity>"
+            .formatted(called, binding));
+  }
+
+  /// Together. Each file is named by its id.
+  void deploy(String... files) {
+    var body = new Multipart();
+    for (String file : files) {
+      boolean isForm = file.startsWith("{");
+      String id = file.split(isForm ? "'id':'" : "<process id='")[1].split("'")[0];
+      body.file(
+          "resources", id + (isForm ? ".form" : ".bpmn"), file.replace('\'', '"').getBytes(UTF_8));
+    }
+    body.post(api, "/deployments");
+  }
+
+  JsonNode post(String path, String body) {
+    return api.send("POST", path, "application/json", body.replace('\'', '"').getBytes(UTF_8));
+  }
+
+  String start(String process) {
+    return start(process, Json.object());
+  }
+
+  String start(String process, JsonNode variables) {
+    var body = Json.object().put("processDefinitionId", process).set("variables", variables);
+    return api.post("/process-instances", body).path("processInstanceKey").asText();
+  }
+
+  /// One field of all that a search finds, sorted.
+  List<String> find(String entity, String filter, String field) {
+    return post("/" + entity + "/search", "{'filter':%s}".formatted(filter))
+        .path("items")
+        .valueStream()
+        .map(item -> item.path(field).asText())
+        .sorted()
+        .toList();
+  }
+
+  /// Of the instances of the processes whose ids begin so.
+  List<String> states(String prefix) {
+    return find(
+        "process-instances", "{'processDefinitionId':{'$like':'%s*'}}".formatted(prefix), "state");
+  }
+
+  List<String> versions(String process) {
+    return find("process-definitions", "{'processDefinitionId':'%s'}".formatted(process), "version");
+  }
+
+  List<String> jobTypes(String processInstanceKey) {
+    return find("jobs", "{'processInstanceKey':'%s'}".formatted(processInstanceKey), "type");
+  }
+
+  @Override
+  public void close() {
+    api.close();
+    broker.close();
+  }
+}
