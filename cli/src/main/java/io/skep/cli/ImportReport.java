@@ -15,16 +15,24 @@ import io.skep.mover.source.Deployment;
 import io.skep.mover.source.Notes;
 import io.skep.mover.source.Source;
 import java.io.PrintWriter;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.StringJoiner;
 
 /// What `skep import` tells, as it goes: text for people, or lines of JSON.
 final class ImportReport implements Observer {
+  private static final int MAX_TOLD_FAULTS = 200;
+
   private final PrintWriter out;
   private final ProgressBar progress;
   private final MoveOptions options;
   private final boolean isJson;
   private final boolean tellsAll;
+
+  /// With the first instance that had them. A model that is refused is the fault of all its instances.
+  private final Map<List<Outcome.Fault>, String> toldFaults = new HashMap<>();
 
   /// @param tellsAll if not, people are told of instances that are refused or lose something only
   ImportReport(
@@ -70,20 +78,24 @@ final class ImportReport implements Observer {
     boolean loses =
         instance.state() == Outcome.State.MOVED && !instance.notes().of(Notes.Kind.LOST).isEmpty();
     if (!tellsAll && !loses && instance.faults().isEmpty()) return;
+    String alike = instance.faults().isEmpty() ? null : toldFaults.get(instance.faults());
     print(
-        "%sInstance %s%s: %s%s"
+        "%sInstance %s%s: %s%s%s"
             .formatted(
                 instance.place().isEmpty() ? "" : instance.place() + ": ",
                 instance.id(),
                 instance.processId().isEmpty() ? "" : " of " + instance.processId(),
                 words(instance.state()),
-                instance.key().isEmpty() ? "" : " as " + instance.key()));
+                instance.key().isEmpty() ? "" : " as " + instance.key(),
+                alike == null ? "" : " for the same reason as " + alike));
     if (tellsAll && !instance.counts().isEmpty()) detail("read", "", counts(instance));
     for (Notes.Kind kind : Notes.Kind.values())
       if (tellsAll || kind == Notes.Kind.LOST)
         for (Notes.Note note : instance.notes().of(kind))
           detail(words(kind), note.elementId(), note.text());
+    if (alike != null) return;
     instance.faults().forEach(fault -> detail("fault", fault.path(), fault.message()));
+    if (toldFaults.size() < MAX_TOLD_FAULTS) toldFaults.putIfAbsent(instance.faults(), instance.id());
   }
 
   void end(Summary summary, Source source) {

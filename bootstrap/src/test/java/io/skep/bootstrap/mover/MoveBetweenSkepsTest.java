@@ -151,7 +151,7 @@ class MoveBetweenSkepsTest {
         int there = old.find("process-instances", filter.formatted("ACTIVE"), "state").size();
         int moved = here.find("process-instances", filter.formatted("ACTIVE"), "state").size();
         proxy.breakAfter(Integer.MAX_VALUE);
-        if (steps == 3) type(command.replace("--delete-source", "")).expect(1, "Instances: none");
+        if (steps == 3) type(command.replace(" --delete-source", "")).expect(1, "Instances: none");
         type(command + table()).expect(0);
 
         // then
