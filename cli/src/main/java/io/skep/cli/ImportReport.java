@@ -31,7 +31,8 @@ final class ImportReport implements Observer {
   private final boolean isJson;
   private final boolean tellsAll;
 
-  /// With the first instance that had them. A model that is refused is the fault of all its instances.
+  /// With the first instance that had them. A model that is refused is the fault of all its
+  /// instances.
   private final Map<List<Outcome.Fault>, String> toldFaults = new HashMap<>();
 
   /// @param tellsAll if not, people are told of instances that are refused or lose something only
@@ -95,7 +96,8 @@ final class ImportReport implements Observer {
           detail(words(kind), note.elementId(), note.text());
     if (alike != null) return;
     instance.faults().forEach(fault -> detail("fault", fault.path(), fault.message()));
-    if (toldFaults.size() < MAX_TOLD_FAULTS) toldFaults.putIfAbsent(instance.faults(), instance.id());
+    if (toldFaults.size() < MAX_TOLD_FAULTS)
+      toldFaults.putIfAbsent(instance.faults(), instance.id());
   }
 
   void end(Summary summary, Source source) {

@@ -54,7 +54,8 @@ class ImportCommandTest {
     // given
     api.reply = "";
     api.variables.put("XDG_STATE_HOME", directory.toString());
-    Path file = Files.writeString(directory.resolve("f"), "{\"formatVersion\":1,\"id\":\"a\\u001b\"}");
+    Path file =
+        Files.writeString(directory.resolve("f"), "{\"formatVersion\":1,\"id\":\"a\\u001b\"}");
     api.answers(IMPORT + "/dry-run", "{\"results\":[{\"status\":\"IMPORTABLE\"}]}");
     api.answersOnce(IMPORT, 200, "{\"results\":[{\"status\":\"FAILED\",\"faults\":[{}]}]}");
     api.answers(

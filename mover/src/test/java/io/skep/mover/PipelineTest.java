@@ -19,7 +19,8 @@ class PipelineTest {
     var taken = new AtomicInteger();
     var all =
         IntStream.range(0, 500)
-            .mapToObj(_ -> new Candidate("" + taken.getAndIncrement(), () -> null, "", bytesOfEach));
+            .mapToObj(
+                _ -> new Candidate("" + taken.getAndIncrement(), () -> null, "", bytesOfEach));
     var done = new ArrayList<Integer>();
 
     // when

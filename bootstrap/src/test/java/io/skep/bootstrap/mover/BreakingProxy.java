@@ -16,7 +16,8 @@ import java.util.function.Consumer;
 /// Stands before two clusters, and ends a command as a kill would: from one of its changes on, all
 /// is answered with 401, which is not tried again.
 final class BreakingProxy implements AutoCloseable {
-  private static final String CHANGES = ".*/(suspension|resumption|cancellation|import|deployments)";
+  private static final String CHANGES =
+      ".*/(suspension|resumption|cancellation|import|deployments)";
 
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

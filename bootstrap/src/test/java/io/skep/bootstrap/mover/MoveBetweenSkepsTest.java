@@ -60,7 +60,8 @@ class MoveBetweenSkepsTest {
     String first = old.start("versions");
     old.deploy(task("versions", "two"));
     String second = old.start("versions");
-    String job = old.find("jobs", "{'processInstanceKey':'%s'}".formatted(first), "jobKey").getFirst();
+    String job =
+        old.find("jobs", "{'processInstanceKey':'%s'}".formatted(first), "jobKey").getFirst();
 
     // when
     move("--process versions").expect(0, "2 moved", "versions version 2, 1 at the source");
@@ -104,7 +105,8 @@ class MoveBetweenSkepsTest {
     assertEquals(List.of(), here.versions("dry"));
     move("--process dry --models-only").expect(0, "Files: 2 deployed");
     move(dryRun)
-        .expect(0, "Instance " + key + " of dry: would move", "2 elements, 1 called instance, 1 job");
+        .expect(
+            0, "Instance " + key + " of dry: would move", "2 elements, 1 called instance, 1 job");
     String json = move(dryRun + " --json").expect(0).text();
 
     // then
@@ -172,7 +174,8 @@ class MoveBetweenSkepsTest {
     try (var proxy = new BreakingProxy(Map.of("here", here))) {
       proxy.afterChange(
           path -> {
-            if (path.endsWith("import")) old.post("/process-instances/" + key + "/resumption", "{}");
+            if (path.endsWith("import"))
+              old.post("/process-instances/" + key + "/resumption", "{}");
           });
 
       // when
@@ -248,7 +251,8 @@ class MoveBetweenSkepsTest {
     type("import " + file).expect(0, "1 moved");
 
     // then
-    String task = here.find("user-tasks", "{'processDefinitionId':'filed'}", "userTaskKey").getFirst();
+    String task =
+        here.find("user-tasks", "{'processDefinitionId':'filed'}", "userTaskKey").getFirst();
     String schema = here.api.get("/user-tasks/" + task + "/form").path("schema").asText();
     assertEquals(form.formatted(1).replace('\'', '"'), schema);
     byte[] content = here.api.bytes("/documents/" + scan.path("documentId").asText());

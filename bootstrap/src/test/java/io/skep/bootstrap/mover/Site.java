@@ -100,7 +100,8 @@ final class Site implements AutoCloseable {
   }
 
   List<String> versions(String process) {
-    return find("process-definitions", "{'processDefinitionId':'%s'}".formatted(process), "version");
+    return find(
+        "process-definitions", "{'processDefinitionId':'%s'}".formatted(process), "version");
   }
 
   List<String> jobTypes(String processInstanceKey) {

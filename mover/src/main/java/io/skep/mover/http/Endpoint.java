@@ -97,9 +97,9 @@ public final class Endpoint implements AutoCloseable {
   ///
   /// @throws MoveException.Misuse if it is no address, or has a password
   public static URI address(String text) {
-      if (text.contains("@"))
-        throw new MoveException.Misuse(
-            "Expected an address without credentials, but it has some. Set SKEP_SOURCE_USERNAME and SKEP_SOURCE_PASSWORD");
+    if (text.contains("@"))
+      throw new MoveException.Misuse(
+          "Expected an address without credentials, but it has some. Set SKEP_SOURCE_USERNAME and SKEP_SOURCE_PASSWORD");
     try {
       URI uri = URI.create((text.contains("://") ? text : "http://" + text).replaceAll("/+$", ""));
       String scheme = String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT);

@@ -56,7 +56,9 @@ public final class SkepSource implements Source {
 
   @Override
   public long count() {
-    return Pages.count(api, "process-instances", filter);
+    long counted = Pages.count(api, "process-instances", filter);
+    // A search counts some thousands. To list them all is little beside their export.
+    return counted >= 0 ? counted : instances().count();
   }
 
   @Override

@@ -88,7 +88,8 @@ class FileSourceTest {
       })
   void shouldRefuseWithThePlace(String from, String to, String expected) throws IOException {
     int at = whole().indexOf(from);
-    String text = whole().substring(0, at) + (to == null ? "" : to) + whole().substring(at + from.length());
+    String text =
+        whole().substring(0, at) + (to == null ? "" : to) + whole().substring(at + from.length());
 
     var refusal = assertThrows(MoveException.class, () -> open(text.getBytes(UTF_8)));
 

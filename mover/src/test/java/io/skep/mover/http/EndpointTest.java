@@ -32,7 +32,9 @@ class EndpointTest {
           try (exchange) {
             exchange.getRequestBody().readAllBytes();
             requests.add(
-                exchange.getRequestURI() + " " + exchange.getRequestHeaders().getFirst("Authorization"));
+                exchange.getRequestURI()
+                    + " "
+                    + exchange.getRequestHeaders().getFirst("Authorization"));
             byte[] body = "{\"access_token\":\"t%d\"}".formatted(requests.size()).getBytes(UTF_8);
             exchange.getResponseHeaders().set("Location", "/elsewhere");
             exchange.sendResponseHeaders(statuses.isEmpty() ? 200 : statuses.remove(), body.length);
@@ -51,7 +53,8 @@ class EndpointTest {
   @Test
   void shouldAskAgainWhileBusyAndFollowNoRedirect() {
     statuses.addAll(List.of(503, 429, 307));
-    try (var api = Endpoint.ofSource(address, Map.of("SKEP_SOURCE_TOKEN", "s", "SKEP_TOKEN", "x"))) {
+    try (var api =
+        Endpoint.ofSource(address, Map.of("SKEP_SOURCE_TOKEN", "s", "SKEP_TOKEN", "x"))) {
       assertEquals(307, assertThrows(Refusal.class, () -> api.get("/a")).status());
     }
     assertEquals(List.of("/a Bearer s", "/a Bearer s", "/a Bearer s"), requests);
@@ -81,7 +84,8 @@ class EndpointTest {
     }
     assertEquals(List.of("/a null"), requests);
 
-    for (String wrong : List.of("http://ada:secret@127.0.0.1", "ada:secret^@127.0.0.1", "ada:a@secret@127.0.0.1")) {
+    for (String wrong :
+        List.of("http://ada:secret@127.0.0.1", "ada:secret^@127.0.0.1", "ada:a@secret@127.0.0.1")) {
       var refusal = assertThrows(MoveException.Misuse.class, () -> Endpoint.address(wrong));
       assertFalse(refusal.getMessage().contains("secret"), refusal.getMessage());
     }
