@@ -584,6 +584,12 @@
         <scope>test</scope>
       </dependency>
       <dependency>
+        <groupId>org.operaton.bpm.juel</groupId>
+        <artifactId>operaton-juel</artifactId>
+        <version>${operaton.version}</version>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
         <groupId>org.immutables</groupId>
         <artifactId>value-annotations</artifactId>
         <version>${immutables.version}</version>

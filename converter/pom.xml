@@ -17,5 +17,22 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <!-- Tests run the results in the engine, and compare expressions with JUEL itself. -->
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-bpmn</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>domain</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.operaton.bpm.juel</groupId>
+      <artifactId>operaton-juel</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -15,6 +15,7 @@ import io.skep.converter.xml.UnreadableException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /// Turns BPMN, DMN and form files of Camunda 7 and Operaton into files for Skep and Camunda 8. Ids
@@ -95,8 +96,7 @@ public final class Converter {
   }
 
   private Conversion convert(Resource resource, Neighbours neighbours) {
-    if (resource.kind() == Resource.Kind.OTHER)
-      return new Conversion(resource, false, List.of(), List.of());
+    if (resource.kind() == Resource.Kind.OTHER) return Conversion.unchanged(resource, List.of());
     try {
       return read(resource, neighbours);
     } catch (UnreadableException e) {
@@ -108,19 +108,17 @@ public final class Converter {
   }
 
   private static Conversion failed(Resource resource, int line, String message, String advice) {
-    return new Conversion(
-        resource,
-        false,
-        List.of(),
-        List.of(new Finding(Severity.ERROR, "", line, message, advice)));
+    return Conversion.unchanged(
+        resource, List.of(new Finding(Severity.ERROR, "", line, message, advice)));
   }
 
   private Conversion read(Resource resource, Neighbours neighbours) throws UnreadableException {
     var report = new Report();
     DecodedText decoded = DecodedText.of(resource.content());
-    String name = resource.name().replaceFirst("(?i)\\.dmn11\\.xml$", ".dmn");
+    String name = resource.name().replaceFirst("(?i)(\\.bpmn|\\.dmn)(20|11)\\.xml$", "$1");
     Resource result = new Resource(name, resource.content());
     List<Resource> forms = List.of();
+    Set<String> messages = Set.of();
     boolean isChanged;
     if (resource.kind() == Resource.Kind.FORM) {
       var form = FormFile.parse(decoded.text());
@@ -131,8 +129,10 @@ public final class Converter {
       if (resource.kind() == Resource.Kind.DMN) {
         isChanged = new DmnConversion(document.root(), report).convert();
       } else {
-        var bpmn = new BpmnConversion(document.root(), options, neighbours, report);
+        var bpmn =
+            new BpmnConversion(document.root(), resource.fileName(), options, neighbours, report);
         isChanged = bpmn.convert();
+        messages = bpmn.messages();
         forms =
             bpmn.forms().stream()
                 .map(form -> new Resource(directoryOf(resource) + form.name(), form.content()))
@@ -151,7 +151,7 @@ public final class Converter {
                   .formatted(decoded.guess()),
               "Check the letters beyond ASCII in the result."));
     }
-    return new Conversion(result, isChanged, forms, report.findings());
+    return new Conversion(result, isChanged, forms, report.findings(), messages);
   }
 
   /// With its last slash.

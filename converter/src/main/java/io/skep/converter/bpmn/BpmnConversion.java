@@ -9,6 +9,7 @@ import io.skep.converter.report.Report;
 import io.skep.converter.xml.Element;
 import io.skep.converter.xml.UnreadableException;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /// Converts one BPMN file in place: walks its processes, and hands each setting to its converter.
@@ -34,7 +35,11 @@ public final class BpmnConversion {
 
   /// @throws UnreadableException if the element is not the root of a BPMN file
   public BpmnConversion(
-      Element definitions, ConversionOptions options, Neighbours neighbours, Report report)
+      Element definitions,
+      String fileName,
+      ConversionOptions options,
+      Neighbours neighbours,
+      Report report)
       throws UnreadableException {
     if (!definitions.is("definitions") || !definitions.namespace().equals(Model.BPMN))
       throw new UnreadableException(
@@ -51,9 +56,16 @@ public final class BpmnConversion {
     decisions = new Decisions(neighbours.decisions(), expressions, mappings, calls, report);
     timers = new Timers(expressions, report);
     userTasks = new UserTasks(expressions, timers, report);
-    forms = new Forms(neighbours.formIds(), expressions, mappings, calls, report);
+    forms =
+        new Forms(
+            fileName.replaceFirst("(?i)\\.bpmn(20\\.xml)?$", ""),
+            neighbours.formIds(),
+            expressions,
+            mappings,
+            calls,
+            report);
     events = new Events(model, options, expressions, mappings, calls, report);
-    listeners = new Listeners(report);
+    listeners = new Listeners(expressions, mappings, report);
     loops = new Loops(expressions, report);
     flows = new Flows(model, events, report);
   }
@@ -98,6 +110,11 @@ public final class BpmnConversion {
   /// Form files that [#convert] has made, with names that have no directory.
   public List<Resource> forms() {
     return forms.generated();
+  }
+
+  /// The names of the messages to which [#convert] has given a correlation key.
+  public Set<String> messages() {
+    return events.keyed();
   }
 
   private boolean hasOnlyFeel() {

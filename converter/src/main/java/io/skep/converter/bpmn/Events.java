@@ -6,7 +6,9 @@ import io.skep.converter.juel.JuelParser;
 import io.skep.converter.report.Report;
 import io.skep.converter.xml.Element;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /// Messages, signals, errors, escalations and conditions.
 final class Events {
@@ -16,6 +18,7 @@ final class Events {
   private final Mappings mappings;
   private final Calls calls;
   private final Report report;
+  private final Set<String> keyed = new HashSet<>();
 
   Events(
       Model model,
@@ -30,6 +33,11 @@ final class Events {
     this.mappings = mappings;
     this.calls = calls;
     this.report = report;
+  }
+
+  /// The names of the messages that have got a correlation key.
+  Set<String> keyed() {
+    return Set.copyOf(keyed);
   }
 
   static boolean isThrowing(Element event) {
@@ -59,6 +67,7 @@ final class Events {
     if (message.get("name").isBlank()) message.set("name", message.id());
     boolean startsProcess = node.is("startEvent") && Model.parentOf(node).is("process");
     if (startsProcess || Model.findZeebe(message, "subscription") != null) return;
+    keyed.add(message.get("name"));
     String key = options.correlationKeyOf(message.get("name"));
     Model.zeebe(message, "subscription").set("correlationKey", "=" + key);
     if (key.equals(ConversionOptions.BUSINESS_ID_OR_KEY)) {

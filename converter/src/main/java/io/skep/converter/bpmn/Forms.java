@@ -10,6 +10,7 @@ import java.util.Map;
 
 /// The forms of user tasks and start events.
 final class Forms {
+  private final String modelName;
   private final Map<String, String> formIds;
   private final Expressions expressions;
   private final Mappings mappings;
@@ -17,12 +18,15 @@ final class Forms {
   private final Report report;
   private final List<Resource> generated = new ArrayList<>();
 
+  /// @param modelName the name of the file without its directories and its ending
   Forms(
+      String modelName,
       Map<String, String> formIds,
       Expressions expressions,
       Mappings mappings,
       Calls calls,
       Report report) {
+    this.modelName = modelName;
     this.formIds = formIds;
     this.expressions = expressions;
     this.mappings = mappings;
@@ -90,7 +94,7 @@ final class Forms {
       String key = form.add(field);
       if (node.is("userTask")) keep(node, field, key);
     }
-    generated.add(new Resource(id.replaceAll("[^\\p{L}\\p{N}._-]", "_") + ".form", form.toBytes()));
+    generated.add(new Resource(fileNameOf(node), form.toBytes()));
     // The id is the same in each version of the process, and the fields need not be.
     Element definition = Model.zeebe(node, "formDefinition").set("formId", id);
     if (node.is("userTask")) definition.set("bindingType", "deployment");
@@ -98,6 +102,14 @@ final class Forms {
         node,
         "The form fields are now the file %s.".formatted(generated.getLast().name()),
         "Deploy it together with the model.");
+  }
+
+  /// By the model's file, as versions of a process lie side by side. In ASCII, which every file
+  /// system takes.
+  private String fileNameOf(Element node) {
+    String name = modelName + "-" + node.id();
+    String plain = name.replaceAll("[^\\w. -]", "_");
+    return plain + (plain.equals(name) ? "" : "-" + Integer.toHexString(name.hashCode())) + ".form";
   }
 
   /// With output mappings, only what they name leaves the task.

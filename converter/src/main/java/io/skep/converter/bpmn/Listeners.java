@@ -1,7 +1,14 @@
 package io.skep.converter.bpmn;
 
+import io.skep.converter.juel.Feel;
+import io.skep.converter.juel.Juel;
+import io.skep.converter.juel.JuelParser;
+import io.skep.converter.juel.UntranslatableException;
 import io.skep.converter.report.Report;
 import io.skep.converter.xml.Element;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +22,13 @@ final class Listeners {
           "complete", "completing",
           "delete", "canceling");
 
+  private final Expressions expressions;
+  private final Mappings mappings;
   private final Report report;
 
-  Listeners(Report report) {
+  Listeners(Expressions expressions, Mappings mappings, Report report) {
+    this.expressions = expressions;
+    this.mappings = mappings;
     this.report = report;
   }
 
@@ -30,6 +41,8 @@ final class Listeners {
   }
 
   void convertExecutionListeners(Element node) {
+    dropIdle(node, "executionListener");
+    if (mapAssignments(node)) return;
     for (Element listener : Model.extensions(node, "executionListener")) {
       String event = listener.get("event");
       Implementation code = implementation(listener, node.id() + "-" + event);
@@ -46,9 +59,13 @@ final class Listeners {
       }
       listener.remove();
       Element converted = Model.zeebe(node, "executionListeners").add("executionListener");
-      converted.set("eventType", event).set("type", code.jobType());
+      Implementation given = code;
+      code = name(converted, event, given);
       // Headers of listeners are new in Camunda 8.10: none where the type says it all.
-      boolean isBare = code.headers().size() == 1 && !code.headers().containsKey("expression");
+      boolean isBare =
+          code.equals(given)
+              && code.headers().size() == 1
+              && !code.headers().containsKey("expression");
       if (!isBare) code.writeHeaders(converted.add("taskHeaders"), "");
       code.report(report, listener);
       if (event.equals("end") && !node.name().endsWith("Event")) {
@@ -61,13 +78,14 @@ final class Listeners {
   }
 
   void convertTaskListeners(Element task) {
+    dropIdle(task, "taskListener");
     for (Element listener : Model.extensions(task, "taskListener")) {
       String event = TASK_EVENTS.get(listener.get("event"));
       Implementation code = implementation(listener, task.id() + "-" + listener.get("event"));
       if (event == null || code == null) continue;
       listener.remove();
       Element converted = Model.zeebe(task, "taskListeners").add("taskListener");
-      converted.set("eventType", event).set("type", code.jobType());
+      code = name(converted, event, code);
       // Their jobs have the headers of the task, so keys say whose they are.
       long position =
           Model.parentOf(converted).children().stream()
@@ -76,6 +94,73 @@ final class Listeners {
       code.writeHeaders(
           Model.zeebe(task, "taskHeaders"), event + (position > 1 ? position : "") + ".");
       code.report(report, listener);
+    }
+  }
+
+  /// An element may have a job type only once for each event.
+  private static Implementation name(Element converted, String event, Implementation code) {
+    var taken = new HashSet<String>();
+    for (Element other : Model.parentOf(converted).children())
+      if (other.get("eventType").equals(event)) taken.add(other.get("type"));
+    String type = code.jobType();
+    for (int i = 2; taken.contains(type); i++) type = code.jobType() + "-" + i;
+    converted.set("eventType", event).set("type", type);
+    return new Implementation(type, code.description(), code.headers());
+  }
+
+  /// Such as `${true}`: as a job it would hold the instance up for nothing.
+  private void dropIdle(Element node, String kind) {
+    for (Element listener : Model.extensions(node, kind)) {
+      Juel syntax = syntaxOf(listener);
+      if (!(syntax instanceof Juel.Bool
+          || syntax instanceof Juel.Null
+          || syntax instanceof Juel.Numeral)) continue;
+      listener.remove();
+      report.note(listener, "The listener did nothing, and is left out.", "Nothing.");
+    }
+  }
+
+  /// Listeners that only set variables need no worker on a plain event, where output mappings keep
+  /// no other variable from the process.
+  ///
+  /// @return whether all listeners of the node were such
+  private boolean mapAssignments(Element node) {
+    if (!node.name().endsWith("Event") || Model.eventDefinition(node) != null) return false;
+    if (!Mappings.targets(node, "output").isEmpty()) return false;
+    var assignments = new LinkedHashMap<Element, Assignment>();
+    List<Element> listeners = Model.extensions(node, "executionListener");
+    for (String event : List.of("start", "end")) {
+      for (Element listener : listeners) {
+        Juel syntax = listener.get("event").equals(event) ? syntaxOf(listener) : null;
+        Assignment assignment = syntax == null ? null : Assignment.of(syntax);
+        if (assignment != null
+            && Feel.isPlainName(assignment.variable())
+            && expressions.needsNoJava(listener, assignment.value()))
+          assignments.put(listener, assignment);
+      }
+    }
+    if (assignments.size() < listeners.size()) return false;
+    assignments.forEach(
+        (listener, assignment) -> {
+          Feel value = expressions.feel(listener, listener.get("expression"), assignment::value);
+          mappings.add(node, "output", listener, value.text(), assignment.variable());
+          listener.remove();
+          report.note(
+              listener,
+              "The listener only set a variable, and is now an output mapping.",
+              "Nothing.");
+        });
+    return true;
+  }
+
+  /// Null if it has no expression, or one that is no JUEL.
+  private static @Nullable Juel syntaxOf(Element listener) {
+    try {
+      return listener.get("expression").isBlank()
+          ? null
+          : JuelParser.parse(listener.get("expression").strip());
+    } catch (UntranslatableException _) {
+      return null;
     }
   }
 

@@ -47,7 +47,7 @@ final class Loops {
     } else if (list.isEmpty()) {
       list =
           expressions
-              .failing(loop, activity.id(), "the loop has neither a collection nor a cardinality")
+              .failing(loop, "", "the loop has neither a collection nor a cardinality")
               .text();
     }
     Element converted = Model.zeebe(loop, "loopCharacteristics").set("inputCollection", "=" + list);

@@ -173,14 +173,10 @@ final class Tasks {
       return false;
     }
     String target = result;
-    if (result.isEmpty()
-        && syntax instanceof Juel.Method(Juel.Name(String scope), String method, var arguments)
-        && scope.equals("execution")
-        && method.equals("setVariable")
-        && arguments.size() == 2
-        && arguments.getFirst() instanceof Juel.Text(String name)) {
-      target = name;
-      syntax = arguments.getLast();
+    Assignment assignment = result.isEmpty() ? Assignment.of(syntax) : null;
+    if (assignment != null) {
+      target = assignment.variable();
+      syntax = assignment.value();
     }
     // A call or a property whose value nobody takes is there for its effect.
     boolean isForEffect = syntax instanceof Juel.Method || syntax instanceof Juel.Member;

@@ -6,13 +6,17 @@ import io.skep.converter.xml.Element;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Turns the text with which a deployment refuses a converted file into findings.
 public final class Refusals {
-  private static final String ELEMENT = "- Element: ";
+  /// A path such as "pay > extensionElements > ioMapping" begins with the id.
+  private static final Pattern PLACE = Pattern.compile("- (?:Element|Process): (\\S*).*");
+
   private static final String ERROR = "- ERROR: ";
-  private static final String ADVICE = "Change the model so that it deploys.";
+  private static final String PREFIX = "A deployment refuses it: ";
 
   private Refusals() {}
 
@@ -25,20 +29,37 @@ public final class Refusals {
             .filter(finding -> finding.severity() == Severity.ERROR)
             .map(Finding::elementId)
             .collect(Collectors.toSet());
-    var lines = new HashMap<String, Integer>();
-    for (Element each : definitions.tree()) lines.putIfAbsent(each.id(), each.line());
+    var byId = new HashMap<String, Element>();
+    for (Element each : definitions.tree()) byId.putIfAbsent(each.id(), each);
     List<String> parts = refusal.lines().map(String::strip).toList();
-    if (parts.stream().noneMatch(part -> part.startsWith(ERROR)))
-      parts = List.of(ERROR + String.join(" ", parts));
-    String id = "";
-    for (String part : parts) {
-      // A path such as "pay > extensionElements > ioMapping" begins with the id.
-      if (part.startsWith(ELEMENT)) id = part.substring(ELEMENT.length()).replaceFirst(" > .*", "");
-      if (!part.startsWith(ERROR) || explained.contains(id)) continue;
-      String message = "A deployment refuses it: " + part.substring(ERROR.length());
+    if (parts.stream().noneMatch(part -> part.startsWith(ERROR))) {
+      // The parser's: its lines are those of the result.
+      String problem = String.join(" ", parts);
       report.add(
           new Finding(
-              Severity.ERROR, id, id.isEmpty() ? 0 : lines.getOrDefault(id, 0), message, ADVICE));
+              Severity.ERROR,
+              "",
+              0,
+              PREFIX + problem,
+              "Repair the model. A line that is named here is one of the result."));
+      return;
     }
+    Element at = definitions;
+    for (String part : parts) {
+      Matcher place = PLACE.matcher(part);
+      if (place.matches()) at = byId.getOrDefault(place.group(1), definitions);
+      if (!part.startsWith(ERROR) || explained.contains(Report.idOf(at))) continue;
+      String problem = part.substring(ERROR.length());
+      report.error(at, PREFIX + problem, adviceFor(problem));
+    }
+  }
+
+  private static String adviceFor(String problem) {
+    if (problem.contains("straight-through"))
+      return "Put a task with a job, or a timer, into the loop.";
+    if (problem.contains("at least 2 outgoing"))
+      return "Remove the gateway: its one event waits by itself.";
+    if (problem.contains("failed to parse expression")) return "Correct the FEEL.";
+    return "Change the model so that it deploys.";
   }
 }

@@ -63,7 +63,7 @@ public final class Report {
     return "'" + line.substring(0, line.offsetByCodePoints(0, LONGEST_QUOTE)) + "...'";
   }
 
-  private static String idOf(Element at) {
+  static String idOf(Element at) {
     String language = at.root().namespace();
     for (Element each = at; each.parent() != null; each = each.parent()) {
       boolean isShown = each.namespace().equals(language) && !PARTS.matcher(each.name()).matches();

@@ -54,8 +54,11 @@ public final class Translations {
     report.handwork(
         at,
         "%s has no FEEL: %s. An instance that gets here has an incident."
-            .formatted(Report.quote(source), reason),
+            .formatted(source.isBlank() ? "The element" : Report.quote(source), reason),
         "Replace the assert() by FEEL, or have a worker put the value into a variable before.");
-    return new Translation(Feel.failing("Not converted: " + source.strip()), List.of(), Set.of());
+    return new Translation(
+        Feel.failing("Not converted: " + (source.isBlank() ? reason : source.strip())),
+        List.of(),
+        Set.of());
   }
 }

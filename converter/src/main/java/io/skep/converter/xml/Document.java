@@ -81,7 +81,8 @@ public final class Document {
         case '<' -> out.append("&lt;");
         case '>' -> out.append("&gt;");
         case '\r' -> out.append("&#13;");
-        case '"', '\n', '\t' -> out.append(isAttribute ? "&#" + (int) c + ";" : String.valueOf(c));
+        case '"' -> out.append(isAttribute ? "&quot;" : "\"");
+        case '\n', '\t' -> out.append(isAttribute ? "&#" + (int) c + ";" : String.valueOf(c));
         default -> out.append(c);
       }
     }

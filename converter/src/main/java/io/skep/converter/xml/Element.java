@@ -195,6 +195,8 @@ public final class Element extends Node {
     while (index < parent.nodes.size()
         && !(parent.nodes.get(index) instanceof Element other && !names.contains(other.name)))
       index++;
+    // A comment stays with the element behind it.
+    while (index > 0 && parent.nodes.get(index - 1) instanceof Markup) index--;
     parent.nodes.add(index, this);
     return this;
   }
