@@ -2,6 +2,7 @@ package io.skep.adapter.bpmn.decision;
 
 import io.skep.adapter.bpmn.feel.EmbeddedFeel;
 import io.skep.adapter.bpmn.feel.FeelSyntaxException;
+import io.skep.adapter.bpmn.model.ConversionHint;
 import io.skep.adapter.bpmn.model.Problems;
 import io.skep.adapter.bpmn.model.UnreadableModelException;
 import io.skep.domain.expression.DecisionModel;
@@ -28,6 +29,7 @@ import org.camunda.dmn.parser.ParsedDmn;
 import org.camunda.feel.syntaxtree.ConstNull$;
 import org.camunda.feel.syntaxtree.ParsedExpression;
 import org.jspecify.annotations.Nullable;
+import org.w3c.dom.Document;
 import scala.util.Either;
 import scala.util.Right;
 
@@ -73,13 +75,18 @@ public final class DmnFile {
     for (Decision decision : model.getModelElementsByType(Decision.class)) check(decision);
     if (problems.isEmpty()) Requirements.check(model, problems);
     // The parser relies on all that.
-    if (!problems.isEmpty()) throw new UnreadableModelException(problems.text(content));
+    if (!problems.isEmpty()) throw refusal(content);
 
     ParsedDmn parsed = parse();
-    if (parsed == null || !problems.isEmpty())
-      throw new UnreadableModelException(problems.text(content));
+    if (parsed == null || !problems.isEmpty()) throw refusal(content);
     return new DmnDecisions(
         parsed, definitions, decisions(definitions), namesOf(model, FormalParameter.class));
+  }
+
+  private UnreadableModelException refusal(byte[] content) {
+    var document = (Document) model.getDocument().getDomSource().getNode();
+    return new UnreadableModelException(
+        ConversionHint.before(problems.text(content), document.getDocumentElement()));
   }
 
   private void check(Decision decision) {

@@ -58,11 +58,13 @@ public final class BpmnFile {
       // That a model is for another engine explains the rest.
       foreign.addAll(problems);
       foreign.addAll(unpublished);
-      return new Unreadable(foreign.text(content));
+      return new Unreadable(ConversionHint.before(foreign.text(content), BpmnXml.root(model)));
     }
 
     var objections = new ArrayList<Objection>();
-    if (!foreign.isEmpty()) objections.add(new Objection(3, foreign.text(content)));
+    if (!foreign.isEmpty())
+      objections.add(
+          new Objection(3, ConversionHint.before(foreign.text(content), BpmnXml.root(model))));
     if (!unpublished.isEmpty()) objections.add(new Objection(2, unpublished.text(content)));
     Problems secrets = misplacedSecrets(outlines);
     if (!secrets.isEmpty())
@@ -125,6 +127,7 @@ public final class BpmnFile {
           });
     faults.addReferences(problems);
     boolean hasBoth = !faults.text().isEmpty() && !problems.isEmpty();
-    return Problems.cut(faults.text() + (hasBoth ? "\n" : "") + problems.text(content));
+    String text = Problems.cut(faults.text() + (hasBoth ? "\n" : "") + problems.text(content));
+    return text.isEmpty() ? "" : ConversionHint.before(text, BpmnXml.root(faults.model()));
   }
 }

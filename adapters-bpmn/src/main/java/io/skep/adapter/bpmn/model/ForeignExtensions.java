@@ -16,7 +16,7 @@ import org.w3c.dom.Node;
 /// counterpart on the same element, and nothing in a file that says that it is for Camunda 8. In
 /// one that only has extension elements of Zeebe's, assignments alone count.
 final class ForeignExtensions {
-  private static final String MODELER = "http://camunda.org/schema/modeler/1.0";
+  static final String MODELER = "http://camunda.org/schema/modeler/1.0";
   private static final Map<String, String> ENGINES =
       Map.of(
           "http://camunda.org/schema/1.0/bpmn", "Camunda 7",

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ForeignExtensionsTest {
   private static final String CAMUNDA = "xmlns:x='http://camunda.org/schema/1.0/bpmn'";
+  private static final String COMMAND = "'skep convert FILE'";
   private static final String ASSIGNED = "<bpmn:userTask id='next' x:assignee='ann'/>";
   private static final String FOR_A_WORKER =
       """
@@ -46,7 +47,8 @@ class ForeignExtensionsTest {
 
     // then
     assertEquals(3, objection.sinceLogic());
-    assertTrue(objection.text().startsWith("- Element: next\n"), objection.text());
+    assertTrue(objection.text().contains("- Element: next\n"), objection.text());
+    assertEquals(!engine.equals("Flowable"), objection.text().contains(COMMAND), objection.text());
     assertTrue(objection.text().contains("'x:assignee' is for " + engine), objection.text());
     assertTrue(objection.text().contains("'zeebe:assignmentDefinition'"), objection.text());
   }
@@ -65,7 +67,7 @@ class ForeignExtensionsTest {
 
     // then
     String text = objections.getFirst().text();
-    assertTrue(text.startsWith("- Element: inner\n") && text.contains("'zeebe:ioMapping'"), text);
+    assertTrue(text.contains("- Element: inner\n") && text.contains("'zeebe:ioMapping'"), text);
   }
 
   @Test
@@ -74,7 +76,8 @@ class ForeignExtensionsTest {
     String problems = Files.problems(file(CAMUNDA, "<bpmn:serviceTask id='next' x:class='A'/>"));
 
     // then
-    assertTrue(problems.lines().toList().get(1).contains("Camunda 7"), problems);
+    assertTrue(problems.lines().toList().getFirst().contains(COMMAND), problems);
+    assertTrue(problems.lines().toList().get(2).contains("Camunda 7"), problems);
     assertTrue(problems.contains("Must have exactly one 'zeebe:taskDefinition'"), problems);
   }
 
@@ -97,7 +100,30 @@ class ForeignExtensionsTest {
 
   @Test
   void shouldObjectToAnAssigneeInAModelThatIsHalfConverted() {
-    assertEquals(1, objections(CAMUNDA, ASSIGNED + FOR_A_WORKER).size());
+    // when
+    var objections = objections(CAMUNDA, ASSIGNED + FOR_A_WORKER);
+
+    // then
+    assertEquals(1, objections.size());
+    assertTrue(objections.getFirst().text().contains(COMMAND), objections::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "true | <bpmn:callActivity id='next' calledElement='other' x:asyncBefore='true'/>",
+        "true | <bpmn:exclusiveGateway id='next'/><bpmn:task id='t'/><bpmn:sequenceFlow id='g' sourceRef='next' targetRef='t'><bpmn:conditionExpression>${a}</bpmn:conditionExpression></bpmn:sequenceFlow>",
+        "false | <bpmn:serviceTask id='next'/>",
+        "false | <bpmn:serviceTask id='next' x:class='A'><bpmn:extensionElements><zeebe:taskHeaders/></bpmn:extensionElements></bpmn:serviceTask>"
+      })
+  void shouldNameTheCommandOnlyWhereItHelps(boolean helps, String element) {
+    // when
+    String problems = Files.problems(file(CAMUNDA, element));
+
+    // then
+    assertEquals(helps, problems.contains(COMMAND), problems);
   }
 
   @Test
