@@ -91,6 +91,10 @@
     </dependency>
     <dependency>
       <groupId>io.skep</groupId>
+      <artifactId>converter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
       <artifactId>console</artifactId>
     </dependency>
     <dependency>

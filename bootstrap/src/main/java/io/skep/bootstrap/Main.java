@@ -5,6 +5,7 @@ import io.skep.bootstrap.command.CommandLine.Task;
 import io.skep.bootstrap.command.CommandLine.UsageException;
 import io.skep.bootstrap.command.ConfigurationPage;
 import io.skep.bootstrap.command.ExitCodes;
+import io.skep.bootstrap.command.OfflineDeployment;
 import io.skep.bootstrap.command.RestoreCommand;
 import io.skep.bootstrap.command.UserCommand;
 import io.skep.bootstrap.config.BrokerConfig;
@@ -69,7 +70,8 @@ public final class Main {
           new PrintWriter(out, true, StandardCharsets.UTF_8),
           new PrintWriter(err, true, StandardCharsets.UTF_8),
           variables,
-          arguments);
+          arguments,
+          new OfflineDeployment());
     boolean detailed = false;
     try {
       CommandLine line = CommandLine.parse(arguments, variables);

@@ -131,6 +131,26 @@ class MainTest {
     }
   }
 
+  @Test
+  void shouldTellWithoutAServerWhetherAConvertedModelDeploys() throws Exception {
+    // given
+    String model =
+        """
+        <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="t">
+          <process id="p" isExecutable="true">
+            <startEvent id="start"/>
+            <%s id="next"/>
+          </process>
+        </definitions>""";
+    Path good = Files.writeString(directory.resolve("good.bpmn"), model.formatted("userTask"));
+    Path bad = Files.writeString(directory.resolve("bad.bpmn"), model.formatted("subProcess"));
+
+    // then
+    assertEquals(ExitCodes.OK, run(Map.of(), "convert", "--dry-run", good.toString()), out());
+    assertEquals(ExitCodes.FAILED, run(Map.of(), "convert", "--dry-run", bad.toString()));
+    assertTrue(out().contains("bad.bpmn:4: error: next: A deployment refuses it: "), out());
+  }
+
   private int run(Map<String, String> variables, String... arguments) {
     return new Main(new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8), variables)
         .run(List.of(arguments));

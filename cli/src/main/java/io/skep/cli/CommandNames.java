@@ -9,6 +9,7 @@ public final class CommandNames {
   private static final Set<String> ALL =
       Set.of(
           "deploy",
+          "convert",
           "start",
           "instances",
           "instance",

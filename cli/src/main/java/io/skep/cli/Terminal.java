@@ -1,5 +1,6 @@
 package io.skep.cli;
 
+import io.skep.converter.DeploymentCheck;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,13 +45,30 @@ public final class Terminal {
     return run(out, err, Keyboard.ofProcess(), variables, arguments);
   }
 
+  /// The same, in a program that can tell `convert` whether its results deploy.
+  public static int run(
+      PrintWriter out,
+      PrintWriter err,
+      Map<String, String> variables,
+      List<String> arguments,
+      DeploymentCheck check) {
+    var line = line(variables, Keyboard.ofProcess(), named(arguments));
+    CommandLine convert = line.getSubcommands().get("convert");
+    if (convert != null) convert.<Convert>getCommand().use(check);
+    return execute(line, out, err, arguments);
+  }
+
   static int run(
       PrintWriter out,
       PrintWriter err,
       Keyboard keyboard,
       Map<String, String> variables,
       List<String> arguments) {
-    var line = line(variables, keyboard, named(arguments));
+    return execute(line(variables, keyboard, named(arguments)), out, err, arguments);
+  }
+
+  private static int execute(
+      CommandLine line, PrintWriter out, PrintWriter err, List<String> arguments) {
     line.setOut(out).setErr(err);
     line.setCaseInsensitiveEnumValuesAllowed(true);
     // @FILE holds variables, and no further arguments.
@@ -90,6 +108,7 @@ public final class Terminal {
   private static Class<?> type(String name) {
     return switch (name) {
       case "deploy" -> Deploy.class;
+      case "convert" -> Convert.class;
       case "start" -> Start.class;
       case "instances" -> Instances.class;
       case "instance" -> Instance.class;

@@ -48,6 +48,7 @@ public record CommandLine(Task task, Role role, Path configFile, List<String> se
         restore --backup=ID [--to=DIRECTORY]
                           Fills a broker's data directory, which has to be empty, from a backup
         user NAME         Writes a line for the file of users (skep.access.users), see skep user
+        convert FILE..    Converts models of Camunda 7 and Operaton, and says what is left to do
         version           Shows the version
 
       Work with processes, over the REST API of a gateway (--address URL, else http://127.0.0.1:8080):

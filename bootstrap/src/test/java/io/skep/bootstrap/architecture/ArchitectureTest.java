@@ -123,6 +123,7 @@ class ArchitectureTest {
     "library io.micrometer.., port.in.Counts",
     "library org.agrona.concurrent.., domain.UsesBuffers",
     "library io.camunda.zeebe.model.., domain.ReadsModels",
+    "converterKnowsNothingOfTheRest, converter.KnowsAnAdapter",
     "raftHasNoCycles, adapter.raft.log.KnowsItsCaller",
     "commandLineKnowsNothingOfTheRest, cli.KnowsAnAdapter",
     "moverKnowsNothingOfTheRest, mover.KnowsAnAdapter",

@@ -267,6 +267,16 @@ record Rules(String root) {
         .resideInAPackage(in("mover.."));
   }
 
+  /// Files in, files out: whether they deploy is asked of a check that it is given.
+  ArchRule converterKnowsNothingOfTheRest() {
+    return noClasses()
+        .that()
+        .resideInAPackage(in("converter.."))
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage(root + "..").and(not(resideInAnyPackage(in("converter..")))));
+  }
+
   /// A connector with a client of its own would call hosts that are not on the list.
   ArchRule onlyTheGuardConnects() {
     return noClasses()
@@ -424,6 +434,7 @@ record Rules(String root) {
     rules.put("commandLineKnowsNothingOfTheRest", commandLineKnowsNothingOfTheRest());
     rules.put("moverKnowsNothingOfTheRest", moverKnowsNothingOfTheRest());
     rules.put("onlyTheCommandLineKnowsTheMover", onlyTheCommandLineKnowsTheMover());
+    rules.put("converterKnowsNothingOfTheRest", converterKnowsNothingOfTheRest());
     rules.put("partitionHasNoCycles", partitionHasNoCycles());
     rules.put("gatewayHasNoCycles", gatewayHasNoCycles());
     rules.put("useCasesAreHidden", useCasesAreHidden());

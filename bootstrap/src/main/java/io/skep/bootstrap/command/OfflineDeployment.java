@@ -1,0 +1,29 @@
+package io.skep.bootstrap.command;
+
+import dagger.Component;
+import io.skep.adapter.bpmn.BpmnModule;
+import io.skep.converter.DeploymentCheck;
+import io.skep.converter.Resource;
+import io.skep.domain.expression.ProcessReader;
+import java.util.Optional;
+
+/// Reads a file as a broker of this version would, so that `skep convert` needs no server to say
+/// whether its results deploy. The languages are loaded with the first file.
+public final class OfflineDeployment implements DeploymentCheck {
+
+  @Component(modules = BpmnModule.class)
+  interface Languages {
+    ProcessReader reader();
+  }
+
+  @Override
+  public Optional<String> refusalOf(Resource resource) {
+    ProcessReader reader = DaggerOfflineDeployment_Languages.create().reader();
+    return switch (reader.read(resource.name(), resource.content())) {
+      case ProcessReader.Unreadable(String problems) -> Optional.of(problems);
+      case ProcessReader.Readable model ->
+          model.objections().stream().map(ProcessReader.Objection::text).reduce(String::concat);
+      case ProcessReader.Decisions _, ProcessReader.Document _ -> Optional.empty();
+    };
+  }
+}
