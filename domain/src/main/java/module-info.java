@@ -40,6 +40,7 @@ module io.skep.domain {
   exports io.skep.domain.engine.incident;
   exports io.skep.domain.engine.instance;
   exports io.skep.domain.engine.job;
+  exports io.skep.domain.engine.quota;
   exports io.skep.domain.engine.jobtype;
   exports io.skep.domain.engine.listener;
   exports io.skep.domain.engine.message;

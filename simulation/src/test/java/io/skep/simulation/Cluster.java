@@ -57,6 +57,7 @@ final class Cluster {
   private final List<Address> contactPoints;
   private final Set<Integer> started = new TreeSet<>();
   private int moved;
+  private boolean hasRightClocks;
 
   Cluster(int brokerCount, int partitionCount, SplittableRandom random, Set<Bug> bugs) {
     this.brokerCount = brokerCount;
@@ -82,6 +83,12 @@ final class Cluster {
     boolean moves = nodeId > 0 && started.contains(nodeId) && random.nextInt(3) == 0;
     started.add(nodeId);
     return addressOf(nodeId, moves ? ++moved : 0);
+  }
+
+  /// All machines show the true time from now on, also those that start later.
+  void setClocksRight() {
+    hasRightClocks = true;
+    for (Machine machine : machines()) machine.jump(-machine.wrongByMs());
   }
 
   int brokerCount() {
@@ -259,7 +266,7 @@ final class Cluster {
   }
 
   private Machine machine(String name) {
-    return new Machine(name, timeline, random.nextInt(-500, 500));
+    return new Machine(name, timeline, hasRightClocks ? 0 : random.nextInt(-500, 500));
   }
 
   private Member member(String id, Address address, BrokerProfile profile, Machine machine) {

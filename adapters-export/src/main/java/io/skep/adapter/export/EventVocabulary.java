@@ -29,6 +29,7 @@ import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
 import io.skep.domain.engine.outbox.OutboxEvent;
 import io.skep.domain.engine.purge.PurgeEvent;
+import io.skep.domain.engine.quota.QuotaEvent;
 import io.skep.domain.engine.record.RecordContext;
 import io.skep.domain.engine.scale.ScaleEvent;
 import io.skep.domain.engine.signal.SignalEvent;
@@ -77,6 +78,7 @@ final class EventVocabulary {
       case DecisionEvent e -> DecisionRecordMapper.of(e, context);
       case DirectoryEvent e -> DirectoryRecordMapper.of(e);
       case JobTypeEvent e -> JobTypeRecordMapper.of(e);
+      case QuotaEvent _ -> null;
       case DueEvent _,
           OutboxEvent _,
           UserTaskWaiting _,

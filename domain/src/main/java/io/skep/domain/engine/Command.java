@@ -31,6 +31,7 @@ import io.skep.domain.engine.message.CorrelationCommand;
 import io.skep.domain.engine.message.MessageCommand;
 import io.skep.domain.engine.outbox.OutboxCommand;
 import io.skep.domain.engine.purge.PurgeCommand;
+import io.skep.domain.engine.quota.QuotaCommand;
 import io.skep.domain.engine.scale.ScaleCommand;
 import io.skep.domain.engine.secret.SecretCommand;
 import io.skep.domain.engine.signal.SignalCommand;
@@ -60,6 +61,7 @@ public sealed interface Command extends PartitionRequest
         JobCommand,
         JobDecisionCommand,
         JobTypeCommand,
+        QuotaCommand,
         TaskListenerCommand,
         UserTaskCommand,
         VariableCommand,

@@ -77,6 +77,8 @@ import io.skep.domain.engine.permission.PermissionGate;
 import io.skep.domain.engine.permission.Permissions;
 import io.skep.domain.engine.purge.PurgeCommand;
 import io.skep.domain.engine.purge.Purges;
+import io.skep.domain.engine.quota.QuotaCommand;
+import io.skep.domain.engine.quota.Quotas;
 import io.skep.domain.engine.scale.ScaleCommand;
 import io.skep.domain.engine.scale.Scaling;
 import io.skep.domain.engine.secret.SecretCommand;
@@ -179,7 +181,8 @@ public final class Engine {
   /// When there is something to do without being asked, epoch milliseconds by the leader's clock;
   /// [Long#MAX_VALUE] if never. To be met by [TriggerDue].
   public long nextDueAtMs() {
-    return state.time().setting().machineMsAt(state.due().nextAtMs());
+    long dueAtMs = state.time().setting().machineMsAt(state.due().nextAtMs());
+    return Math.min(dueAtMs, state.quotas().nextDueAtMs());
   }
 
   /// Whether [ContinueFollowUps] should be proposed.
@@ -319,6 +322,7 @@ public final class Engine {
     state.undoTurn();
     outcome.rollback();
     outcome.availableJobTypes.clear();
+    outcome.releasedQueues.clear();
     outcome.hasMail = false;
     outcome.answer = answer;
   }
@@ -341,6 +345,7 @@ public final class Engine {
             turn.isAnswered() ? outcome.answer : new Answer.Done(-1),
             List.copyOf(outcome.events.subList(begun, outcome.events.size())));
       drain(null);
+      settleLimits();
       if (!turn.isAnswered()) turn.answer(new Answer.Done(-1));
       position = turn.position();
       return true;
@@ -355,6 +360,10 @@ public final class Engine {
       outcome.answer = rejection(command, bug);
       return false;
     }
+  }
+
+  private void settleLimits() {
+    if (!state.quotas().isEmpty()) Quotas.settle(turn);
   }
 
   private void decideIfPermitted(Command command) {
@@ -373,6 +382,7 @@ public final class Engine {
 
   private void begin(long seed, long request, long cause) {
     state.beginTurn();
+    state.quotas().beginTurn();
     outcome.mark();
     turn.begin(state.time().setting(), nowMs, seed, request, position, cause);
   }
@@ -422,6 +432,9 @@ public final class Engine {
       if (!run(command, seed ^ due.key(), -1, -1))
         run(new TimerCommand.PostponeDue(due), seed, -1, -1);
     }
+    for (String queue : state.quotas().dueAt(nowMs, MAX_DUE))
+      if (!run(new QuotaCommand.ReviewQuota(queue), seed, -1, -1))
+        run(new QuotaCommand.PostponeReview(queue), seed, -1, -1);
     outcome.answer = new Answer.Done(-1);
   }
 
@@ -474,6 +487,7 @@ public final class Engine {
       turn.continueOthers();
       commands.forEach(turn::then);
       drain(turn.has(Feature.RUNAWAY_LIMITS) && !isolating ? new StepBudget(turn) : null);
+      settleLimits();
       SignalChains.forgetIfOver(turn);
       position = turn.position();
     } catch (ArchiveException e) {
@@ -518,6 +532,7 @@ public final class Engine {
       case SecretCommand c -> Secrets.process(c, turn);
       case JobDecisionCommand c -> Jobs.process(c, turn);
       case JobTypeCommand c -> JobTypes.process(c, turn);
+      case QuotaCommand c -> Quotas.process(c, turn);
       case TaskListenerCommand c -> UserTasks.process(c, turn);
       case UserTaskCommand c -> UserTasks.process(c, turn);
       case InstanceCommand c -> Instances.process(c, turn);

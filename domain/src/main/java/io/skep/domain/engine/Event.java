@@ -24,6 +24,7 @@ import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
 import io.skep.domain.engine.outbox.OutboxEvent;
 import io.skep.domain.engine.purge.PurgeEvent;
+import io.skep.domain.engine.quota.QuotaEvent;
 import io.skep.domain.engine.scale.ScaleEvent;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
@@ -45,6 +46,7 @@ public sealed interface Event
         ElementEvent,
         JobEvent,
         JobTypeEvent,
+        QuotaEvent,
         VariableEvent,
         IncidentEvent,
         MessageEvent,

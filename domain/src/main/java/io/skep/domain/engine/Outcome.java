@@ -15,6 +15,7 @@ public final class Outcome {
   final List<Event> events = new ArrayList<>();
   final List<Record> records = new ArrayList<>();
   final List<String> availableJobTypes = new ArrayList<>();
+  final List<String> releasedQueues = new ArrayList<>();
   boolean hasMail;
   RuntimeException fault;
 
@@ -30,6 +31,7 @@ public final class Outcome {
     events.clear();
     records.clear();
     availableJobTypes.clear();
+    releasedQueues.clear();
     hasMail = false;
     fault = null;
   }
@@ -85,6 +87,11 @@ public final class Outcome {
   /// Types of which there are jobs to be had that were not there before; see [Tenants#qualify].
   public List<String> availableJobTypes() {
     return availableJobTypes;
+  }
+
+  /// Those of [#availableJobTypes] whose jobs a limit or a pause has held back until now.
+  public List<String> releasedQueues() {
+    return releasedQueues;
   }
 
   /// Whether there are new messages for other partitions.

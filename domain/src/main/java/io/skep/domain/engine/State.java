@@ -50,6 +50,8 @@ import io.skep.domain.engine.message.StartLockTable;
 import io.skep.domain.engine.outbox.MailboxTable;
 import io.skep.domain.engine.outbox.OutboxEvent;
 import io.skep.domain.engine.purge.PurgeEvent;
+import io.skep.domain.engine.quota.QuotaEvent;
+import io.skep.domain.engine.quota.QuotaTable;
 import io.skep.domain.engine.scale.ScaleEvent;
 import io.skep.domain.engine.scale.ScaleTable;
 import io.skep.domain.engine.signal.SignalEvent;
@@ -97,6 +99,7 @@ public final class State {
   private AwaitedResultTable awaitedResults;
   private VariableTable variables;
   private JobTypeTable jobTypes;
+  private QuotaTable quotas;
   private JobTable jobs;
   private TimerTable timers;
   private IncidentTable incidents;
@@ -152,7 +155,8 @@ public final class State {
     awaitedResults = new AwaitedResultTable(journal, aggregates);
     variables = new VariableTable(journal, aggregates, elements);
     jobTypes = new JobTypeTable(journal);
-    jobs = new JobTable(journal, elements, due);
+    quotas = new QuotaTable(journal, jobTypes);
+    jobs = new JobTable(journal, elements, due, quotas);
     timers = new TimerTable(elements, due);
     incidents = new IncidentTable(elements);
     userTasks = new UserTaskTable(elements);
@@ -249,7 +253,12 @@ public final class State {
         }
       }
       case JobEvent e -> jobs.apply(e);
-      case JobTypeEvent e -> jobTypes.apply(e);
+      case JobTypeEvent e -> {
+        jobTypes.apply(e);
+        quotas.apply(e);
+      }
+      case QuotaEvent.JobTagged e -> jobs.apply(e);
+      case QuotaEvent e -> quotas.apply(e);
       case VariableEvent e -> variables.apply(e);
       case UserTaskEvent e -> userTasks.apply(e);
       case UserTaskWaiting e -> userTasks.apply(e);
@@ -401,6 +410,11 @@ public final class State {
   /// What is set for job types, and which processes are paused.
   public JobTypeTable jobTypes() {
     return jobTypes;
+  }
+
+  /// This partition's shares of the limits of job types.
+  public QuotaTable quotas() {
+    return quotas;
   }
 
   public TimerTable timers() {

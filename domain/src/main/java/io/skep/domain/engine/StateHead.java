@@ -90,6 +90,7 @@ final class StateHead {
 
   private final byte[] contextClaims;
   private final byte[] jobTypes;
+  private final byte[] quotas;
   private final byte[] timerControls;
   private final Scrub scrub;
   private final long backupId;
@@ -108,6 +109,7 @@ final class StateHead {
     directory = state.directory().stored();
     contextClaims = state.processes().inbound().stored();
     jobTypes = state.jobTypes().stored();
+    quotas = state.quotas().stored();
     timerControls = state.startTimers().controls();
     scrub = state.scrubs().last();
     backupId = state.backupMark().backupId();
@@ -168,6 +170,7 @@ final class StateHead {
     if (format >= WITH_LOGIC_7) out.writeBytes(contextClaims);
     if (format >= WITH_LOGIC_7) ClusterVariableTable.writeDescriptions(clusterVariables, out);
     if (format >= WITH_LOGIC_8) out.writeBytes(jobTypes);
+    if (format >= WITH_LOGIC_8) out.writeBytes(quotas);
     if (format >= WITH_LOGIC_8) out.writeBytes(timerControls);
     if (format >= WITH_LOGIC_8) scrub.write(out);
     return out.toBytes();
@@ -213,6 +216,7 @@ final class StateHead {
     if (format >= WITH_LOGIC_7) state.processes().inbound().read(in.readBytes());
     if (format >= WITH_LOGIC_7) state.clusterVariables().readDescriptions(in);
     if (format >= WITH_LOGIC_8) state.jobTypes().read(in.readBytes());
+    if (format >= WITH_LOGIC_8) state.quotas().read(in.readBytes());
     if (format >= WITH_LOGIC_8) state.startTimers().readControls(in.readBytes());
     if (format >= WITH_LOGIC_8) state.scrubs().restore(Scrub.read(in));
     if (!in.atEnd())

@@ -9,7 +9,9 @@ import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.job.Job;
 import io.skep.domain.engine.job.JobEvent;
+import io.skep.domain.engine.job.Leases;
 import io.skep.domain.engine.outbox.OutboxEvent;
+import io.skep.domain.engine.quota.QuotaEvent;
 import io.skep.domain.engine.record.Record;
 import io.skep.domain.engine.record.RecordContext;
 import io.skep.domain.engine.record.RecordContexts;
@@ -349,6 +351,7 @@ public final class Turn {
     switch (event) {
       case JobEvent job -> noteAvailable(job.key());
       case IncidentEvent incident -> noteAvailable(incident.jobKey());
+      case QuotaEvent.JobTagged tagged -> noteAvailable(tagged.jobKey());
       // Workers who may update only the target process have not been told of them.
       case ElementEvent.ElementMigrated migrated -> migrated.jobKeys().forEach(this::noteAvailable);
       case OutboxEvent.MessageSent _ -> outcome.hasMail = true;
@@ -371,6 +374,17 @@ public final class Turn {
         && state.jobs().isActivatable(job)
         && !outcome.availableJobTypes.contains(job.queue())) {
       outcome.availableJobTypes.add(job.queue());
+    }
+  }
+
+  /// Has workers told that a limit or a pause may no longer hold back the jobs of a type.
+  ///
+  /// @param plainQueue see [io.skep.domain.engine.job.JobOrigin#plainQueue]
+  public void announceJobs(String plainQueue) {
+    for (String queue : List.of(plainQueue, Leases.queueOf(plainQueue))) {
+      if (!state.jobs().hasActivatable(queue) || outcome.releasedQueues.contains(queue)) continue;
+      outcome.releasedQueues.add(queue);
+      if (!outcome.availableJobTypes.contains(queue)) outcome.availableJobTypes.add(queue);
     }
   }
 

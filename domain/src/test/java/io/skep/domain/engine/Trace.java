@@ -27,6 +27,7 @@ import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
 import io.skep.domain.engine.outbox.OutboxEvent;
 import io.skep.domain.engine.purge.PurgeEvent;
+import io.skep.domain.engine.quota.QuotaEvent;
 import io.skep.domain.engine.scale.ScaleEvent;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
@@ -108,6 +109,7 @@ final class Trace {
           BatchEvent _,
           GlobalListenersChanged _,
           JobTypeEvent _,
+          QuotaEvent _,
           StartPauseChanged _,
           BusinessIdEvent _,
           PurgeEvent _ ->

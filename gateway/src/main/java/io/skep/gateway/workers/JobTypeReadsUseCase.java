@@ -13,12 +13,12 @@ import io.skep.port.in.query.JobTypeReads;
 import io.skep.port.in.query.ReadingException;
 import io.skep.port.out.Membership;
 import io.skep.port.out.Reply;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import javax.inject.Inject;
 
 /// Puts the counts of all partitions beside the settings of partition 1.
 final class JobTypeReadsUseCase implements JobTypeReads {

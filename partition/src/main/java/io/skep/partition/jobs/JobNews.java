@@ -3,14 +3,17 @@ package io.skep.partition.jobs;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Outcome;
+import io.skep.domain.engine.State;
 import io.skep.domain.engine.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.job.JobTable;
 import io.skep.domain.engine.job.Leases;
+import io.skep.domain.engine.jobtype.JobWaits;
 import io.skep.partition.jobs.JobStreams.Offers;
 import io.skep.partition.state.EngineObserver;
 import io.skep.partition.state.EngineTurns;
 import io.skep.port.out.BrokerClient.JobsAvailable;
 import java.util.List;
+import java.util.Set;
 
 /// Tells those who wait for jobs of a partition, on its leader, what turns have changed: streams
 /// are offered what became available, gateways that found nothing are told of the rest.
@@ -30,8 +33,12 @@ public final class JobNews {
     this.streams = streams;
   }
 
+  private State state() {
+    return turns.engine().state();
+  }
+
   private JobTable jobs() {
-    return turns.engine().state().jobs();
+    return state().jobs();
   }
 
   /// Whoever waits is told after all of the entry is applied; by then somebody may have the jobs
@@ -40,22 +47,32 @@ public final class JobNews {
   /// @param outcome of a turn that has been observed
   /// @param later takes what is to be done then
   public void turned(Outcome outcome, List<Runnable> later) {
-    Offers offers = streams.open() == 0 ? Offers.NONE : streams.offer(outcome, jobs());
+    Set<String> limited = state().quotas().queues();
+    streams.limit(limited);
+    Offers offers = streams.open() == 0 ? Offers.NONE : streams.offer(outcome, state());
     for (String queue : outcome.availableJobTypes()) {
       if (Leases.isLeased(queue) && jobs().hasActivatable(queue)) waiters.noteJobs(queue);
       boolean isOffered = offers.taken().contains(queue);
       if (isOffered) later.add(() -> streams.dispatch(queue));
-      if (!isOffered || offers.left().contains(queue)) later.add(() -> tell(queue));
+      if (limited.contains(Leases.plainQueueOf(queue)) || outcome.releasedQueues().contains(queue))
+        later.add(() -> fetch(queue));
+      if (!isOffered || offers.left().contains(queue) || outcome.releasedQueues().contains(queue))
+        later.add(() -> tell(queue));
     }
     for (String queue : observer.handedOutQueues()) endIfNone(queue);
   }
 
+  private void fetch(String queue) {
+    if (JobWaits.isWorthAsking(queue, state())) streams.fetch(queue);
+  }
+
   private void tell(String queue) {
-    if (jobs().hasActivatable(queue)) waiters.jobsAvailable(queue);
+    if (JobWaits.isWorthAsking(queue, state())) waiters.jobsAvailable(queue);
   }
 
   private void endIfNone(String queue) {
     if (!jobs().hasActivatable(queue)) waiters.exhausted(queue);
+    else if (!JobWaits.isWorthAsking(queue, state())) waiters.heldBack(queue);
   }
 
   /// A request is about to be answered. If it finds no jobs, its gateway will be told of the next.

@@ -45,6 +45,7 @@ public final class JobRequests implements LeaderDuty {
   public void prepare(Engine engine) {
     jobWaiters.reset();
     jobStreams.refuseAll(sequencer::refuseNotLeader);
+    jobStreams.limit(engine.state().quotas().queues());
     for (String queue : engine.state().jobs().activatableQueues()) {
       jobWaiters.noteJobs(queue);
       jobWaiters.jobsAvailable(queue);

@@ -3,6 +3,7 @@ package io.skep.partition.jobs;
 import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Outcome;
+import io.skep.domain.engine.State;
 import io.skep.domain.engine.incident.IncidentEvent.IncidentResolved;
 import io.skep.domain.engine.job.Job;
 import io.skep.domain.engine.job.JobCommand.StreamJobs;
@@ -10,6 +11,7 @@ import io.skep.domain.engine.job.JobEvent;
 import io.skep.domain.engine.job.JobOrigin;
 import io.skep.domain.engine.job.JobTable;
 import io.skep.domain.engine.job.Leases;
+import io.skep.domain.engine.jobtype.JobWaits;
 import io.skep.domain.engine.permission.OnlyProcesses;
 import io.skep.partition.jobs.StreamLane.Stream;
 import io.skep.partition.jobs.StreamLane.StreamKey;
@@ -39,6 +41,9 @@ import java.util.function.Consumer;
 /// Streams that may take the same jobs form a [StreamLane]. A job is offered to one lane that may
 /// take it, in turn; if there is none, it is left to those who ask.
 ///
+/// Jobs that a limit or a pause holds back are not offered. When some may go, each lane sends a
+/// request without keys, and the engine chooses.
+///
 /// Types of tenants are told apart by [JobOrigin#queue]. Requests arrive on any thread, jobs on the
 /// log's.
 public final class JobStreams {
@@ -61,6 +66,9 @@ public final class JobStreams {
   private final Map<String, List<StreamLane>> types = new HashMap<>();
   private boolean leading;
   private volatile int open;
+
+  /// The types with a limit.
+  private volatile Set<String> limited = Set.of();
 
   /// The types of which jobs became available in a turn.
   ///
@@ -106,6 +114,7 @@ public final class JobStreams {
       StreamLane lane = find(type, stream);
       if (lane == null) {
         lane = new StreamLane(type, stream);
+        lane.mayFetch = limited.contains(type);
         types.computeIfAbsent(type, _ -> new ArrayList<>(1)).add(lane);
       }
       Stream known = lane.streams.get(key);
@@ -137,7 +146,8 @@ public final class JobStreams {
   }
 
   /// Puts jobs on offer that became available in a turn.
-  Offers offer(Outcome outcome, JobTable jobs) {
+  Offers offer(Outcome outcome, State state) {
+    JobTable jobs = state.jobs();
     Set<String> taken = Set.of();
     Set<String> left = Set.of();
     for (Event event : outcome.events()) {
@@ -145,7 +155,8 @@ public final class JobStreams {
       long key = madeAvailable(event);
       Job job = key == 0 ? null : jobs.get(key);
       if (job == null || !jobs.isActivatable(job)) continue;
-      if (offer(job)) taken = with(taken, job.queue());
+      if (!JobWaits.isControlled(job.origin(), state) && offer(job))
+        taken = with(taken, job.queue());
       else left = with(left, job.queue());
     }
     return taken.isEmpty() ? Offers.NONE : new Offers(taken, left);
@@ -219,6 +230,21 @@ public final class JobStreams {
     if (lane.streams.isEmpty()) remove(lane);
   }
 
+  /// @param types all that have a limit now
+  @SuppressWarnings("ReferenceEquality") // each turn comes here, and a volatile write costs
+  void limit(Set<String> types) {
+    if (limited != types) limited = types;
+  }
+
+  /// Has the streams of a type ask for the jobs that were held back.
+  void fetch(String queue) {
+    synchronized (this) {
+      for (StreamLane lane : lanes(Leases.plainQueueOf(queue)))
+        lane.mayFetch |= lane.withLease || !Leases.isLeased(queue);
+    }
+    dispatch(queue);
+  }
+
   /// Sends out what is on offer with the requests that wait, as far as there are any.
   void dispatch(String queue) {
     String type = Leases.plainQueueOf(queue);
@@ -260,7 +286,7 @@ public final class JobStreams {
   }
 
   private Pending fill(StreamLane lane) {
-    if (lane.onOffer.isEmpty()) return null;
+    if (lane.onOffer.isEmpty() && !lane.mayFetch) return null;
     int waiting = 0;
     StreamKey first = null;
     for (var each : lane.streams.entrySet()) {
@@ -274,6 +300,7 @@ public final class JobStreams {
     lane.streams.put(first, stream);
     int share = Math.clamp((lane.onOffer.size() + waiting - 1) / waiting, 1, MOST_AT_ONCE);
     stream.onTheirWay++;
+    if (lane.onOffer.isEmpty()) lane.mayFetch = false;
     lane.filled++;
     return withJobs(lane, stream, stream.waiting.poll(), lane.onOffer.take(share));
   }
@@ -281,7 +308,7 @@ public final class JobStreams {
   private Pending withJobs(
       StreamLane lane, Stream stream, Pending request, OfferedJobs.Taken taken) {
     StreamJobs command = ((StreamJobs) request.command()).withJobs(taken.keys());
-    if (lane.processes != null && lane.processes.areMany())
+    if (lane.processes != null && lane.processes.areMany() && !taken.keys().isEmpty())
       command = command.limitedTo(OnlyProcesses.of(lane.seenProcesses));
     return new Pending(
         command,
@@ -300,6 +327,7 @@ public final class JobStreams {
       stream.onTheirWay--;
       stream.lastNanos = clock.nanoTime();
       StreamLane lane = find(type, (StreamJobs) request.command());
+      if (lane != null && taken.keys().isEmpty()) lane.mayFetch |= !hasFetchedAll(reply);
       if (lane != null && reply instanceof Answered(JobsActivated(var jobs, boolean truncated))) {
         if (truncated) {
           var handedOut = new HashSet<Long>();
@@ -314,9 +342,16 @@ public final class JobStreams {
       }
     }
     if (toBeSent) request.listener().onReply(reply);
-    else dispatch(type);
+    if (!toBeSent || (taken.keys().isEmpty() && reply instanceof Answered(JobsActivated _)))
+      dispatch(type);
     // The jobs are there still, and who has asked for them was told of none.
     if (!(reply instanceof Answered(JobsActivated _))) leave(from);
+  }
+
+  private static boolean hasFetchedAll(Reply reply) {
+    return reply instanceof Answered(JobsActivated(var jobs, boolean truncated))
+        && !truncated
+        && jobs.size() < StreamJobs.MOST_FETCHED;
   }
 
   /// A gateway closed a stream. Its requests end without jobs.

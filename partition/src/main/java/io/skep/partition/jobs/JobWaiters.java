@@ -118,6 +118,11 @@ public final class JobWaiters {
     if (Leases.isLeased(type)) withLeased.remove(Leases.plainQueueOf(type));
   }
 
+  /// A limit or a pause holds back all jobs of this type.
+  void heldBack(String type) {
+    available.remove(type);
+  }
+
   /// There are jobs in this queue, whether or not gateways are told.
   void noteJobs(String queue) {
     if (Leases.isLeased(queue)) withLeased.add(Leases.plainQueueOf(queue));

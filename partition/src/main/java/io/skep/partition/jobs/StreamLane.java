@@ -45,6 +45,9 @@ final class StreamLane {
 
   final OfferedJobs onOffer = new OfferedJobs();
 
+  /// Jobs that were held back may be there to be asked for.
+  boolean mayFetch;
+
   /// Counts the requests that were sent out.
   long filled;
 

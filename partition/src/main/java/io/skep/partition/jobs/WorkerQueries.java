@@ -4,7 +4,7 @@ import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.deployment.ProcessDefinition;
-import io.skep.domain.engine.jobtype.JobTypeUsage;
+import io.skep.domain.engine.quota.Quotas;
 import io.skep.domain.protocol.PartitionQuery.FindJobTenants;
 import io.skep.domain.protocol.PartitionQuery.ReadDefinition;
 import io.skep.domain.protocol.PartitionResponse;
@@ -28,12 +28,14 @@ public final class WorkerQueries {
   }
 
   /// Answers [io.skep.domain.protocol.PartitionQuery.ReadJobTypes].
-  public static PartitionResponse jobTypes(State state) {
+  ///
+  /// @param nowMs epoch milliseconds
+  public static PartitionResponse jobTypes(State state, long nowMs) {
     var settings = state.jobTypes().all();
     return new JobTypesRead(
         settings,
         state.jobTypes().pausedProcesses(),
-        settings.stream().map(setting -> JobTypeUsage.none(setting.queue())).toList());
+        settings.stream().map(setting -> Quotas.usage(setting.queue(), state, nowMs)).toList());
   }
 
   public static PartitionResponse answer(FindJobTenants query, State state) {

@@ -210,7 +210,8 @@ final class Intake {
           look(state -> WorkerQueries.answer(query, state), listener);
       case PartitionQuery.FindJobTenants query ->
           look(state -> WorkerQueries.answer(query, state), listener);
-      case PartitionQuery.ReadJobTypes _ -> look(WorkerQueries::jobTypes, listener);
+      case PartitionQuery.ReadJobTypes _ ->
+          look(state -> WorkerQueries.jobTypes(state, clock.nowMs()), listener);
       case PartitionQuery.ExportInstance query ->
           new InstanceExports(sequencer, turns).answer(query, listener);
       case PartitionQuery.FetchInbound query -> inbound.answer(query, listener);

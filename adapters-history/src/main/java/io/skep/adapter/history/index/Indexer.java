@@ -32,6 +32,7 @@ import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
 import io.skep.domain.engine.outbox.OutboxEvent;
 import io.skep.domain.engine.purge.PurgeEvent;
+import io.skep.domain.engine.quota.QuotaEvent;
 import io.skep.domain.engine.scale.ScaleEvent;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
@@ -217,6 +218,7 @@ public final class Indexer {
           ClockEvent _,
           GlobalListenersChanged _,
           JobTypeEvent _,
+          QuotaEvent _,
           BusinessIdEvent _,
           BackupEvent _,
           ScrubChanged _,

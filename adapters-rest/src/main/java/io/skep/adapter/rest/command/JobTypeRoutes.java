@@ -15,9 +15,9 @@ import io.skep.domain.engine.jobtype.PausedProcess;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.JobTypeReads;
+import jakarta.inject.Inject;
 import java.util.Objects;
 import java.util.function.Function;
-import javax.inject.Inject;
 import org.jspecify.annotations.Nullable;
 
 /// Routes that limit and pause job types and processes. Each names its tenant in the query.

@@ -82,6 +82,11 @@ final class ActivatableJobs {
     return !byQueue.containsKey(queue);
   }
 
+  long count(String queue) {
+    Queue whole = whole(queue);
+    return whole == null ? 0 : whole.size();
+  }
+
   /// The ids of the processes that have jobs in these queues, sorted.
   List<String> processesOf(List<String> queues) {
     var ids = new TreeSet<String>();
@@ -221,6 +226,12 @@ final class ActivatableJobs {
 
     boolean isEmpty() {
       return ordinary.isEmpty() && others == null;
+    }
+
+    long size() {
+      long size = ordinary.keys.size();
+      if (others != null) for (Keys each : others.values()) size += each.keys.size();
+      return size;
     }
 
     Keys keys(int priority) {

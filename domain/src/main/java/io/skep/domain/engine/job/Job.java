@@ -43,7 +43,7 @@ public final class Job extends Part {
     origin = new JobOrigin(key(), type(), place, origin.details());
   }
 
-  /// Takes another priority, lease, assignee or count of failures.
+  /// Takes another priority, lease, assignee, tag or count of failures.
   void follow(JobOrigin changed) {
     origin = changed;
   }

@@ -14,6 +14,7 @@ import io.skep.domain.engine.job.JobCommand.HandOutJobs;
 import io.skep.domain.engine.job.JobCommand.StreamJobs;
 import io.skep.domain.engine.job.JobEvent.JobActivated;
 import io.skep.domain.engine.job.JobEvent.JobBlocked;
+import io.skep.domain.engine.jobtype.JobWaits;
 import io.skep.domain.engine.permission.OnlyProcesses;
 import io.skep.domain.engine.secret.Secrets;
 import io.skep.domain.engine.usertask.TaskListeners;
@@ -43,6 +44,11 @@ final class JobActivations {
       turn.answer(new Answer.ResourcesNeeded(turn.state().jobs().processesWithActivatable(queues)));
       return;
     }
+    if (!turn.state().jobTypes().isEmpty()
+        && ControlledActivations.isNeeded(queues, turn.state())) {
+      ControlledActivations.activate(command, command.maxJobs(), turn);
+      return;
+    }
     var handout = new Handout(command, turn);
     int priority = Integer.MAX_VALUE;
     long key = 0;
@@ -62,6 +68,10 @@ final class JobActivations {
   }
 
   static void activate(StreamJobs command, Turn turn) {
+    if (command.jobKeys().isEmpty() && turn.has(Feature.JOB_LIMITS)) {
+      ControlledActivations.activate(command, StreamJobs.MOST_FETCHED, turn);
+      return;
+    }
     var handout = new Handout(command, turn);
     List<String> queues = command.queues();
     for (long key : command.jobKeys()) {
@@ -69,6 +79,9 @@ final class JobActivations {
       // Somebody who asked for jobs may have been quicker, or its instance has gone.
       if (job == null || !turn.state().jobs().isActivatable(job)) continue;
       if (!queues.contains(job.queue())) continue;
+      // It was offered before its limit or pause was set.
+      if (!turn.state().jobTypes().isEmpty() && JobWaits.isControlled(job.origin(), turn.state()))
+        continue;
       // It may have been migrated since it was offered.
       if (command.processes() != null && !command.processes().has(job.origin().processId()))
         continue;
@@ -90,7 +103,7 @@ final class JobActivations {
   }
 
   /// What one worker is given at a time.
-  private static final class Handout {
+  static final class Handout {
     private final HandOutJobs command;
     private final Turn turn;
     private final List<ActivatedJob> jobs = new ArrayList<>();
@@ -129,6 +142,15 @@ final class JobActivations {
         jobs.add(handedOut);
       }
       return !truncated;
+    }
+
+    int size() {
+      return jobs.size();
+    }
+
+    /// There are more jobs than the turn may look at.
+    void truncate() {
+      truncated = true;
     }
 
     void answer() {

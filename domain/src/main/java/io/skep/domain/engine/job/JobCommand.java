@@ -243,7 +243,8 @@ public sealed interface JobCommand extends Command {
   ///
   /// @param streamId by which the gateway tells its streams apart
   /// @param tenantIds one; whoever wants the jobs of several opens a stream for each
-  /// @param jobKeys which jobs; those that cannot be handed out any more are left out
+  /// @param jobKeys which jobs; those that cannot be handed out any more are left out. None stands
+  ///   for whichever are next, up to [#MOST_FETCHED]: those that a limit or a pause has held back
   record StreamJobs(
       long streamId,
       String type,
@@ -256,6 +257,9 @@ public sealed interface JobCommand extends Command {
       OnlyProcesses processes,
       boolean withLease)
       implements HandOutJobs {
+    /// How many jobs a request without keys gets at most.
+    public static final int MOST_FETCHED = 32;
+
     private static final CommandKind KIND = CommandKind.ofMembers("JOB_BATCH", "ACTIVATE");
     private static final CommandKind LIMITED = KIND.needing(Feature.PERMISSIONS);
     private static final CommandKind LEASING = KIND.needing(Feature.JOB_LEASES);

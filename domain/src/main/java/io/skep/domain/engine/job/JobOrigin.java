@@ -4,6 +4,7 @@ import io.skep.domain.encoding.Fields;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.element.task.JobTask;
+import io.skep.domain.engine.quota.LimitTag;
 import io.skep.domain.json.JsonObject;
 
 /// What a job is, apart from its state. An event has it as of that event.
@@ -17,9 +18,16 @@ public record JobOrigin(long key, String type, Place place, Details details) {
   /// @param priority those with a higher one are handed out before
   /// @param lease of its latest activation, see [Leases]; 0 if it was never leased
   /// @param failures how many back-offs a [RetryPolicy] has given it since its last incident
-  public record Details(JobKind kind, JsonObject headers, int priority, long lease, int failures) {
+  /// @param tag `null` unless a limit has counted it
+  public record Details(
+      JobKind kind, JsonObject headers, int priority, long lease, int failures, LimitTag tag) {
     /// What no details stand for.
     static final Details NONE = new Details(JobKind.BPMN_ELEMENT, null);
+
+    /// Without a tag.
+    public Details(JobKind kind, JsonObject headers, int priority, long lease, int failures) {
+      this(kind, headers, priority, lease, failures, null);
+    }
 
     /// Without failures.
     public Details(JobKind kind, JsonObject headers, int priority, long lease) {
@@ -32,11 +40,11 @@ public record JobOrigin(long key, String type, Place place, Details details) {
     }
 
     Details withPriority(int priority) {
-      return new Details(kind, headers, priority, lease, failures);
+      return new Details(kind, headers, priority, lease, failures, tag);
     }
 
     Details withLease(long lease) {
-      return new Details(kind, headers, priority, lease, failures);
+      return new Details(kind, headers, priority, lease, failures, tag);
     }
 
     public Details(JobKind kind, JsonObject headers) {
@@ -55,13 +63,25 @@ public record JobOrigin(long key, String type, Place place, Details details) {
   /// The same with another count of [#failures].
   public JobOrigin withFailures(int failures) {
     if (failures == failures()) return this;
-    var changed = new Details(kind(), detailsOrNone().headers(), priority(), lease(), failures);
+    var changed =
+        new Details(kind(), detailsOrNone().headers(), priority(), lease(), failures, tag());
     return new JobOrigin(key, type, place, changed);
   }
 
   /// How many back-offs a [RetryPolicy] has given it since its last incident.
   public int failures() {
     return details == null ? 0 : details.failures();
+  }
+
+  JobOrigin withTag(LimitTag tag) {
+    var changed =
+        new Details(kind(), detailsOrNone().headers(), priority(), lease(), failures(), tag);
+    return new JobOrigin(key, type, place, changed);
+  }
+
+  /// By which a limit counts it, `null` if none has.
+  public LimitTag tag() {
+    return details == null ? null : details.tag();
   }
 
   private Details detailsOrNone() {
@@ -119,7 +139,7 @@ public record JobOrigin(long key, String type, Place place, Details details) {
   /// The same with other headers.
   public JobOrigin withHeaders(JsonObject headers) {
     return new JobOrigin(
-        key, type, place, new Details(kind(), headers, priority(), lease(), failures()));
+        key, type, place, new Details(kind(), headers, priority(), lease(), failures(), tag()));
   }
 
   /// Writes or reads the details as fields of the [Job], whose own numbers end at 6.
@@ -132,11 +152,14 @@ public record JobOrigin(long key, String type, Place place, Details details) {
     int priority = fields.laterInteger(9, priority());
     long lease = fields.laterNumber(10, lease());
     int failures = fields.laterInteger(11, failures());
+    long epoch = fields.laterNumber(20, tag() == null ? 0 : tag().epoch());
+    long group = fields.laterNumber(21, tag() == null ? 0 : tag().group());
     // One that is to be read has no details.
     if (details != null) return this;
-    if (headers == null && priority == 0 && lease == 0 && failures == 0)
+    if (headers == null && priority == 0 && lease == 0 && failures == 0 && epoch == 0)
       return storedType.equals(type) ? this : new JobOrigin(key, storedType, place, null);
+    LimitTag tag = epoch == 0 ? null : new LimitTag(epoch, group);
     return new JobOrigin(
-        key, storedType, place, new Details(kind, headers, priority, lease, failures));
+        key, storedType, place, new Details(kind, headers, priority, lease, failures, tag));
   }
 }

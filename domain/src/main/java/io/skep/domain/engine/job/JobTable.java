@@ -11,6 +11,8 @@ import io.skep.domain.engine.element.SuspendedInstances;
 import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.job.JobEvent.*;
 import io.skep.domain.engine.permission.OnlyProcesses;
+import io.skep.domain.engine.quota.QuotaEvent.JobTagged;
+import io.skep.domain.engine.quota.QuotaTable;
 import io.skep.domain.engine.store.Aggregate;
 import io.skep.domain.engine.store.Journal;
 import io.skep.domain.engine.timer.DueIndex;
@@ -24,12 +26,14 @@ public final class JobTable {
   private final PartTable<Job> rows;
   private final ActivatableJobs activatable;
   private final DueIndex due;
+  private final QuotaTable quotas;
   private final SuspendedInstances suspended;
 
-  public JobTable(Journal journal, ElementInstanceTable elements, DueIndex due) {
+  public JobTable(Journal journal, ElementInstanceTable elements, DueIndex due, QuotaTable quotas) {
     rows = new PartTable<>(PartKind.JOB, elements, Job::new, this::index);
     activatable = new ActivatableJobs(journal);
     this.due = due;
+    this.quotas = quotas;
     suspended = elements.suspended();
   }
 
@@ -54,6 +58,10 @@ public final class JobTable {
   /// @param queue see [JobOrigin#queue]; likewise below
   public boolean hasActivatable(String queue) {
     return !activatable.isEmpty(queue);
+  }
+
+  public long countActivatable(String queue) {
+    return activatable.count(queue);
   }
 
   /// The job of these queues that is to be handed out first, or `null` if there is none.
@@ -86,7 +94,7 @@ public final class JobTable {
       case JobCreated(JobOrigin origin, int retries) -> {
         var job = new Job(origin, retries);
         rows.begin(job);
-        if (!isSuspended(job)) activatable.add(job.origin());
+        if (!isSuspended(job)) offer(job.origin());
       }
       case JobActivated(JobOrigin origin, String worker, long deadlineMs) -> {
         Job job = become(origin.key(), JobState.ACTIVATED, deadlineMs);
@@ -110,8 +118,8 @@ public final class JobTable {
       case JobYielded(JobOrigin origin) -> become(origin.key(), JobState.ACTIVATABLE, 0);
       case JobEvent.JobAssigned(JobOrigin origin) -> rows.edit(origin.key()).follow(origin);
       case JobBlocked(JobOrigin origin) -> become(origin.key(), JobState.FAILED, 0);
-      case JobSuspended(JobOrigin origin) -> activatable.remove(rows.get(origin.key()).origin());
-      case JobResumed(JobOrigin origin) -> activatable.add(rows.get(origin.key()).origin());
+      case JobSuspended(JobOrigin origin) -> withdraw(rows.get(origin.key()).origin());
+      case JobResumed(JobOrigin origin) -> offer(rows.get(origin.key()).origin());
       case JobErrorThrown(JobOrigin origin, _, _) -> become(origin.key(), JobState.ERROR_THROWN, 0);
       case JobRetriesUpdated(JobOrigin origin, int retries) ->
           rows.edit(origin.key()).retries = retries;
@@ -121,11 +129,29 @@ public final class JobTable {
     }
   }
 
+  private void offer(JobOrigin job) {
+    activatable.add(job);
+    quotas.countWaiting(job, 1);
+  }
+
+  private void withdraw(JobOrigin job) {
+    activatable.remove(job);
+    quotas.countWaiting(job, -1);
+  }
+
+  public void apply(JobTagged event) {
+    Job job = rows.edit(event.jobKey());
+    // A limit counts it for the first time: the tag before is of one that is gone.
+    job.follow(job.origin().withTag(event.tag()));
+    if (job.state == JobState.ACTIVATED) quotas.countActive(job.origin(), 1);
+    if (isActivatable(job)) quotas.countWaiting(job.origin(), 1);
+  }
+
   private void reorder(JobOrigin changed) {
     Job job = rows.edit(changed.key());
     if (isActivatable(job)) {
-      activatable.remove(job.origin());
-      activatable.add(changed);
+      withdraw(job.origin());
+      offer(changed);
     }
     job.follow(changed);
   }
@@ -135,8 +161,8 @@ public final class JobTable {
     for (long key : event.jobKeys()) {
       Job job = rows.get(key);
       if (job == null || !isActivatable(job)) continue;
-      activatable.remove(new JobOrigin(key, job.type(), event.before(), job.origin().details()));
-      activatable.add(job.origin());
+      withdraw(new JobOrigin(key, job.type(), event.before(), job.origin().details()));
+      offer(job.origin());
     }
   }
 
@@ -154,13 +180,15 @@ public final class JobTable {
   private Job become(long key, JobState state, long dueAtMs) {
     Job job = rows.edit(key);
     if (job.state != state && !isSuspended(job)) {
-      if (job.state == JobState.ACTIVATABLE) activatable.remove(job.origin());
-      if (state == JobState.ACTIVATABLE) activatable.add(job.origin());
+      if (job.state == JobState.ACTIVATABLE) withdraw(job.origin());
+      if (state == JobState.ACTIVATABLE) offer(job.origin());
     }
     if (job.dueAtMs != dueAtMs) {
       if (job.dueAtMs != 0) due.remove(job.dueAtMs, Kind.JOB, key);
       if (dueAtMs != 0) due.add(dueAtMs, Kind.JOB, key);
     }
+    if (job.state == JobState.ACTIVATED) quotas.countActive(job.origin(), -1);
+    if (state == JobState.ACTIVATED) quotas.countActive(job.origin(), 1);
     job.state = state;
     job.dueAtMs = dueAtMs;
     return job;
@@ -168,13 +196,15 @@ public final class JobTable {
 
   private void remove(long key) {
     Job job = rows.end(key);
-    if (isActivatable(job)) activatable.remove(job.origin());
+    if (job.state == JobState.ACTIVATED) quotas.countActive(job.origin(), -1);
+    if (isActivatable(job)) withdraw(job.origin());
     if (job.dueAtMs != 0) due.remove(job.dueAtMs, Kind.JOB, key);
   }
 
   /// Has one that was loaded be handed out, or become due. To be followed by [#indexed].
   private void index(Job job) {
     if (isActivatable(job)) activatable.index(job.origin());
+    quotas.index(job.origin(), job.state == JobState.ACTIVATED, isActivatable(job));
     if (job.dueAtMs != 0) due.add(job.dueAtMs, Kind.JOB, job.key());
   }
 
@@ -183,6 +213,7 @@ public final class JobTable {
   /// @param definitions by key, of all that have instances
   public void indexed(LongFunction<ProcessDefinition> definitions) {
     activatable.indexed(definitions);
+    quotas.indexed(definitions);
   }
 
   /// Reads what format 5 wrote.

@@ -1,9 +1,13 @@
 package io.skep.domain.engine.jobtype;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.Distributions;
+import io.skep.domain.engine.job.JobTable;
+import io.skep.domain.engine.job.Leases;
 import io.skep.domain.engine.job.RetryPolicy;
 import io.skep.domain.engine.jobtype.JobTypeCommand.ChangeJobType;
 import io.skep.domain.engine.jobtype.JobTypeCommand.DistributeJobType;
@@ -15,6 +19,7 @@ import io.skep.domain.engine.jobtype.JobTypeCommand.SetRetryPolicy;
 import io.skep.domain.engine.jobtype.JobTypeEvent.JobTypeChanged;
 import io.skep.domain.engine.jobtype.JobTypeEvent.ProcessPauseChanged;
 import io.skep.domain.engine.outbox.Mail;
+import io.skep.domain.engine.quota.Quotas;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -33,7 +38,7 @@ public final class JobTypes {
       case SetRetryPolicy set -> setRetryPolicy(set, turn);
       case PauseJobType pause -> change(pause, before -> before.pausing(pause.isPaused()), turn);
       case PauseProcess(PausedProcess process, boolean isPaused) -> pause(process, isPaused, turn);
-      case DistributeJobType(JobTypeSetting setting) -> take(-1, setting, turn);
+      case DistributeJobType(JobTypeSetting setting) -> take(-1, setting, () -> {}, turn);
       case DistributeProcessPause(PausedProcess process, boolean isPaused) ->
           take(-1, process, isPaused, turn);
     }
@@ -83,8 +88,8 @@ public final class JobTypes {
       return;
     }
     long key = turn.nextKey();
-    take(key, setting, turn);
-    Distributions.begin(key, new Answer.Done(key), List.of(new DistributeJobType(setting)), turn);
+    List<Command> news = List.of(new DistributeJobType(setting));
+    take(key, setting, () -> Distributions.begin(key, new Answer.Done(key), news, turn), turn);
   }
 
   private static void pause(PausedProcess process, boolean isPaused, Turn turn) {
@@ -113,11 +118,31 @@ public final class JobTypes {
         key, new Answer.Done(key), List.of(new DistributeProcessPause(process, isPaused)), turn);
   }
 
-  private static void take(long key, JobTypeSetting setting, Turn turn) {
+  /// @param distribute tells the other partitions, which have to know a limit before their shares
+  private static void take(long key, JobTypeSetting setting, Runnable distribute, Turn turn) {
+    JobTypeSetting known = turn.state().jobTypes().get(setting.queue());
+    JobTypeSetting before =
+        known == null ? JobTypeSetting.none(setting.tenantId(), setting.type()) : known;
     turn.append(new JobTypeChanged(key, setting));
+    distribute.run();
+    boolean hasOtherLimit = setting.revision() != before.revision();
+    if (hasOtherLimit && setting.limit() != null)
+      Quotas.limited(setting.queue(), setting.epoch() != before.epoch(), turn);
+    if (hasOtherLimit || (before.isPaused() && !setting.isPaused()))
+      turn.announceJobs(setting.queue());
   }
 
   private static void take(long key, PausedProcess process, boolean isPaused, Turn turn) {
+    boolean wasPaused =
+        turn.state().jobTypes().isPaused(process.bpmnProcessId(), process.tenantId());
     turn.append(new ProcessPauseChanged(key, process, isPaused));
+    if (isPaused || !wasPaused) return;
+    JobTable jobs = turn.state().jobs();
+    for (String queue : jobs.activatableQueues()) {
+      String plain = Leases.plainQueueOf(queue);
+      if (Tenants.ofQualified(plain).equals(process.tenantId())
+          && jobs.processesWithActivatable(List.of(queue)).contains(process.bpmnProcessId()))
+        turn.announceJobs(plain);
+    }
   }
 }

@@ -21,6 +21,7 @@ import io.skep.domain.engine.deployment.Distributions;
 import io.skep.domain.engine.jobtype.JobTypes;
 import io.skep.domain.engine.listener.GlobalListenerCommand.DistributeGlobalListeners;
 import io.skep.domain.engine.outbox.Mail;
+import io.skep.domain.engine.quota.Quotas;
 import io.skep.domain.engine.scale.ScaleCommand.FlushMail;
 import io.skep.domain.engine.scale.ScaleCommand.MailFlushed;
 import io.skep.domain.engine.scale.ScaleCommand.ReplaceLayout;
@@ -70,6 +71,7 @@ public final class Scaling {
     if (count == before) return;
     turn.append(new PartitionCountSet(-1, count));
     UniquenessSwitch.shrink(count, turn);
+    if (count < before) Quotas.shrink(count, turn);
     if (turn.state().partitionId() != Routing.DEPLOYMENT_PARTITION) return;
     for (int other = 2; other <= count; other++)
       Mail.send(other, new SetPartitionCount(count), turn);

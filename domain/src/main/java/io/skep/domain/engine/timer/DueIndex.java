@@ -169,6 +169,12 @@ public final class DueIndex {
     return due.size() <= limit ? due : due.subList(0, limit);
   }
 
+  /// What is due of a kind next after a time and a key, `null` if nothing is.
+  public Due after(Kind kind, long atMs, long key) {
+    var entry = entries[kind.ordinal()].pairs.from(atMs, key + 1);
+    return entry.atEnd() ? null : new Due(entry.major(), kind, entry.minor());
+  }
+
   /// Writes what was put off. The rest stands with the owners.
   public void write(StateWriter out) {
     out.writeInt(postponed.size());

@@ -1,0 +1,137 @@
+package io.skep.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.engine.jobtype.JobLimit;
+import io.skep.domain.engine.jobtype.JobTypeCommand.LimitJobType;
+import io.skep.simulation.Action.Kind;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+/// Three brokers with three partitions hand out jobs under a drawn limit, while leaders change and
+/// messages are lost. The limit has to hold at all times. Between the troubles, no job may wait for
+/// long while there is room. `-Dseeds=` and `-Dseed=` are as in [SimulationTest].
+class JobLimitSimulationTest {
+  private static final List<Kind> TROUBLES =
+      List.of(
+          Kind.STEP_DOWN,
+          Kind.HAND_OVER,
+          Kind.HAND_OVER,
+          Kind.CRASH_BROKER,
+          Kind.CRASH_ALL_BROKERS,
+          Kind.PAUSE,
+          Kind.CUT,
+          Kind.SPLIT,
+          Kind.DISTURB);
+
+  /// A job needs slots of up to four pools, and each may be idle for a second on another partition.
+  private static final long PATIENCE_MS = 6_000;
+
+  private static final long RECOVERY_MS = 15_000;
+
+  private SplittableRandom random;
+  private Cluster cluster;
+  private Clients clients;
+  private LimitWatch watch;
+
+  @Test
+  void shouldNeitherExceedALimitNorLeaveRoomUnused() {
+    Long repeated = Long.getLong("seed");
+    long first = repeated == null ? Long.getLong("firstSeed", System.nanoTime()) : repeated;
+    int seeds = repeated == null ? Integer.getInteger("seeds", 8) : 1;
+    for (long seed = first; seed < first + seeds; seed++) {
+      random = new SplittableRandom(seed);
+      JobLimit limit = drawLimit();
+      try {
+        run(limit);
+      } catch (RuntimeException | AssertionError e) {
+        throw new AssertionError(
+            "%s under %s%nRepeat with -Dseed=%d".formatted(e.getMessage(), limit, seed), e);
+      }
+    }
+  }
+
+  private JobLimit drawLimit() {
+    boolean isKeyed = random.nextBoolean();
+    var limit =
+        new JobLimit(
+            upTo(5),
+            upTo(12),
+            1_000,
+            isKeyed ? "key" : "",
+            isKeyed ? upTo(2) : 0,
+            isKeyed ? upTo(4) : 0);
+    return limit.problem() == null ? limit : drawLimit();
+  }
+
+  private int upTo(int most) {
+    return random.nextBoolean() ? 0 : 1 + random.nextInt(most);
+  }
+
+  private void run(JobLimit limit) {
+    cluster = new Cluster(3, 3, random.split(), Set.of());
+    // A rate is counted by the leaders' clocks.
+    cluster.setClocksRight();
+    clients = new Clients(cluster);
+    watch = new LimitWatch(cluster, limit);
+    var fate = new Fate(cluster, clients, new Operators(cluster, clients));
+    pass(8_000);
+    var deploy = new DeployResources(List.of(cluster.models().file("task")), Clients.TENANT);
+    clients.sendInTurn(
+        random, List.of(deploy, new LimitJobType(Clients.TENANT, Models.JOB_TYPE, limit)));
+    pass(2_000);
+    int manner = random.nextInt(3);
+    for (GatewayProcess gateway : cluster.gateways())
+      new SteadyWorker(gateway, manner == 2 ? gateway.number == 0 : manner == 1, random.split());
+
+    for (int round = 0; round < 2; round++) {
+      create(10, 3_000);
+      for (int i = 0; i < 3; i++) {
+        pass(random.nextInt(1_000));
+        fate.act(
+            new Action(i, 0, TROUBLES.get(random.nextInt(TROUBLES.size())), random.nextLong()));
+      }
+      pass(random.nextInt(5_000));
+      fate.end();
+      pass(RECOVERY_MS);
+      create(10, 500);
+      workOff();
+    }
+    assertTrue(watch.handOuts() >= 40, "too few jobs were handed out to tell");
+  }
+
+  private void create(int count, int withinMs) {
+    for (int i = 0; i < count; i++) {
+      var variables =
+          EngineFixture.json("{\"key\":%d}".formatted(Math.max(0, random.nextInt(-2, 4))));
+      var create = new CreateProcessInstance("task", -1, -1, variables, null, Clients.TENANT);
+      cluster
+          .timeline()
+          .in(random.nextInt(withinMs), () -> clients.sendInTurn(random, List.of(create)));
+    }
+  }
+
+  private void workOff() {
+    long idleMs = 0;
+    for (long ms = 0; ms < 1_000 || watch.open() > 0; ms += 50) {
+      int before = watch.handOuts();
+      pass(50);
+      boolean isIdle =
+          watch.handOuts() == before
+              && watch.hasJobBesideRoom(cluster.brokers().getFirst().machine.nowMs());
+      idleMs = isIdle ? idleMs + 50 : 0;
+      assertTrue(idleMs < PATIENCE_MS, "a job waits while there is room");
+      assertTrue(ms < 300_000, "the jobs do not end");
+    }
+  }
+
+  private void pass(long ms) {
+    long untilMs = cluster.timeline().nowMs() + ms;
+    while (cluster.timeline().step(untilMs)) watch.follow();
+  }
+}
