@@ -95,6 +95,8 @@
     <netty.version>4.2.22.Final</netty.version>
     <nimbus.version>10.11.1</nimbus.version>
     <nimbus.oidc.version>11.39</nimbus.oidc.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <opentelemetry.proto.version>1.11.0-alpha</opentelemetry.proto.version>
     <operaton.version>1.0.3</operaton.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.15</postgresql.version>
@@ -156,6 +158,19 @@
         <version>${grpc.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-bom</artifactId>
+        <version>${opentelemetry.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry.proto</groupId>
+        <artifactId>opentelemetry-proto</artifactId>
+        <version>${opentelemetry.proto.version}</version>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>

@@ -124,6 +124,10 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.opentelemetry.proto</groupId>
+      <artifactId>opentelemetry-proto</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -211,6 +215,21 @@
                     <exclude>io/modelcontextprotocol/json/schema/jackson2/**</exclude>
                     <exclude>META-INF/services/*JsonSchemaValidatorSupplier</exclude>
                     <exclude>OSGI-INF/**</exclude>
+                  </excludes>
+                </filter>
+                <!-- Skep sends spans only, and names its senders itself. -->
+                <filter>
+                  <artifact>io.opentelemetry:*</artifact>
+                  <excludes>
+                    <exclude>io/opentelemetry/sdk/logs/**</exclude>
+                    <exclude>io/opentelemetry/sdk/metrics/**</exclude>
+                    <exclude>io/opentelemetry/exporter/otlp/http/logs/**</exclude>
+                    <exclude>io/opentelemetry/exporter/otlp/http/metrics/**</exclude>
+                    <exclude>io/opentelemetry/exporter/otlp/logs/**</exclude>
+                    <exclude>io/opentelemetry/exporter/otlp/metrics/**</exclude>
+                    <exclude>io/opentelemetry/exporter/internal/otlp/logs/**</exclude>
+                    <exclude>io/opentelemetry/exporter/internal/otlp/metrics/**</exclude>
+                    <exclude>META-INF/services/**</exclude>
                   </excludes>
                 </filter>
                 <!-- The rest is for Google's own services. -->

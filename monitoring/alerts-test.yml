@@ -444,6 +444,21 @@ tests:
             exp_annotations:
               summary: "a cannot fetch the keys of the identity provider"
 
+  - name: a receiver of spans that stays away, and one that has come back
+    interval: 1m
+    input_series:
+      - series: 'skep_spans_failing{instance="a"}'
+        values: "0 1x10"
+      - series: 'skep_spans_failing{instance="b"}'
+        values: "1x7 0x3"
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: SkepSpansNotSent
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a cannot send its spans: /health says why"
+
   - name: a store of secrets that fails, and one that has recovered
     interval: 1m
     input_series:

@@ -130,6 +130,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot read secrets: its log says why"
 
+      - alert: SkepSpansNotSent
+        expr: skep_spans_failing > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot send its spans: /health says why"
+
       - alert: SkepBackupOld
         expr: time() - max by (job, namespace, cluster) (skep_backup_last_completed_timestamp_seconds) > 2 * 86400
         for: 15m

@@ -399,6 +399,26 @@ test('should give a running instance a business id', async () => {
   await api('POST', `process-instances/${key}/cancellation`);
 });
 
+test('should show the trace of an instance with its link, and filter by it', async () => {
+  const key = await start('travel-claim', { claim: 'CL-10', covered: true });
+  const traceId = '0af7651916cd43dd8448eb211c80319c';
+  const url = `https://traces.example/${traceId}`;
+  const instance = await api('GET', `process-instances/${key}`);
+  const page = await skep.open(null);
+  await page.route(`**/v2/process-instances/${key}`, (route) => route.fulfill({ json: { ...instance, traceId } }));
+  await page.route(`**/v2/process-instances/${key}/trace`, (route) => route.fulfill({ json: { traceId, url } }));
+
+  await page.goto(`${skep.broker.url}#/instance/${key}`);
+
+  assert.equal(await link(page, 'Open trace').getAttribute('href'), url);
+  await button(page, traceId).click();
+  await copied(page, traceId);
+  const found = page.waitForResponse((answer) => answer.request().postData()?.includes(`"traceId":"${traceId}"`));
+  await page.goto(`${skep.broker.url}#/instances?trace=${traceId}`);
+  assert.equal((await found).status(), 200);
+  await api('POST', `process-instances/${key}/cancellation`);
+});
+
 test('should suspend, resume, modify and cancel', async () => {
   const key = await start('travel-claim', { claim: 'CL-3', covered: true });
   const page = await skep.open(`#/instance/${key}`);

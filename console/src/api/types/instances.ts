@@ -17,6 +17,7 @@ export interface ProcessInstance {
   rootProcessInstanceKey: string | null;
   tags: string[];
   businessId: string | null;
+  traceId: string | null;
 }
 
 export interface ElementInstance {

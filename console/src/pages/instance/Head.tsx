@@ -26,6 +26,7 @@ import { State } from '../../ui/State';
 import { tenantInLink } from '../../ui/TenantChoice';
 import { Time } from '../../ui/Time';
 import { obstacleOf, runs } from './standing';
+import { Trace } from './Trace';
 
 export const Fact = ({ name, children }: { name: string; children: ComponentChildren }) =>
   children ? (
@@ -81,6 +82,9 @@ export function Head(props: HeadProps) {
             {parent && <a href={to(['instance', parent], { element: instance.parentElementInstanceKey })}>{parent}</a>}
           </Fact>
           <Fact name="Tags">{instance.tags?.join(', ')}</Fact>
+          <Fact name="Trace">
+            {instance.traceId && <Trace instanceKey={instance.processInstanceKey} traceId={instance.traceId} />}
+          </Fact>
         </dl>
       </div>
       <div class="actions">

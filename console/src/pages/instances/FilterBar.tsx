@@ -124,6 +124,7 @@ const FIELDS: [name: string, hint: string][] = [
   ['ended', ''],
   ['parent', 'Key of the calling instance'],
   ['tag', ''],
+  ['trace', ''],
 ];
 const TIMES = ['from', 'to', 'ended'];
 

@@ -20,6 +20,7 @@ export const NAMES: Record<string, string> = {
   at: 'Incident at',
   batch: 'Batch',
   tag: 'Tag',
+  trace: 'Trace id',
   tenant: 'Tenant',
 };
 
@@ -57,6 +58,7 @@ export function instanceFilter(query: URLSearchParams): Filter {
   take('parent', 'parentProcessInstanceKey', key);
   take('root', 'incidentErrorHashCode', (text) => whole(text, 'error group'));
   take('at', 'incidentElementId');
+  take('trace', 'traceId');
   take('batch', 'batchOperationKey');
   take('ended', 'endDate', (text) => ({ $gte: moment(text) }));
   // A blank stands for incidents without a message.

@@ -54,6 +54,7 @@ module io.skep.domain {
   exports io.skep.domain.engine.store;
   exports io.skep.domain.engine.timer;
   exports io.skep.domain.engine.transfer;
+  exports io.skep.domain.engine.trace;
   exports io.skep.domain.engine.usertask;
   exports io.skep.domain.engine.variable;
   exports io.skep.domain.expression;

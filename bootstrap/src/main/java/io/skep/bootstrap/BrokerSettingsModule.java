@@ -13,6 +13,7 @@ import io.skep.adapter.raft.DataPlace;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.sbe.CommandApiSettings;
+import io.skep.adapter.tracing.Tracing;
 import io.skep.bootstrap.config.BrokerConfig;
 import io.skep.port.in.DiskSettings;
 import io.skep.port.in.GatewaySettings;
@@ -22,6 +23,8 @@ import io.skep.port.in.backup.BackupPlan;
 import io.skep.port.in.directory.DirectorySettings;
 import io.skep.port.in.document.DocumentSettings;
 import io.skep.port.in.secret.SecretSettings;
+import io.skep.port.out.SpanSink;
+import jakarta.inject.Singleton;
 
 /// Hands each part of a broker its settings.
 @Module
@@ -104,6 +107,12 @@ interface BrokerSettingsModule {
   @Provides
   static ExportSettings records(BrokerConfig config) {
     return config.records();
+  }
+
+  @Provides
+  @Singleton
+  static SpanSink spans(BrokerConfig config) {
+    return config.tracing() == null ? SpanSink.OFF : Tracing.start(config.tracing());
   }
 
   @Provides

@@ -32,6 +32,7 @@ record Process(Steps steps, NodeStatus status, Supplier<Banner> banner, Runnable
                 "monitoringApi",
                 () -> broker.monitoring().start(),
                 () -> broker.monitoring().stop())
+            .then("tracing", () -> {}, broker.spans()::stop)
             .then("history", () -> {}, () -> broker.history().stop())
             .then("recordLog", () -> broker.records().start(), () -> broker.records().stop())
             .then(

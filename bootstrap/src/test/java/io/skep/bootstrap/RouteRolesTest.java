@@ -130,6 +130,7 @@ class RouteRolesTest {
       LOOK GET /v2/process-instances/{}/sequence-flows
       LOOK GET /v2/process-instances/{}/statistics/element-instances
       LOOK GET /v2/process-instances/{}/statistics/wait-states
+      LOOK GET /v2/process-instances/{}/trace
       LOOK GET /v2/resources/{}
       LOOK GET /v2/resources/{}/content
       LOOK GET /v2/resources/{}/content/binary

@@ -91,9 +91,18 @@ final class Instance implements Runnable {
     var tags = new StringJoiner(", ");
     instance.path("tags").forEach(tag -> tags.add(tag.asText()));
     if (tags.length() > 0) output.say("Tags: %s", Table.whole(tags.toString()));
+    if (instance.hasNonNull("traceId")) showTrace();
     if (instance.hasNonNull("parentProcessInstanceKey"))
       output.say("Called by instance %s", Output.text(instance, "parentProcessInstanceKey"));
     if (state.equals("suspended")) output.say("Nothing moves it before 'skep resume %d'", key);
+  }
+
+  private void showTrace() {
+    JsonNode trace = server.get("/process-instances/" + key + "/trace");
+    String url = Output.text(trace, "url");
+    output.say(
+        "Trace: %s%s",
+        Table.whole(Output.text(trace, "traceId")), url.isEmpty() ? "" : " at " + Table.whole(url));
   }
 
   /// The local variables say which item of a multi-instance it is.

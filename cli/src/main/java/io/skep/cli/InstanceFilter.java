@@ -54,6 +54,9 @@ final class InstanceFilter {
       description = "With this tag; several must all be there")
   private List<String> tags = List.of();
 
+  @Option(names = "--trace", paramLabel = "ID", description = "In the trace with this id")
+  private @Nullable String trace;
+
   @Mixin private VariableFilter variables;
 
   @Option(
@@ -100,6 +103,7 @@ final class InstanceFilter {
       filter.put("elementId", filled("--element", element)).put("elementInstanceState", "ACTIVE");
     if (businessId != null) match(filter, "businessId", filled("--business-id", businessId));
     for (String tag : tags) filter.withArrayProperty("tags").add(filled("--tag", tag));
+    if (trace != null) filter.put("traceId", filled("--trace", trace));
     if (!variables.isEmpty()) filter.set("variables", variables.read());
     bound(filter, "startDate", "$gte", startedAfter);
     bound(filter, "startDate", "$lt", startedBefore);

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
     name = "instances",
     description = {
       "Lists instances, the newest first: the active ones, unless --state says otherwise.",
-      "A search by business id or by the time of their end is among all."
+      "A search by business id, by trace or by the time of their end is among all."
     })
 final class Instances implements Runnable {
   @Parameters(
@@ -41,7 +41,10 @@ final class Instances implements Runnable {
               .formatted(process));
     ObjectNode conditions = filter.read();
     boolean isOfActive =
-        !filter.hasState() && !conditions.has("businessId") && !conditions.has("endDate");
+        !filter.hasState()
+            && !conditions.has("businessId")
+            && !conditions.has("traceId")
+            && !conditions.has("endDate");
     JsonNode answer =
         new Search("process-instances")
             .matching(conditions)

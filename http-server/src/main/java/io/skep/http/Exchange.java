@@ -51,6 +51,11 @@ final class Exchange implements Admission {
     }
 
     @Override
+    public @Nullable String joined(String name) {
+      return all.contains(name) ? String.join(",", all.getAll(name)) : null;
+    }
+
+    @Override
     public List<String> names() {
       return all.names().stream().map(name -> name.toLowerCase(Locale.ROOT)).distinct().toList();
     }

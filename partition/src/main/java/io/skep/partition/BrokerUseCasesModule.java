@@ -29,6 +29,7 @@ import io.skep.port.out.OperatorLog;
 import io.skep.port.out.PartitionMetrics;
 import io.skep.port.out.RecordSink;
 import io.skep.port.out.Scheduler;
+import io.skep.port.out.SpanSink;
 import io.skep.port.out.backup.BackupAddition;
 import io.skep.port.out.backup.BackupStore;
 import io.skep.port.out.history.History;
@@ -82,6 +83,9 @@ public interface BrokerUseCasesModule {
   @BindsOptionalOf
   HistoryMoves historyMoves();
 
+  @BindsOptionalOf
+  SpanSink spans();
+
   @Multibinds
   Set<BackupAddition> backupAdditions();
 
@@ -107,7 +111,8 @@ public interface BrokerUseCasesModule {
       Optional<BackupStore> backups,
       Optional<Provider<Backups>> backupCalls,
       Set<BackupAddition> backupAdditions,
-      Optional<HistoryRetention> retention) {
+      Optional<HistoryRetention> retention,
+      Optional<SpanSink> spans) {
     return new PartitionEnvironment(
         settings,
         reader,
@@ -128,6 +133,7 @@ public interface BrokerUseCasesModule {
         backups,
         backupCalls,
         backupAdditions,
-        retention);
+        retention,
+        spans.filter(SpanSink::isOn));
   }
 }

@@ -61,6 +61,7 @@ class BrokerUseCaseTest {
             shared.backups(),
             shared.backupCalls(),
             Set.of(),
+            Optional.empty(),
             Optional.empty());
     return new BrokerUseCase(
         environment,

@@ -16,6 +16,7 @@ import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
 import io.skep.domain.engine.jobtype.JobTypeCommand.SetRetryPolicy;
 import io.skep.domain.engine.permission.OnlyProcesses;
+import io.skep.domain.engine.trace.TraceContext;
 import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import io.skep.domain.json.JsonObject;
@@ -117,7 +118,7 @@ final class CommandVocabulary {
         case JsonObject object -> to.json(name, object);
         case Enum<?> constant -> to.text(name, constant.name());
         // The protocol has no field for it.
-        case OnlyProcesses _ -> {}
+        case OnlyProcesses _, TraceContext _ -> {}
         case java.lang.Record inner -> write(inner, kind, to);
         case List<?> list when list.stream().allMatch(Long.class::isInstance) ->
             to.json(name, list.toString());

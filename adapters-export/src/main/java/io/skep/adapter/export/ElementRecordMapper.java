@@ -47,7 +47,10 @@ final class ElementRecordMapper {
       case ElementEvent.EventTriggered triggered -> triggered(triggered, context);
       case ElementEvent.Escalated escalated -> escalation(escalated);
       // What only the engine has a use for.
-      case ElementEvent.Internal _, ElementEvent.DetailsGiven _, ElementEvent.ProcessCalled _ ->
+      case ElementEvent.Internal _,
+          ElementEvent.DetailsGiven _,
+          ElementEvent.TraceGiven _,
+          ElementEvent.ProcessCalled _ ->
           null;
     };
   }

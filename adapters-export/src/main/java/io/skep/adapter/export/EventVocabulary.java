@@ -38,6 +38,7 @@ import io.skep.domain.engine.timer.StartPauseChanged;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.Timer;
 import io.skep.domain.engine.timer.TimerEvent;
+import io.skep.domain.engine.trace.TracingConfigured;
 import io.skep.domain.engine.transfer.ReceiptChanged;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
@@ -84,6 +85,7 @@ final class EventVocabulary {
           UserTaskWaiting _,
           TaskDraftSaved _,
           ClockEvent _,
+          TracingConfigured _,
           BackupEvent _,
           ScrubChanged _,
           ReceiptChanged _,

@@ -4,6 +4,7 @@ import io.skep.domain.engine.element.InstanceDetails;
 import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.element.model.ElementType;
 import io.skep.domain.engine.record.RecordContext;
+import io.skep.domain.engine.trace.InstanceTrace;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,11 +13,14 @@ import java.util.List;
 final class InstanceRecordMapper {
   private InstanceRecordMapper() {}
 
-  /// The process instance around it and around all that it lies in.
+  /// The process instance around it and around all that it lies in, and the id of a sampled trace.
   ///
   /// @param context `null` if nothing is known
   static void root(RecordContext context, JsonLine to) {
-    if (context != null) to.number("rootProcessInstanceKey", context.rootProcessInstanceKey());
+    if (context == null) return;
+    to.number("rootProcessInstanceKey", context.rootProcessInstanceKey());
+    InstanceTrace trace = context.trace();
+    if (trace != null && trace.context().isSampled()) to.text("traceId", trace.context().traceId());
   }
 
   /// What the process instance was given when it was created.

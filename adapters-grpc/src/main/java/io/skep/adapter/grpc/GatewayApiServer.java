@@ -175,6 +175,7 @@ public final class GatewayApiServer {
         .keepAliveTime(ping.toMillis(), MILLISECONDS)
         .keepAliveTimeout(pingTimeout.toMillis(), MILLISECONDS)
         .intercept(open)
+        .intercept(new CallTraces(commands))
         // The one that is added last comes first: who may not do something takes no room.
         .intercept(new AccessControl(access, streams))
         .addStreamTracerFactory(new CallMetrics(metrics))

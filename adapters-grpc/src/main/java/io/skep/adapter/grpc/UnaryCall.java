@@ -43,8 +43,9 @@ final class UnaryCall<A extends Answer, R> implements Reply.Listener {
     ((ServerCallStreamObserver<R>) client).setOnCancelHandler(() -> {});
     try {
       Command made = command.get();
+      Command traced = commands.takesTraces() ? CallTraces.around(made) : made;
       commands.send(
-          AccessControl.CALLER.get().attribute(Tenants.restrict(made)),
+          AccessControl.CALLER.get().attribute(Tenants.restrict(traced)),
           timeoutMs,
           ClientPatience.leftMs(),
           new UnaryCall<>(client, made, answerType, response));

@@ -42,6 +42,7 @@ final class Endpoints {
       BackupPages backups,
       HistoryMeters history,
       ErasureMeters erasures,
+      SpanMeters spans,
       MonitoringSettings settings) {
     this.exposure = settings.exposure();
     this.cluster = cluster;
@@ -59,7 +60,9 @@ final class Endpoints {
     at(status::readiness, "/ready", "/actuator/health/readiness");
     at(status::startup, "/startup", "/actuator/health/startup");
     at(
-        () -> status.health(exporters.problems(), backups.problem(), history.problems()),
+        () ->
+            status.health(
+                exporters.problems(), backups.problem(), history.problems(), spans.problem()),
         "/health",
         "/actuator/health/status",
         "/actuator/health");

@@ -17,6 +17,7 @@ import io.skep.port.in.query.HistoryMoves;
 import io.skep.port.out.ConnectorMetrics;
 import io.skep.port.out.GatewayMetrics;
 import io.skep.port.out.PartitionMetrics;
+import io.skep.port.out.SpanSink;
 import io.skep.port.out.WebhookMetrics;
 import io.skep.port.out.secret.SecretMetrics;
 import jakarta.inject.Singleton;
@@ -65,6 +66,9 @@ public interface HttpModule {
 
   @BindsOptionalOf
   HistoryMoves historyMoves();
+
+  @BindsOptionalOf
+  SpanSink spans();
 
   @Provides
   @Singleton

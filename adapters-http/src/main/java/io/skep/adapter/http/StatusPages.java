@@ -38,11 +38,12 @@ final class StatusPages {
 
   /// @param exporters what is wrong with them. It is told, and does not make the process ill: no
   ///   restart would help, and some do that to whoever is
-  /// @param backups likewise, as is `history`
-  Response health(String exporters, String backups, String history) {
+  /// @param backups likewise, as are `history` and `tracing`
+  Response health(String exporters, String backups, String history, String tracing) {
     var checks = new ArrayList<>(status.health().checks());
     if (!exporters.isEmpty()) checks.add(new Check("exporters", true, exporters));
     if (!backups.isEmpty()) checks.add(new Check("backups", true, backups));
+    if (!tracing.isEmpty()) checks.add(new Check("tracing", true, tracing));
     List<HistoryStatus> histories = HistoryReports.of(status);
     String problems =
         Stream.concat(histories.stream().flatMap(HistoryReports::problems), Stream.of(history))

@@ -31,6 +31,9 @@ class DashboardNamesTest {
   /// Only a broker with certificates has it.
   private static final String CERTIFICATES = "skep_certificate_end_timestamp_seconds";
 
+  /// Only a broker that traces has it.
+  private static final String SPANS = "skep_spans_failing";
+
   /// Only a broker with exporters has them; the tests of the record stream ask for them by name.
   private static final List<String> RECORDS =
       List.of("skep_records_replaced_total", "skep_records_unwritable");
@@ -57,6 +60,7 @@ class DashboardNamesTest {
     // then
     assertTrue(asked.size() > 8, asked::toString);
     asked.remove(CERTIFICATES);
+    asked.remove(SPANS);
     RECORDS.forEach(asked::remove);
     asked.removeIf(name -> page.contains("\n" + name + " ") || page.contains("\n" + name + "{"));
     assertEquals(List.of(), List.copyOf(asked));

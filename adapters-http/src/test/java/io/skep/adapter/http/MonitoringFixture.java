@@ -99,6 +99,7 @@ final class MonitoringFixture implements AutoCloseable {
             new BackupPages(Optional.of(backups), Optional.of(scheduled)),
             new HistoryMeters(registry, Optional.of(() -> moves), status),
             new ErasureMeters(registry, status),
+            new SpanMeters(registry, Optional.empty()),
             settings);
     server = new MonitoringServer(settings, endpoints, process, Access.OPEN, idle, request);
     server.start();

@@ -26,6 +26,8 @@ import java.util.List;
 /// @param formHosts origins from which forms in the console may show images and frames, such as
 ///   `https://*.example.com`; empty for none
 /// @param mcpEnabled whether the routes under `/mcp` are served
+/// @param traceLink where a browser finds a trace, with `{traceId}` in it; empty if that is not
+///   known
 public record RestSettings(
     boolean enabled,
     String host,
@@ -41,7 +43,8 @@ public record RestSettings(
     List<String> allowedHosts,
     Duration idleTimeout,
     List<String> formHosts,
-    boolean mcpEnabled) {
+    boolean mcpEnabled,
+    String traceLink) {
 
   /// What sets the port.
   public static final String PORT_KEY = "server.port";

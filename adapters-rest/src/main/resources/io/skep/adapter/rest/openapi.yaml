@@ -1226,6 +1226,24 @@ paths:
       responses:
         '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Items'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{key}/trace:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: traceOfInstance
+      summary: The OpenTelemetry trace of an instance
+      responses:
+        '200':
+          description: Both are null unless the instance is traced and sampled.
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  traceId: {type: string, nullable: true, description: 32 hex digits}
+                  url: {type: string, nullable: true, description: "By skep.tracing.link; null without that"}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{key}/call-hierarchy:
     parameters:
       - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}

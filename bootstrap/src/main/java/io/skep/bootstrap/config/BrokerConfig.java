@@ -12,6 +12,7 @@ import io.skep.adapter.raft.DataPlace;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.sbe.CommandApiSettings;
+import io.skep.adapter.tracing.TracingSettings;
 import io.skep.bootstrap.config.keys.AccessKeys;
 import io.skep.bootstrap.config.keys.BackupKeys;
 import io.skep.bootstrap.config.keys.BrokerKeys;
@@ -30,6 +31,7 @@ import io.skep.bootstrap.config.keys.RestKeys;
 import io.skep.bootstrap.config.keys.SecretKeys;
 import io.skep.bootstrap.config.keys.SecurityKeys;
 import io.skep.bootstrap.config.keys.SignInKeys;
+import io.skep.bootstrap.config.keys.TracingKeys;
 import io.skep.bootstrap.config.value.Hosts;
 import io.skep.domain.cluster.Address;
 import io.skep.port.in.DiskSettings;
@@ -50,6 +52,7 @@ import java.util.function.IntSupplier;
 /// @param gatewayEnabled whether the broker serves clients itself; if not, `gateway`, `gatewayApi`
 ///   and `rest` are there and not used
 /// @param connectors `null` if they are off
+/// @param tracing `null` if it is off
 public record BrokerConfig(
     boolean gatewayEnabled,
     GatewaySettings gateway,
@@ -68,6 +71,7 @@ public record BrokerConfig(
     DiskSettings disk,
     ProcessTestSettings processTests,
     ExportSettings records,
+    TracingSettings tracing,
     HistorySettings history,
     BackupSettings backups,
     BackupPlan backupPlan) {
@@ -131,6 +135,7 @@ public record BrokerConfig(
           disk(),
           ProcessTestKeys.settings(configuration),
           RecordKeys.settings(configuration),
+          TracingKeys.settings(configuration),
           HistoryKeys.settings(configuration),
           BackupKeys.settings(configuration),
           BackupKeys.plan(configuration));

@@ -23,6 +23,7 @@ import io.skep.bootstrap.config.keys.RestKeys;
 import io.skep.bootstrap.config.keys.SecretKeys;
 import io.skep.bootstrap.config.keys.SecurityKeys;
 import io.skep.bootstrap.config.keys.SignInKeys;
+import io.skep.bootstrap.config.keys.TracingKeys;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,6 +61,7 @@ public final class Catalogue {
                   DocumentKeys.ALL,
                   SecretKeys.ALL,
                   ConnectorKeys.ALL,
+                  TracingKeys.ALL,
                   AuditKeys.ALL,
                   ProcessTestKeys.ALL,
                   AccessKeys.ALL,
@@ -82,6 +84,7 @@ public final class Catalogue {
                   DocumentKeys.ALL,
                   SecretKeys.ALL,
                   ConnectorKeys.ALL,
+                  TracingKeys.ALL,
                   AuditKeys.ALL,
                   ProcessTestKeys.ALL,
                   AccessKeys.ALL,

@@ -23,6 +23,7 @@ import io.skep.bootstrap.config.keys.RestKeys;
 import io.skep.bootstrap.config.keys.SecretKeys;
 import io.skep.bootstrap.config.keys.SecurityKeys;
 import io.skep.bootstrap.config.keys.SignInKeys;
+import io.skep.bootstrap.config.keys.TracingKeys;
 import io.skep.port.in.CommandSizeLimit;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.GatewaySettings.LongPolling;
@@ -112,7 +113,8 @@ public record GatewayConfig(
             configuration.of(keys.minEmptyResponses)),
         Runtime.getRuntime().maxMemory(),
         CommandSizeLimit.NONE,
-        AuditKeys.settings(configuration));
+        AuditKeys.settings(configuration),
+        configuration.of(TracingKeys.ENABLED));
   }
 
   static GatewayApiSettings gatewayApi(

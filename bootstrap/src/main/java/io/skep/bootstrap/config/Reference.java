@@ -22,6 +22,7 @@ import io.skep.bootstrap.config.keys.RestKeys;
 import io.skep.bootstrap.config.keys.SecretKeys;
 import io.skep.bootstrap.config.keys.SecurityKeys;
 import io.skep.bootstrap.config.keys.SignInKeys;
+import io.skep.bootstrap.config.keys.TracingKeys;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -157,6 +158,7 @@ final class Reference {
             "Connectors",
             "Of a gateway, and of a broker with one: see [Connectors](connectors.md).\n",
             ConnectorKeys.ALL),
+        keys("Traces", "Of brokers and gateways: see [Traces](tracing.md).\n", TracingKeys.ALL),
         keys(
             "Access",
             "Who may do what, with a gateway and with a broker that has one: see [Security](security.md).\n",

@@ -32,7 +32,7 @@ record Rules(String root) {
   private static final Map<String, String[]> LIBRARIES = new LinkedHashMap<>();
 
   static {
-    LIBRARIES.put("io.grpc..", new String[] {"adapter.grpc..", "load.."});
+    LIBRARIES.put("io.grpc..", new String[] {"adapter.grpc..", "adapter.tracing..", "load.."});
     // The gRPC server is one of Netty's, and is told which event loops to take.
     LIBRARIES.put(
         "io.netty..",
@@ -59,6 +59,7 @@ record Rules(String root) {
     LIBRARIES.put("org.apache.hc..", new String[] {"adapter.connector.."});
     LIBRARIES.put("io.modelcontextprotocol..", new String[] {"adapter.rest.mcp.."});
     LIBRARIES.put("reactor..", new String[] {"adapter.rest.mcp.."});
+    LIBRARIES.put("io.opentelemetry..", new String[] {"adapter.tracing.."});
     LIBRARIES.put("org.snakeyaml..", new String[] {"bootstrap.."});
   }
 

@@ -36,6 +36,7 @@ import io.skep.domain.engine.scale.ScaleCommand;
 import io.skep.domain.engine.secret.SecretCommand;
 import io.skep.domain.engine.signal.SignalCommand;
 import io.skep.domain.engine.timer.TimerCommand;
+import io.skep.domain.engine.trace.ConfigureTracing;
 import io.skep.domain.engine.transfer.ImportCommand;
 import io.skep.domain.engine.usertask.TaskListenerCommand;
 import io.skep.domain.engine.usertask.UserTaskCommand;
@@ -72,6 +73,7 @@ public sealed interface Command extends PartitionRequest
         TimerCommand,
         OutboxCommand,
         ExportCommand,
+        ConfigureTracing,
         Envelope,
         ClockCommand,
         ClusterVariableCommand,

@@ -46,6 +46,7 @@ import io.skep.domain.engine.envelope.Envelope;
 import io.skep.domain.engine.envelope.PermittedCommand;
 import io.skep.domain.engine.envelope.ReferencedCommand;
 import io.skep.domain.engine.envelope.RestrictedCommand;
+import io.skep.domain.engine.envelope.TracedCommand;
 import io.skep.domain.engine.erasure.ErasureCommand;
 import io.skep.domain.engine.erasure.Erasures;
 import io.skep.domain.engine.evaluation.EvaluationCommand;
@@ -91,6 +92,9 @@ import io.skep.domain.engine.store.ArchiveException;
 import io.skep.domain.engine.timer.TimerCommand;
 import io.skep.domain.engine.timer.TimerCommand.TriggerDue;
 import io.skep.domain.engine.timer.Timers;
+import io.skep.domain.engine.trace.ConfigureTracing;
+import io.skep.domain.engine.trace.TraceContext;
+import io.skep.domain.engine.trace.TracingConfigured;
 import io.skep.domain.engine.transfer.ImportCommand;
 import io.skep.domain.engine.transfer.Imports;
 import io.skep.domain.engine.usertask.TaskListenerCommand;
@@ -137,6 +141,9 @@ public final class Engine {
   private int maxFollowUps = MAX_FOLLOW_UPS;
   private long position;
   private long nowMs;
+
+  /// The span of the call that has brought the command; `null` for nearly all.
+  private TraceContext caller;
 
   /// @param partitionCount how many partitions the cluster began with
   /// @param recording whether outcomes hold records
@@ -246,6 +253,7 @@ public final class Engine {
     state.acted(logicVersion);
     nowMs = Math.max(nowMs, timeMs);
     outcome.clear();
+    caller = null;
     turn.sender().restrictTo(List.of());
     turn.sender().limitTo(null);
     turn.sender().name("", false, 0, 0);
@@ -283,6 +291,10 @@ public final class Engine {
     if (own instanceof PermittedCommand(Command permitted, Permissions permissions)) {
       turn.sender().limitTo(permissions == null ? Permissions.NONE : permissions);
       own = permitted;
+    }
+    if (own instanceof TracedCommand(Command traced, TraceContext trace)) {
+      caller = trace;
+      own = traced;
     }
     if (own instanceof ReferencedCommand(Command referenced, long reference)) {
       turn.refer(reference);
@@ -339,7 +351,9 @@ public final class Engine {
     try {
       Audit audit = Audit.begin(command, turn);
       int begun = outcome.events.size();
+      turn.continueTrace(caller);
       decideIfPermitted(command);
+      turn.continueTrace(null);
       if (audit != null)
         audit.finish(
             turn.isAnswered() ? outcome.answer : new Answer.Done(-1),
@@ -551,6 +565,7 @@ public final class Engine {
           turn.reject(
               Reason.INVALID_ARGUMENT,
               "Expected a dry run of a migration or a modification, but it is of something else");
+      case ConfigureTracing c -> turn.append(new TracingConfigured(-1, c.sampling()));
       case ClockCommand c -> Clocks.process(c, turn);
       case ClusterVariableCommand c -> ClusterVariables.process(c, turn);
       case DocumentCommand c -> Documents.process(c, turn);

@@ -135,6 +135,7 @@ public final class EngineSurvey {
           new ElementEvent.ProcessCalled(instance.callerKey(), key, instance.callDepth()));
     if (!instance.details().equals(InstanceDetails.NONE))
       events.accept(new ElementEvent.DetailsGiven(key, instance.details()));
+    if (instance.trace() != null) events.accept(new ElementEvent.TraceGiven(key, instance.trace()));
     if (instance.startedBy() != null)
       events.accept(new ElementEvent.StarterNamed(key, instance.startedBy()));
     if (instance.scopeKey() == 0 && instance.isSuspended())

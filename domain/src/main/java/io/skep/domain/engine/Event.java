@@ -31,6 +31,7 @@ import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartPauseChanged;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.TimerEvent;
+import io.skep.domain.engine.trace.TracingConfigured;
 import io.skep.domain.engine.transfer.ReceiptChanged;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
@@ -67,6 +68,7 @@ public sealed interface Event
         DocumentEvent,
         DirectoryEvent,
         GlobalListenersChanged,
+        TracingConfigured,
         BusinessIdEvent,
         BackupEvent,
         ScrubChanged,

@@ -261,6 +261,9 @@ public enum Feature {
 
   // Logic version 8: traces.
 
+  /// Instances can be traced, and commands and messages may come with the trace of their call.
+  TRACES(8),
+
   // Logic version 8: personal data.
 
   /// An erasure deletes documents, and has the files from before it dropped.

@@ -1,6 +1,7 @@
 package io.skep.domain.engine;
 
 import io.skep.domain.engine.record.Record;
+import io.skep.domain.engine.trace.EndedSpan;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,6 +15,7 @@ public final class Outcome {
   final List<Long> abandoned = new ArrayList<>();
   final List<Event> events = new ArrayList<>();
   final List<Record> records = new ArrayList<>();
+  final List<EndedSpan> spans = new ArrayList<>();
   final List<String> availableJobTypes = new ArrayList<>();
   final List<String> releasedQueues = new ArrayList<>();
   boolean hasMail;
@@ -23,6 +25,7 @@ public final class Outcome {
   private int abandonedBefore;
   private int eventsBefore;
   private int recordsBefore;
+  private int spansBefore;
 
   void clear() {
     answer = null;
@@ -30,6 +33,7 @@ public final class Outcome {
     abandoned.clear();
     events.clear();
     records.clear();
+    spans.clear();
     availableJobTypes.clear();
     releasedQueues.clear();
     hasMail = false;
@@ -47,6 +51,7 @@ public final class Outcome {
     abandonedBefore = abandoned.size();
     eventsBefore = events.size();
     recordsBefore = records.size();
+    spansBefore = spans.size();
   }
 
   /// Drops what an undone turn has said since the mark. News of jobs and mail may stay: nobody is
@@ -57,6 +62,7 @@ public final class Outcome {
     abandoned.subList(abandonedBefore, abandoned.size()).clear();
     events.subList(eventsBefore, events.size()).clear();
     records.subList(recordsBefore, records.size()).clear();
+    spans.subList(spansBefore, spans.size()).clear();
   }
 
   /// What to tell the sender of the command, or `null` if it has to wait.
@@ -82,6 +88,11 @@ public final class Outcome {
   /// engine makes records.
   public List<Record> records() {
     return records;
+  }
+
+  /// The spans that have ended. Empty unless the partition traces.
+  public List<EndedSpan> spans() {
+    return spans;
   }
 
   /// Types of which there are jobs to be had that were not there before; see [Tenants#qualify].

@@ -66,6 +66,8 @@ import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.StartTimerTable;
 import io.skep.domain.engine.timer.TimerEvent;
 import io.skep.domain.engine.timer.TimerTable;
+import io.skep.domain.engine.trace.TraceSetting;
+import io.skep.domain.engine.trace.TracingConfigured;
 import io.skep.domain.engine.transfer.ReceiptChanged;
 import io.skep.domain.engine.transfer.ReceiptTable;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
@@ -89,6 +91,7 @@ public final class State {
   private final BackupMark backupMark;
   private final ScrubTable scrubs;
   private final ScaleTable scale;
+  private final TraceSetting tracing;
   private final DocumentTable documents;
   private final DirectoryTable directory;
   private DueIndex due;
@@ -138,6 +141,7 @@ public final class State {
     backupMark = new BackupMark(journal);
     scrubs = new ScrubTable(journal);
     scale = new ScaleTable(journal);
+    tracing = new TraceSetting(journal);
     documents = new DocumentTable(journal);
     directory = new DirectoryTable(journal);
     createTables();
@@ -292,6 +296,7 @@ public final class State {
       case OutboxEvent e -> mailboxes.apply(e);
       case ClockEvent e -> time.apply(e);
       case ScrubChanged e -> scrubs.apply(e);
+      case TracingConfigured e -> tracing.apply(e);
       case BackupEvent e -> backupMark.apply(e);
       case ScaleEvent e -> {
         scale.apply(e);
@@ -363,6 +368,11 @@ public final class State {
 
   public ScrubTable scrubs() {
     return scrubs;
+  }
+
+  /// Whether instances are traced. A purge leaves it.
+  public TraceSetting tracing() {
+    return tracing;
   }
 
   public BackupMark backupMark() {

@@ -17,6 +17,8 @@ import io.skep.domain.engine.listener.GlobalListener;
 import io.skep.domain.engine.listener.GlobalListenerTable;
 import io.skep.domain.engine.outbox.MailboxTable;
 import io.skep.domain.engine.scale.ScaleTable.Scale;
+import io.skep.domain.engine.trace.Sampling;
+import io.skep.domain.engine.trace.TraceSetting;
 import java.util.List;
 
 /// The part of a stored state that is written as a whole each time: everything that is no
@@ -96,6 +98,7 @@ final class StateHead {
   private final long backupId;
   private final long restoredId;
   private final Scale scale;
+  private final Sampling sampling;
   private final Uniqueness uniqueness;
   private final long signalStarts;
   private final int format;
@@ -115,6 +118,7 @@ final class StateHead {
     backupId = state.backupMark().backupId();
     restoredId = state.backupMark().restoredId();
     scale = state.scale().get();
+    sampling = state.tracing().sampling();
     uniqueness = state.claims().uniqueness();
     signalStarts = state.backlog().signalStarts();
     int logicVersion = state.logicVersion() == 0 ? Engine.LOGIC_VERSION : state.logicVersion();
@@ -173,6 +177,7 @@ final class StateHead {
     if (format >= WITH_LOGIC_8) out.writeBytes(quotas);
     if (format >= WITH_LOGIC_8) out.writeBytes(timerControls);
     if (format >= WITH_LOGIC_8) scrub.write(out);
+    if (format >= WITH_LOGIC_8) TraceSetting.write(sampling, out);
     return out.toBytes();
   }
 
@@ -219,6 +224,7 @@ final class StateHead {
     if (format >= WITH_LOGIC_8) state.quotas().read(in.readBytes());
     if (format >= WITH_LOGIC_8) state.startTimers().readControls(in.readBytes());
     if (format >= WITH_LOGIC_8) state.scrubs().restore(Scrub.read(in));
+    if (format >= WITH_LOGIC_8) state.tracing().read(in);
     if (!in.atEnd())
       throw new CorruptStateException("Expected the end of a state's head, but there is more");
   }

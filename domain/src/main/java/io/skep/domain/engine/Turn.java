@@ -18,6 +18,9 @@ import io.skep.domain.engine.record.RecordContexts;
 import io.skep.domain.engine.record.RecordOrigin;
 import io.skep.domain.engine.secret.SecretPlace;
 import io.skep.domain.engine.store.ArchiveException;
+import io.skep.domain.engine.trace.EndedSpan;
+import io.skep.domain.engine.trace.Spans;
+import io.skep.domain.engine.trace.TraceContext;
 import io.skep.domain.engine.variable.VariableEvent;
 import io.skep.domain.expression.DecisionOutcome;
 import io.skep.domain.expression.Evaluation;
@@ -69,6 +72,8 @@ public final class Turn {
   private boolean answered;
   private boolean continuing;
   private boolean isolating;
+  private boolean tracing;
+  private TraceContext traceParent;
   private long keyAtBegin;
   private long bytesMade;
   private RecordOrigin origin = RecordOrigin.NONE;
@@ -97,6 +102,8 @@ public final class Turn {
     this.answered = false;
     continuing = false;
     isolating = false;
+    tracing = state.tracing().sampling() != null;
+    traceParent = null;
     keyAtBegin = state.lastKey();
     bytesMade = 0;
     context.begin(nowMs, seed);
@@ -154,6 +161,7 @@ public final class Turn {
       }
       conditions.clear();
       contexts.beginTurn();
+      traceParent = null;
       return bug;
     }
   }
@@ -231,6 +239,26 @@ public final class Turn {
   /// Who has sent the command that is run.
   public Sender sender() {
     return sender;
+  }
+
+  /// Whether the partition traces instances.
+  public boolean isTracing() {
+    return tracing;
+  }
+
+  /// Has the instances that are started next continue a trace.
+  ///
+  /// @param parent `null` for traces of their own
+  /// @return the one that counted so far, to be put back
+  public TraceContext continueTrace(TraceContext parent) {
+    TraceContext before = traceParent;
+    traceParent = parent;
+    return before;
+  }
+
+  /// The span of the call, message or signal that this step acts for; `null` if there is none.
+  public TraceContext traceParent() {
+    return traceParent;
   }
 
   /// Begins the next command within the turn.
@@ -338,6 +366,7 @@ public final class Turn {
   /// States a fact, and applies it.
   public void append(Event event) {
     RecordContext context = recording ? contexts.of(event) : null;
+    EndedSpan ended = tracing ? Spans.endedBy(event, this) : null;
     state.apply(event);
     position++;
     outcome.events.add(event);
@@ -345,6 +374,8 @@ public final class Turn {
     // Of an element's events, which most are, only a migration has anything to note.
     if (!(event instanceof ElementEvent) || event instanceof ElementEvent.ElementMigrated)
       note(event);
+    if (ended != null) outcome.spans.add(ended);
+    if (tracing) Spans.note(event, this);
   }
 
   private void note(Event event) {

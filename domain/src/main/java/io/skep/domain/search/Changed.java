@@ -33,6 +33,7 @@ import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartPauseChanged;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.TimerEvent;
+import io.skep.domain.engine.trace.TracingConfigured;
 import io.skep.domain.engine.transfer.ReceiptChanged;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
@@ -84,6 +85,7 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
       // These come with an event of the same turn that is named above.
       case ElementEvent.FlowTaken _,
           ElementEvent.DetailsGiven _,
+          ElementEvent.TraceGiven _,
           ElementEvent.ProcessCalled _,
           InstanceEvent _,
           MessageEvent _,
@@ -115,6 +117,7 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
           DueEvent _,
           OutboxEvent _,
           ClockEvent _,
+          TracingConfigured _,
           GlobalListenersChanged _,
           JobTypeEvent _,
           QuotaEvent _,

@@ -54,6 +54,9 @@ public final class ProcessInstanceFields {
   /// If it was given its business id while it ran: items with keys up to this one do not have it.
   public static final TypedField<Long> BUSINESS_ID_AFTER_KEY = FIELDS.key("businessIdAfterKey");
 
+  /// 32 hex digits; none unless the instance is traced and sampled.
+  public static final TypedField<String> TRACE_ID = FIELDS.text("traceId", FILTER, SHOW);
+
   private ProcessInstanceFields() {}
 
   /// In the order of their declaration, which is that of a hit's values.

@@ -11,6 +11,7 @@ import io.skep.domain.engine.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.store.Fingerprints;
 import io.skep.domain.engine.store.Presence;
 import io.skep.domain.engine.timer.TimerCommand.TriggerDue;
+import io.skep.domain.engine.trace.EndedSpan;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,6 +30,7 @@ final class CheckedEngine {
   private final List<String> trace = new ArrayList<>();
   private final List<Outcome.Reply> replies = new ArrayList<>();
   private final List<Long> abandoned = new ArrayList<>();
+  private final List<EndedSpan> spans = new ArrayList<>();
   private Engine engine;
   private long seed = 1;
   private int maxFollowUps = Engine.MAX_FOLLOW_UPS;
@@ -72,6 +74,7 @@ final class CheckedEngine {
             outcome.hasMail(),
             List.copyOf(outcome.records()),
             outcome.fault());
+    spans.addAll(outcome.spans());
     replies.addAll(outcome.replies());
     abandoned.addAll(outcome.abandoned());
     trace.addAll(step.trace());
@@ -199,6 +202,10 @@ final class CheckedEngine {
   /// Answers to commands of earlier turns.
   List<Outcome.Reply> replies() {
     return replies;
+  }
+
+  List<EndedSpan> spans() {
+    return spans;
   }
 
   /// Requests that will never be answered.

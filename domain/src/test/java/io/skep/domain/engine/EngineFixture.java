@@ -27,6 +27,7 @@ import io.skep.domain.engine.record.Record;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.store.Fingerprints;
 import io.skep.domain.engine.timer.TimerCommand.TriggerDue;
+import io.skep.domain.engine.trace.EndedSpan;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import io.skep.domain.engine.variable.VariableScope;
 import io.skep.domain.expression.ProcessReader;
@@ -235,6 +236,11 @@ public final class EngineFixture {
   /// Answers to commands of earlier turns.
   public List<Outcome.Reply> replies() {
     return engine.replies();
+  }
+
+  /// All spans that have ended so far.
+  public List<EndedSpan> spans() {
+    return engine.spans();
   }
 
   /// Requests that will never be answered.

@@ -61,6 +61,13 @@ class RelationsTest {
         EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION, MIGRATION, RESTART));
   }
 
+  @Test
+  void shouldEndAlikeAndWithOneTreeOfSpansWhenTraced() {
+    holds(
+        EnumSet.of(Interference.TRACES),
+        EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION, MIGRATION, RESTART, Interference.LEASES));
+  }
+
   /// @param perhaps each of these interferes in half of the runs
   private static void holds(Set<Interference> always, Set<Interference> perhaps) {
     Seeds.of(

@@ -26,10 +26,15 @@ import io.skep.domain.engine.job.JobCommand.ThrowError;
 import io.skep.domain.engine.job.JobCommand.YieldJobs;
 import io.skep.domain.engine.job.JobState;
 import io.skep.domain.engine.store.Presence;
+import io.skep.domain.engine.trace.ConfigureTracing;
+import io.skep.domain.engine.trace.EndedSpan;
+import io.skep.domain.engine.trace.Sampling;
+import io.skep.domain.engine.trace.TraceContext;
 import io.skep.domain.engine.variable.VariableEvent;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,6 +61,8 @@ final class ScriptedRun {
     RESTART,
     /// Jobs are leased and given back, with other priorities.
     LEASES,
+    /// The instance is traced: each element instance ends one span of one tree.
+    TRACES,
     /// Turns end after a few steps, so that the others come between the steps of one command.
     SHORT_TURNS
   }
@@ -67,11 +74,13 @@ final class ScriptedRun {
   private final HistoryInvariants history = new HistoryInvariants(1);
   private final Map<String, Integer> outcome = new TreeMap<>();
   private final List<String> log = new ArrayList<>();
+  private final List<EndedSpan> spans = new ArrayList<>();
   private final Cues cues;
   private final int maxFollowUps;
   private Engine engine;
   private int commands;
   private int suspensions;
+  private int endings;
 
   ScriptedRun(long modelSeed, Set<Interference> interferences, SplittableRandom random) {
     this.interferences = interferences;
@@ -109,13 +118,27 @@ final class ScriptedRun {
   /// @return how often each element was completed and terminated, and the collected results
   /// @throws AssertionError if a command is refused or the instance stands still
   Map<String, Integer> play() {
+    if (has(Interference.TRACES)) process(new ConfigureTracing(Sampling.of(true, 1)));
     process(EngineFixture.createCommand(ScriptedModel.ROOT, "{}"));
     while (engine.state().elements().size() > 0 || engine.hasBacklog()) {
       interfere();
       if (engine.hasBacklog()) process(new ContinueFollowUps());
       else if (engine.state().elements().size() > 0) act();
     }
+    if (has(Interference.TRACES)) checkSpans();
     return outcome;
+  }
+
+  private void checkSpans() {
+    var known = new HashSet<TraceContext>();
+    // A parent ends after all that it has in it.
+    for (EndedSpan span : spans.reversed()) {
+      boolean hasParent = known.contains(span.context().withSpan(span.parentSpanId()));
+      if (!(known.isEmpty() ? span.parentSpanId() == 0 : hasParent) || !known.add(span.context()))
+        throw failure("a span twice or out of its tree: " + span.place().element().id(), null);
+    }
+    assertEquals(
+        endings, spans.stream().filter(span -> span.ending() != EndedSpan.Ending.INCIDENT).count());
   }
 
   private void act() {
@@ -219,6 +242,7 @@ final class ScriptedRun {
     if (++commands > MAX_COMMANDS) throw failure("the instance does not end: " + living(), null);
     Outcome result = engine.process(command, EngineFixture.START_MS, commands, commands);
     log.add("> " + (command instanceof MigrateProcessInstance ? "migrate" : command));
+    spans.addAll(result.spans());
     for (Event event : result.events()) {
       log.add(Trace.line(event));
       history.check(event, EngineFixture.START_MS);
@@ -237,6 +261,7 @@ final class ScriptedRun {
   private void count(Event event) {
     switch (event) {
       case ElementEvent.ElementCompleted _, ElementEvent.ElementTerminated _ -> {
+        endings++;
         String line = Trace.line(event);
         if (!line.contains(Script.MAYBE)) outcome.merge(line, 1, Integer::sum);
       }

@@ -34,6 +34,7 @@ import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartPauseChanged;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.TimerEvent;
+import io.skep.domain.engine.trace.TracingConfigured;
 import io.skep.domain.engine.transfer.ReceiptChanged;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
@@ -101,6 +102,7 @@ final class Trace {
           BackupEvent _,
           ScrubChanged _,
           ReceiptChanged _,
+          TracingConfigured _,
           HistoryEvent _,
           AuditEvent _,
           ScaleEvent _,

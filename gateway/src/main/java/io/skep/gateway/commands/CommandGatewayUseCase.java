@@ -139,6 +139,13 @@ final class CommandGatewayUseCase implements CommandGateway {
         : new AttributedCommand(own, name);
   }
 
+  /// An older broker could not read such a command, and nothing is traced while there is one.
+  @Override
+  public boolean takesTraces() {
+    return settings.takesTraces()
+        && Feature.TRACES.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
+  }
+
   @Override
   public void giveUp() {
     leaders.giveUpAll();

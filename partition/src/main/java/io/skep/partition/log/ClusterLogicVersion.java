@@ -10,6 +10,7 @@ import io.skep.domain.engine.batch.BatchCommand.CreateBatch;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.envelope.AttributedCommand;
 import io.skep.domain.engine.envelope.PermittedCommand;
+import io.skep.domain.engine.envelope.TracedCommand;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.Membership;
 
@@ -59,6 +60,8 @@ public final class ClusterLogicVersion {
   private int logicNeeded(Command command, byte[] encoded) {
     // Each version takes files that those before refuse.
     if (command.itself() instanceof DeployResources) return Engine.LOGIC_VERSION;
+    if (TracedCommand.isIn(command))
+      return Math.max(Feature.TRACES.sinceLogic(), command.kind().sinceLogic());
     if (command instanceof AttributedCommand attributed && !attributed.tool().isEmpty())
       return Math.max(Feature.AUDITED_TOOLS.sinceLogic(), command.kind().sinceLogic());
     if (PermittedCommand.in(command) != null)

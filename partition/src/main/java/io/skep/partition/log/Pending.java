@@ -4,6 +4,7 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.deployment.DeploymentCommand;
 import io.skep.domain.engine.envelope.AttributedCommand;
+import io.skep.domain.engine.envelope.TracedCommand;
 import io.skep.port.out.BrokerClient.JobsAvailable;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.Reply;
@@ -33,6 +34,12 @@ public record Pending(
   /// The same without the name of who has asked for it.
   Pending withoutName(LogCodec codec) {
     Command plain = AttributedCommand.withoutName(command);
+    return new Pending(plain, codec.encode(plain), session, listener, limited, arrivedNanos);
+  }
+
+  /// The same without the trace of its call.
+  Pending withoutTrace(LogCodec codec) {
+    Command plain = TracedCommand.without(command);
     return new Pending(plain, codec.encode(plain), session, listener, limited, arrivedNanos);
   }
 

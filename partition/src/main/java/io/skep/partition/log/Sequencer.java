@@ -4,6 +4,7 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.envelope.AttributedCommand;
+import io.skep.domain.engine.envelope.TracedCommand;
 import io.skep.port.in.threads.Arrivals;
 import io.skep.port.out.Clock;
 import io.skep.port.out.LogCodec;
@@ -222,8 +223,9 @@ public final class Sequencer {
     }
     Answer refusal = logic.refusal(pending.command(), pending.encoded());
     if (refusal != null) {
-      // Older brokers have no names in their records: it is run without.
-      if (pending.command() instanceof AttributedCommand) submit(pending.withoutName(codec));
+      // Older brokers have no traces, or no names in their records: it is run without.
+      if (TracedCommand.isIn(pending.command())) submit(pending.withoutTrace(codec));
+      else if (pending.command() instanceof AttributedCommand) submit(pending.withoutName(codec));
       else pending.answer(refusal);
       return;
     }

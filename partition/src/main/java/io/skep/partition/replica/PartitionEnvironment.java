@@ -15,6 +15,7 @@ import io.skep.port.out.OperatorLog;
 import io.skep.port.out.PartitionMetrics;
 import io.skep.port.out.RecordSink;
 import io.skep.port.out.Scheduler;
+import io.skep.port.out.SpanSink;
 import io.skep.port.out.backup.BackupAddition;
 import io.skep.port.out.backup.BackupStore;
 import io.skep.port.out.history.History;
@@ -33,6 +34,7 @@ import java.util.Set;
 /// @param backupCalls what has backups taken; a provider, since it leads back to these partitions
 /// @param leaders a provider, since with an embedded gateway they lead back to these partitions
 /// @param brokers likewise
+/// @param spans where they go, if this broker traces
 public record PartitionEnvironment(
     PartitionSettings settings,
     ProcessReader reader,
@@ -53,4 +55,5 @@ public record PartitionEnvironment(
     Optional<BackupStore> backups,
     Optional<Provider<Backups>> backupCalls,
     Set<BackupAddition> backupAdditions,
-    Optional<HistoryRetention> retention) {}
+    Optional<HistoryRetention> retention,
+    Optional<SpanSink> spans) {}

@@ -30,6 +30,7 @@ import io.skep.partition.leader.Leadership;
 import io.skep.partition.leader.LogPadding;
 import io.skep.partition.leader.MailSender;
 import io.skep.partition.leader.ScaleWatcher;
+import io.skep.partition.leader.SpanPublisher;
 import io.skep.partition.log.ClusterLogicVersion;
 import io.skep.partition.log.Effect;
 import io.skep.partition.log.InFlightLimit;
@@ -93,6 +94,7 @@ public final class PartitionReplica implements Replica {
 
   private final ReplicaErasure erasure;
   private final JobRequests jobs;
+  private final SpanPublisher spans;
   private final Leadership leadership;
   private final Intake intake;
   private final ClusterLogicVersion logic;
@@ -261,6 +263,7 @@ public final class PartitionReplica implements Replica {
             jobStreams);
     var padding = new LogPadding(environment.scheduler(), ownCommands::propose, () -> log);
     this.erasure = new ReplicaErasure(partitionId, clock, recordSink, environment.feed(), padding);
+    this.spans = new SpanPublisher(environment.spans().orElse(null), ownCommands, withheld);
     this.leadership =
         new Leadership(
             origin.restoredId(),
@@ -270,7 +273,7 @@ public final class PartitionReplica implements Replica {
             ownCommands,
             scale,
             mailSender,
-            List.of(backups, padding, dueTrigger, expiries, deferred, jobs, changes));
+            List.of(spans, backups, padding, dueTrigger, expiries, deferred, jobs, changes));
     this.directory = new DirectoryServer(sequencer);
     this.inbound = new InboundServer(partitionId, sequencer, turns);
     this.intake =
@@ -413,8 +416,9 @@ public final class PartitionReplica implements Replica {
     try {
       for (; i < batch.commands.size(); i++) {
         Pending pending = batch.commands.get(i);
-        answers.conclude(
-            pending, batch.stamp.firstRequest() + i, run(pending.command(), batch.stamp, i));
+        Outcome outcome = run(pending.command(), batch.stamp, i);
+        spans.publish(outcome);
+        answers.conclude(pending, batch.stamp.firstRequest() + i, outcome);
       }
     } finally {
       batch.ran(i);

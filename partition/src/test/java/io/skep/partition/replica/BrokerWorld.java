@@ -21,6 +21,7 @@ import io.skep.port.out.OperatorLog;
 import io.skep.port.out.RecordSink;
 import io.skep.port.out.Scheduler;
 import io.skep.port.out.SimulatedTime;
+import io.skep.port.out.SpanSink;
 import io.skep.port.out.history.History;
 import io.skep.port.out.history.HistoryFeed;
 import java.time.Duration;
@@ -58,6 +59,9 @@ public final class BrokerWorld {
 
   /// What brokers keep of what happened, to be set before they start.
   public Optional<History> history = Optional.empty();
+
+  /// Where the brokers that trace send spans, by node id; to be set before they start.
+  public final Map<Integer, SpanSink> spans = new TreeMap<>();
 
   public Optional<DocumentCopies> documents = Optional.empty();
 
@@ -142,7 +146,8 @@ public final class BrokerWorld {
         Optional.empty(),
         Optional.empty(),
         Set.of(),
-        Optional.empty());
+        Optional.empty(),
+        Optional.ofNullable(spans.get(nodeId)));
   }
 
   private final class Operator implements OperatorLog {

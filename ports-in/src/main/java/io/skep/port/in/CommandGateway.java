@@ -21,6 +21,12 @@ public interface CommandGateway {
     send(command, timeoutMs, Long.MAX_VALUE, listener);
   }
 
+  /// Whether commands are to come with the trace of their call, see
+  /// [io.skep.domain.engine.envelope.TracedCommand].
+  default boolean takesTraces() {
+    return false;
+  }
+
   /// Answers everybody who still waits, and refuses what comes later: the process is about to end.
   /// Each is told whether its command may have been run.
   default void giveUp() {}

@@ -10,12 +10,14 @@ import java.time.Duration;
 /// @param heapBytes of the process; large commands may take a part of it, see [CommandRoom]
 /// @param commandSize that of the broker which the gateway is built into
 /// @param audit what of its calls the audit log keeps
+/// @param takesTraces whether it passes the `traceparent` of calls on
 public record GatewaySettings(
     Duration requestTimeout,
     LongPolling longPolling,
     long heapBytes,
     CommandSizeLimit commandSize,
-    AuditSettings audit) {
+    AuditSettings audit,
+    boolean takesTraces) {
 
   /// How requests for jobs wait when there are none.
   ///
@@ -48,13 +50,24 @@ public record GatewaySettings(
 
   /// For the heap that `bin/skep` gives by default.
   public GatewaySettings(Duration requestTimeout, LongPolling longPolling) {
-    this(requestTimeout, longPolling, 740L << 20, CommandSizeLimit.NONE, AuditSettings.DEFAULT);
+    this(
+        requestTimeout,
+        longPolling,
+        740L << 20,
+        CommandSizeLimit.NONE,
+        AuditSettings.DEFAULT,
+        false);
   }
 
   /// For the gateway in a broker with these partitions.
   public GatewaySettings embedded(PartitionSettings partitions) {
     return new GatewaySettings(
-        requestTimeout, longPolling, heapBytes, CommandSizeLimit.of(heapBytes, partitions), audit);
+        requestTimeout,
+        longPolling,
+        heapBytes,
+        CommandSizeLimit.of(heapBytes, partitions),
+        audit,
+        takesTraces);
   }
 
   public static GatewaySettings defaults() {

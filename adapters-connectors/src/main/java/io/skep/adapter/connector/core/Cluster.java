@@ -3,6 +3,8 @@ package io.skep.adapter.connector.core;
 import io.skep.domain.access.Grants;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.envelope.TracedCommand;
+import io.skep.domain.engine.trace.TraceContext;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
@@ -14,6 +16,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// The cluster as connectors use it: as a client that may do everything, in one tenant at a time.
 public final class Cluster {
@@ -52,7 +56,16 @@ public final class Cluster {
     return sendUnnamed(access.isOpen() ? restricted : CALLER.attribute(restricted), timeoutMs);
   }
 
-  /// The same for a worker's routine, which is nothing for the audit log.
+  /// A command with the trace that two headers name, if this gateway takes traces.
+  ///
+  /// @param header gives a header's value by its name in lower case, `null` if there is none
+  public Command traced(Command command, Function<String, @Nullable String> header) {
+    if (!commands.takesTraces()) return command;
+    return TracedCommand.of(
+        command, header.apply(TraceContext.PARENT_HEADER), header.apply(TraceContext.STATE_HEADER));
+  }
+
+  /// Sends a request as it is: a worker's routine, which is nothing for the audit log.
   public CompletableFuture<Reply> sendUnnamed(PartitionRequest command, long timeoutMs) {
     var reply = new CompletableFuture<Reply>();
     commands.send(command, timeoutMs, reply::complete);

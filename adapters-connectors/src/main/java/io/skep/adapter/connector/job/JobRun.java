@@ -130,7 +130,8 @@ final class JobRun {
           room.claim(variables.text().length);
           Input input = declared.fill(variables, secrets());
           try {
-            return connector.run(new Work(job.key(), job.tenantId(), input, redaction, room));
+            return connector.run(
+                new Work(job.key(), job.tenantId(), input, redaction, room, job.customHeaders()));
           } catch (RuntimeException e) {
             // What a stop has broken is nothing for the model's error expression.
             if (Thread.currentThread().isInterrupted()) throw StoppedException.ofInterrupt();

@@ -1,9 +1,25 @@
 package io.skep.adapter.connector.job;
 
 import io.skep.adapter.connector.core.Redaction;
+import io.skep.domain.json.Json;
+import io.skep.domain.json.JsonObject;
+import org.jspecify.annotations.Nullable;
 
 /// What a connector is given for one job.
 ///
 /// @param input with its secrets filled in
 /// @param redaction is to be told of further credentials
-public record Work(long jobKey, String tenantId, Input input, Redaction redaction, Room room) {}
+/// @param headers the job's
+public record Work(
+    long jobKey, String tenantId, Input input, Redaction redaction, Room room, JsonObject headers) {
+
+  /// A header of the job, `null` if it has none of this name.
+  public @Nullable String header(String name) {
+    for (int i = 0; i < headers.size(); i++) {
+      if (!headers.name(i).equalsIgnoreCase(name)) continue;
+      byte[] value = headers.value(i);
+      return value[0] == '"' ? Json.unquote(value) : null;
+    }
+    return null;
+  }
+}

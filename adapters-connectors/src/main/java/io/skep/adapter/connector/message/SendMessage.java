@@ -64,7 +64,8 @@ public final class SendMessage implements Outbound {
     long timeoutMs =
         Math.min(
             input.duration("requestTimeout", Duration.ZERO).toMillis(), LONGEST_WAIT.toMillis());
-    Reply reply = Cluster.await(cluster.send(command(work), work.tenantId(), timeoutMs));
+    Command traced = cluster.traced(command(work), work::header);
+    Reply reply = Cluster.await(cluster.send(traced, work.tenantId(), timeoutMs));
     ObjectNode result = Trees.object().putNull("messageKey").put("tenantId", work.tenantId());
     return switch (reply) {
       case Reply.Answered(Answer.Done(long key)) -> result.put("messageKey", key);

@@ -3,6 +3,8 @@ package io.skep.adapter.connector.rest;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.job.Input;
+import io.skep.adapter.connector.job.Work;
+import io.skep.domain.engine.trace.TraceContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +29,17 @@ final class RequestHeaders {
       for (JsonNode value : Addresses.itemsOf(header.getValue()))
         add(header.getKey(), value.isNull() ? "" : Input.plain(value));
     }
+  }
+
+  /// Passes the job's trace on, unless the request has a `traceparent` already.
+  void addTrace(Work work) {
+    String parent = work.header(TraceContext.PARENT_HEADER);
+    if (parent == null || !named(TraceContext.PARENT_HEADER).isEmpty()) return;
+    TraceContext trace = TraceContext.parse(parent, work.header(TraceContext.STATE_HEADER));
+    if (trace == null) return;
+    add(TraceContext.PARENT_HEADER, trace.traceparent());
+    if (!trace.state().isEmpty() && named(TraceContext.STATE_HEADER).isEmpty())
+      add(TraceContext.STATE_HEADER, trace.state());
   }
 
   /// In the place of others of that name, whose spelling it takes.

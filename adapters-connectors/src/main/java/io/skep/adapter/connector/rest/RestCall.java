@@ -61,6 +61,7 @@ final class RestCall {
         input.choice("method", "", "GET", "POST", "PUT", "PATCH", "DELETE", "HEAD", "OPTIONS");
     ObjectNode query = input.context("queryParameters").fields();
     headers.addAll(input.context("headers"));
+    headers.addTrace(work);
     authentication.addTo(headers, query);
     URI uri = Addresses.of(input, "url", input.flag("skipEncoding"), query);
     HttpEntity entity = null;

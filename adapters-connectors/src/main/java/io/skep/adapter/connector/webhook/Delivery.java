@@ -126,7 +126,8 @@ final class Delivery {
   /// The `correlation`; `null` if no instance waits for a synchronous message.
   private @Nullable ObjectNode send(Command command) {
     String tenantId = formulas.tenantId();
-    return switch (core.cluster().send(command, tenantId, 0).join()) {
+    Command traced = core.cluster().traced(command, request::joinedHeader);
+    return switch (core.cluster().send(traced, tenantId, 0).join()) {
       case Reply.Answered(Rejection rejection) -> {
         if (command instanceof PublishMessage
             && rejection.reason() == Rejection.Reason.ALREADY_EXISTS) yield Trees.object();

@@ -106,6 +106,13 @@ final class WebhookRequest {
     return head.header(name);
   }
 
+  /// All values of a header, joined by commas.
+  ///
+  /// @param name in lower case
+  @Nullable String joinedHeader(String name) {
+    return head.headers().joined(name);
+  }
+
   /// The address that the sender has used, without its query.
   String url() {
     return new PublicAddress(head).url(head.target().path());

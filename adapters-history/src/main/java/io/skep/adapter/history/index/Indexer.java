@@ -39,6 +39,7 @@ import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartPauseChanged;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.TimerEvent;
+import io.skep.domain.engine.trace.TracingConfigured;
 import io.skep.domain.engine.transfer.ReceiptChanged;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
@@ -216,6 +217,7 @@ public final class Indexer {
           StartPauseChanged _,
           OutboxEvent _,
           ClockEvent _,
+          TracingConfigured _,
           GlobalListenersChanged _,
           JobTypeEvent _,
           QuotaEvent _,

@@ -43,6 +43,12 @@ final class Instances {
       case ElementEvent.ProcessCalled(long callerKey, long calledKey, _) ->
           called(callerKey, calledKey);
       case ElementEvent.DetailsGiven(long key, InstanceDetails details) -> describe(key, details);
+      case ElementEvent.TraceGiven(long key, var trace) -> {
+        if (trace.context().isSampled())
+          batch
+              .change(Entity.PROCESS_INSTANCE, key)
+              .set(ProcessInstanceFields.TRACE_ID, trace.context().traceId());
+      }
       case ElementEvent.FlowTaken(_, Place place, Flow flow, _) -> take(flow, place);
       case ElementEvent.ElementActivated _,
           ElementEvent.ElementCompleting _,

@@ -72,7 +72,8 @@ final class CommandCall<A extends Answer> implements Handler {
     Command command = read.apply(request);
     long ms = timeoutMs.applyAsLong(request);
     if (!request.isForm()) request.body().refuseRest();
-    Command own = request.caller().attribute(Tenants.restrict(command, request));
+    Command traced = commands.takesTraces() ? request.traced(command) : command;
+    Command own = request.caller().attribute(Tenants.restrict(traced, request));
     commands.send(own, ms, reply -> reply(reply, command, client));
   }
 

@@ -1,5 +1,8 @@
 package io.skep.adapter.rest.http;
 
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.envelope.TracedCommand;
+import io.skep.domain.engine.trace.TraceContext;
 import io.skep.http.Headers;
 import io.skep.http.Problem;
 import io.skep.http.PublicAddress;
@@ -129,6 +132,15 @@ public final class Request {
   /// @param name in any case
   public @Nullable String header(String name) {
     return head.header(name);
+  }
+
+  /// A command with the trace that this request's headers name, if they name one.
+  public Command traced(Command command) {
+    Headers headers = head.headers();
+    return TracedCommand.of(
+        command,
+        headers.joined(TraceContext.PARENT_HEADER),
+        headers.joined(TraceContext.STATE_HEADER));
   }
 
   /// The body as it came. Not to be written to.

@@ -30,6 +30,10 @@ public interface SearchModule {
 
   @Binds
   @IntoSet
+  RouteTable.Source traces(TraceRoutes routes);
+
+  @Binds
+  @IntoSet
   RouteTable.Source tasks(TaskRoutes routes);
 
   @Binds

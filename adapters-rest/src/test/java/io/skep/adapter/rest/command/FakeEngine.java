@@ -50,7 +50,8 @@ final class FakeEngine implements CommandGateway, JobActivation {
             List.of(),
             Duration.ofMinutes(2),
             List.of(),
-            false);
+            false,
+            "");
     new DeploymentRoutes(
             this,
             (key, _, _, _) ->

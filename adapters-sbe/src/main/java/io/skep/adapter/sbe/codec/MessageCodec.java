@@ -61,7 +61,8 @@ final class MessageCodec {
               .subscriptionKey(key)
               .partitionId(partitionId)
               .limit();
-      case CorrelateMessage(long key, long messageKey, JsonObject variables) ->
+      case CorrelateMessage(long key, long messageKey, JsonObject variables, var trace)
+          when trace == null ->
           new CorrelateMessageEncoder()
               .wrapAndApplyHeader(to, at, new MessageHeaderEncoder())
               .subscriptionKey(key)

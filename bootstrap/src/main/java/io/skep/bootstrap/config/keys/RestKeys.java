@@ -135,7 +135,8 @@ public final class RestKeys {
         Objects.requireNonNullElse(configuration.of(ALLOWED_HOSTS), List.of()),
         configuration.of(IDLE_TIMEOUT),
         Objects.requireNonNullElse(configuration.of(FORM_HOSTS), List.of()),
-        configuration.of(MCP_ENABLED));
+        configuration.of(MCP_ENABLED),
+        configuration.of(TracingKeys.LINK, ""));
   }
 
   /// Bodies lie on the heap, where those of gRPC wait outside of it. So a small heap has room for

@@ -6,6 +6,7 @@ import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.engine.element.limits.StepUsage;
 import io.skep.domain.engine.element.model.Flow;
+import io.skep.domain.engine.trace.OpenSpan;
 import io.skep.domain.json.JsonObject;
 import java.util.Arrays;
 
@@ -66,6 +67,9 @@ final class Attachments implements Cloneable {
 
   /// Where secrets go into its inputs, as stored; `null` of nearly all.
   byte[] secretPlaces;
+
+  /// What it keeps for its span; `null` unless it is traced.
+  OpenSpan span;
 
   /// What came with the event that this is, which has occurred while something else waited for it;
   /// `null` of nearly all. Only while somebody is told that it begins.

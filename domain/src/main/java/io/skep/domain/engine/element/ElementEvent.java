@@ -5,6 +5,8 @@ import io.skep.domain.engine.Event;
 import io.skep.domain.engine.element.limits.StepUsage;
 import io.skep.domain.engine.element.model.Flow;
 import io.skep.domain.engine.secret.SecretPlaces;
+import io.skep.domain.engine.trace.InstanceTrace;
+import io.skep.domain.engine.trace.SpanNote;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
@@ -141,6 +143,12 @@ public sealed interface ElementEvent extends Event {
 
   /// A process instance was created with more than variables, or its details have changed.
   record DetailsGiven(long key, InstanceDetails details) implements ElementEvent {}
+
+  /// A process instance that was made just now has its place in a trace.
+  record TraceGiven(long key, InstanceTrace trace) implements ElementEvent {}
+
+  /// An element instance keeps something for its span.
+  record SpanNoted(long key, SpanNote note) implements Internal {}
 
   /// The home of its business id counts a process instance from now on.
   record BusinessIdCounted(long key) implements Internal {}

@@ -11,6 +11,8 @@ import io.skep.domain.engine.element.model.Element;
 import io.skep.domain.engine.element.model.Flow;
 import io.skep.domain.engine.element.multiinstance.MultiInstance;
 import io.skep.domain.engine.store.Row;
+import io.skep.domain.engine.trace.InstanceTrace;
+import io.skep.domain.engine.trace.OpenSpan;
 import io.skep.domain.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
@@ -68,6 +70,8 @@ public final class ElementInstance extends Row implements Stored {
     if (source != null && attachments.source == null) attach().source = source;
     String sourceId = fields.text(121, attachments.sourceId);
     if (sourceId != null && attachments.sourceId == null) attach().sourceId = sourceId;
+    byte[] span = fields.bytes(115, attachments.span == null ? null : attachments.span.toBytes());
+    if (span != null && attachments.span == null) attach().span = OpenSpan.of(span);
   }
 
   /// What else it has, for reading.
@@ -316,6 +320,16 @@ public final class ElementInstance extends Row implements Stored {
   /// Where secrets go into its inputs, as stored; `null` if none do. Not to be written to.
   public byte[] secretPlaces() {
     return attachments.secretPlaces;
+  }
+
+  /// What it keeps for its span, `null` if nothing.
+  public OpenSpan span() {
+    return attachments.span;
+  }
+
+  /// The place of this process instance in a trace, `null` if it has none.
+  public InstanceTrace trace() {
+    return attachments.span == null ? null : attachments.span.trace();
   }
 
   /// How many calls this process instance lies in.

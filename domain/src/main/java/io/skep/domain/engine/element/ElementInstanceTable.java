@@ -21,6 +21,7 @@ import io.skep.domain.engine.store.Fingerprints;
 import io.skep.domain.engine.store.Journal;
 import io.skep.domain.engine.store.Row;
 import io.skep.domain.engine.store.Table;
+import io.skep.domain.engine.trace.OpenSpan;
 import io.skep.domain.json.JsonObject;
 import java.util.EnumMap;
 import java.util.List;
@@ -157,6 +158,12 @@ public final class ElementInstanceTable {
       case ElementEvent.BusinessIdCounted(long key) -> {
         Attachments root = rows.edit(key).attach();
         root.details = root.details.counted();
+      }
+      case ElementEvent.TraceGiven(long key, var trace) ->
+          rows.edit(key).attach().span = new OpenSpan(trace, List.of(), 0);
+      case ElementEvent.SpanNoted(long key, var note) -> {
+        Attachments holder = rows.edit(key).attach();
+        holder.span = (holder.span == null ? OpenSpan.EMPTY : holder.span).and(note);
       }
       case ElementEvent.StarterNamed(long key, String username) ->
           rows.edit(key).attach().startedBy = username;

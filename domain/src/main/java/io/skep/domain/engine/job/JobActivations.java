@@ -17,6 +17,7 @@ import io.skep.domain.engine.job.JobEvent.JobBlocked;
 import io.skep.domain.engine.jobtype.JobWaits;
 import io.skep.domain.engine.permission.OnlyProcesses;
 import io.skep.domain.engine.secret.Secrets;
+import io.skep.domain.engine.trace.Traces;
 import io.skep.domain.engine.usertask.TaskListeners;
 import io.skep.domain.engine.variable.Variables;
 import io.skep.domain.json.JsonObject;
@@ -186,7 +187,9 @@ final class JobActivations {
           definition.key(),
           origin.place().element().id(),
           origin.elementInstanceKey(),
-          origin.headers(),
+          turn.isTracing()
+              ? Traces.headers(origin.headers(), origin.place(), turn)
+              : origin.headers(),
           command.worker(),
           job.retries(),
           turn.after(command.timeoutMs()),

@@ -4,6 +4,7 @@ import io.skep.domain.cluster.Destination.OfCorrelationKey;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
 
 /// Commands that correlate a message with existing subscriptions, and tell the sender the result.
@@ -41,7 +42,9 @@ public sealed interface CorrelationCommand extends Command {
   /// To the partition of the instance.
   ///
   /// @param request of the sender, on the partition that made the message's key
-  record CorrelateAwaited(long subscriptionKey, long messageKey, JsonObject variables, long request)
+  /// @param trace the sender's span, `null` if that is not known
+  record CorrelateAwaited(
+      long subscriptionKey, long messageKey, JsonObject variables, long request, TraceContext trace)
       implements CorrelationCommand {
     private static final CommandKind KIND =
         CommandKind.ofMembers("PROCESS_MESSAGE_SUBSCRIPTION", "CORRELATE");

@@ -19,8 +19,8 @@ public final class Correlations {
   public static void process(CorrelationCommand command, Turn turn) {
     switch (command) {
       case CorrelateAtOnce correlate -> correlate(correlate, turn);
-      case CorrelateAwaited(long key, long messageKey, var variables, long request) ->
-          ProcessSubscriptions.correlate(key, messageKey, variables, request, turn);
+      case CorrelateAwaited(long key, long messageKey, var variables, long request, var trace) ->
+          ProcessSubscriptions.correlate(key, messageKey, variables, trace, request, turn);
       case AnswerAwaited answer -> answer(answer, turn);
     }
   }
@@ -53,7 +53,8 @@ public final class Correlations {
         "",
         command.variables(),
         command.tenantId(),
-        command.businessId());
+        command.businessId(),
+        turn.traceParent());
   }
 
   private static void correlate(CorrelateAtOnce command, Turn turn) {

@@ -4,6 +4,7 @@ import io.skep.domain.cluster.Destination.OfCorrelationKey;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
@@ -191,8 +192,15 @@ public sealed interface MessageCommand extends Command {
   }
 
   /// @param messageKey tells where the answer goes
-  record CorrelateMessage(long subscriptionKey, long messageKey, JsonObject variables)
+  /// @param trace the span that has published the message, `null` if that is not known
+  record CorrelateMessage(
+      long subscriptionKey, long messageKey, JsonObject variables, TraceContext trace)
       implements MessageCommand {
+    /// A message without a trace.
+    public CorrelateMessage(long subscriptionKey, long messageKey, JsonObject variables) {
+      this(subscriptionKey, messageKey, variables, null);
+    }
+
     private static final CommandKind KIND =
         CommandKind.ofMembers("PROCESS_MESSAGE_SUBSCRIPTION", "CORRELATE");
 

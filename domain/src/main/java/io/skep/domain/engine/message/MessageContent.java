@@ -2,6 +2,7 @@ package io.skep.domain.engine.message;
 
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
 
 /// What was published.
@@ -11,6 +12,7 @@ import io.skep.domain.json.JsonObject;
 /// @param deadlineMs the end of that, epoch milliseconds
 /// @param messageId unique for the name and correlation key as long as it is kept, or empty
 /// @param businessId only instances with it take the message, and it starts such ones; or empty
+/// @param trace the span that has published it, `null` if that is not known
 public record MessageContent(
     String name,
     String correlationKey,
@@ -19,7 +21,30 @@ public record MessageContent(
     String messageId,
     JsonObject variables,
     String tenantId,
-    String businessId) {
+    String businessId,
+    TraceContext trace) {
+
+  /// A message without a trace.
+  public MessageContent(
+      String name,
+      String correlationKey,
+      long timeToLiveMs,
+      long deadlineMs,
+      String messageId,
+      JsonObject variables,
+      String tenantId,
+      String businessId) {
+    this(
+        name,
+        correlationKey,
+        timeToLiveMs,
+        deadlineMs,
+        messageId,
+        variables,
+        tenantId,
+        businessId,
+        null);
+  }
 
   /// A message without a business id.
   public MessageContent(
@@ -33,7 +58,7 @@ public record MessageContent(
     this(name, correlationKey, timeToLiveMs, deadlineMs, messageId, variables, tenantId, "");
   }
 
-  MessageContent with(String otherBusinessId) {
+  MessageContent with(String otherBusinessId, TraceContext otherTrace) {
     return new MessageContent(
         name,
         correlationKey,
@@ -42,7 +67,8 @@ public record MessageContent(
         messageId,
         variables,
         tenantId,
-        otherBusinessId);
+        otherBusinessId,
+        otherTrace);
   }
 
   /// Who may wait for it.

@@ -8,6 +8,7 @@ import io.skep.domain.engine.message.MessageCommand.ConfirmSubscription;
 import io.skep.domain.engine.message.MessageCommand.CorrelateMessage;
 import io.skep.domain.engine.message.MessageEvent.*;
 import io.skep.domain.engine.outbox.Mail;
+import io.skep.domain.engine.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
 
 /// Who gets which message, decided on the partition of the correlation key.
@@ -87,11 +88,14 @@ final class MessageSubscriptions {
     turn.append(
         new MessageCorrelating(subscription.key(), waiting, messageKey, variables, isNarrowed));
     long key = waiting.subscriptionKey();
+    // One that has expired while another instance refused it has lost its trace.
+    Message kept = turn.state().messages().get(messageKey);
+    TraceContext trace = kept == null ? null : kept.content().trace();
     send(
         waiting,
         request == NOBODY
-            ? new CorrelateMessage(key, messageKey, variables)
-            : new CorrelateAwaited(key, messageKey, variables, request),
+            ? new CorrelateMessage(key, messageKey, variables, trace)
+            : new CorrelateAwaited(key, messageKey, variables, request, trace),
         turn);
   }
 

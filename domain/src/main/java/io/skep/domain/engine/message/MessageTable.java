@@ -1,5 +1,6 @@
 package io.skep.domain.engine.message;
 
+import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.message.MessageEvent.*;
@@ -11,6 +12,7 @@ import io.skep.domain.engine.store.Fingerprints;
 import io.skep.domain.engine.store.Journal;
 import io.skep.domain.engine.store.Table;
 import io.skep.domain.engine.timer.DueIndex;
+import io.skep.domain.engine.trace.TraceContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -220,14 +222,22 @@ public final class MessageTable {
     message.content().write(out);
     out.writeInt(message.takers().size());
     message.takers().forEach(out::writeText);
-    if (!message.content().businessId().isEmpty()) out.writeText(message.content().businessId());
+    String businessId = message.content().businessId();
+    TraceContext trace = message.content().trace();
+    if (!businessId.isEmpty() || trace != null) out.writeText(businessId);
+    if (trace != null) RecordForm.of(TraceContext.class).write(trace, out);
   }
 
   public void load(Aggregate owner, StateReader in) {
     MessageContent content = MessageContent.read(in);
     var takers = new String[in.readCount()];
     for (int i = 0; i < takers.length; i++) takers[i] = in.readText();
-    var message = new Message(owner.key(), in.atEnd() ? content : content.with(in.readText()));
+    if (!in.atEnd()) {
+      String businessId = in.readText();
+      content =
+          content.with(businessId, in.atEnd() ? null : RecordForm.of(TraceContext.class).read(in));
+    }
+    var message = new Message(owner.key(), content);
     for (String taker : takers) message.take(taker);
     rows.load(owner.key(), owner, message);
   }

@@ -13,6 +13,7 @@ import io.skep.domain.engine.message.MessageCommand.*;
 import io.skep.domain.engine.message.MessageEvent.*;
 import io.skep.domain.engine.message.MessageEvent.MessageExpired;
 import io.skep.domain.engine.message.StartLockTable.Subject;
+import io.skep.domain.engine.trace.TraceContext;
 import java.util.List;
 
 /// Messages on the partition of their correlation key. A message is given once to each process: to
@@ -41,9 +42,9 @@ public final class Messages {
           MessageSubscriptions.reject(key, messageKey, MessageSubscriptions.NOBODY, turn);
       case ConfirmSubscription(long key, int partitionId) ->
           ProcessSubscriptions.confirm(key, partitionId, turn);
-      case CorrelateMessage(long key, long messageKey, var variables) ->
+      case CorrelateMessage(long key, long messageKey, var variables, var trace) ->
           ProcessSubscriptions.correlate(
-              key, messageKey, variables, MessageSubscriptions.NOBODY, turn);
+              key, messageKey, variables, trace, MessageSubscriptions.NOBODY, turn);
     }
   }
 
@@ -58,7 +59,8 @@ public final class Messages {
             command.messageId(),
             command.variables(),
             command.tenantId(),
-            command.businessId());
+            command.businessId(),
+            turn.traceParent());
     if (!content.messageId().isEmpty()
         && turn.state().messages().hasId(content.address(), content.messageId())) {
       turn.reject(
@@ -142,6 +144,7 @@ public final class Messages {
       Turn turn) {
     long instanceKey = turn.nextKey();
     turn.append(new InstanceStarted(subscription.key(), subscription, key, content, instanceKey));
+    TraceContext before = turn.continueTrace(content.trace());
     Elements.enterProcess(
         instanceKey,
         subscription.definition(),
@@ -149,6 +152,7 @@ public final class Messages {
         content.variables(),
         details,
         turn);
+    turn.continueTrace(before);
     return instanceKey;
   }
 

@@ -13,6 +13,8 @@ import io.skep.domain.engine.message.MessageCommand.*;
 import io.skep.domain.engine.message.ProcessSubscription.Start;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent.*;
 import io.skep.domain.engine.outbox.Mail;
+import io.skep.domain.engine.trace.Spans;
+import io.skep.domain.engine.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
 
 /// The instance's side of waiting for a message.
@@ -88,7 +90,13 @@ public final class ProcessSubscriptions {
   }
 
   /// @param request as in [MessageSubscriptions#correlate]
-  static void correlate(long key, long messageKey, JsonObject variables, long request, Turn turn) {
+  static void correlate(
+      long key,
+      long messageKey,
+      JsonObject variables,
+      TraceContext trace,
+      long request,
+      Turn turn) {
     ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
     ElementInstance holder =
         subscription == null
@@ -103,8 +111,10 @@ public final class ProcessSubscriptions {
       answer(key, messageKey, request, false, turn);
       return;
     }
-    turn.append(
-        new MessageCorrelated(key, holder.key(), start, holder.place(), messageKey, variables));
+    var taken =
+        new MessageCorrelated(key, holder.key(), start, holder.place(), messageKey, variables);
+    turn.append(taken);
+    if (turn.isTracing()) Spans.link(taken, trace, turn);
     Subscriptions.occur(holder, start.event(), variables, turn);
     answer(key, messageKey, request, true, turn);
   }

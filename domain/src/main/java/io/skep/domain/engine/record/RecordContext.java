@@ -2,6 +2,7 @@ package io.skep.domain.engine.record;
 
 import io.skep.domain.engine.element.InstanceDetails;
 import io.skep.domain.engine.element.Place;
+import io.skep.domain.engine.trace.InstanceTrace;
 import java.util.List;
 
 /// Data that the record stream shows with an event, but that is not needed to apply the event.
@@ -12,12 +13,14 @@ import java.util.List;
 /// @param details what the process instance was given when it was created
 /// @param caller the call activity that made the process instance, `null` if none did
 /// @param activation of the job that it is about, as it was before; `null` if there is none
+/// @param trace of the process instance, `null` if it has none
 public record RecordContext(
     Place place,
     List<Long> scopes,
     InstanceDetails details,
     RecordContext caller,
-    Activation activation) {
+    Activation activation,
+    InstanceTrace trace) {
 
   /// The activation state of a job.
   ///

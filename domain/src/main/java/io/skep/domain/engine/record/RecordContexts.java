@@ -95,7 +95,12 @@ public final class RecordContexts {
     InstanceDetails details = root == null ? InstanceDetails.NONE : root.details();
     RecordContext caller = root == null ? null : caller(root.callerKey());
     return new RecordContext(
-        place, hasPath ? scopes(place) : List.of(), details, caller, activation);
+        place,
+        hasPath ? scopes(place) : List.of(),
+        details,
+        caller,
+        activation,
+        root == null ? null : root.trace());
   }
 
   private RecordContext caller(long key) {
@@ -114,7 +119,8 @@ public final class RecordContexts {
     for (ElementInstance caller : unknown) {
       ElementInstance root = state.elements().get(caller.processInstanceKey());
       InstanceDetails details = root == null ? InstanceDetails.NONE : root.details();
-      context = new RecordContext(caller.place(), scopes(caller.place()), details, context, null);
+      context =
+          new RecordContext(caller.place(), scopes(caller.place()), details, context, null, null);
       callers.put(caller.key(), context);
     }
     return context;
@@ -144,6 +150,7 @@ public final class RecordContexts {
           case ElementActivating(Place place, _, _) when place.scopeKey() == 0 -> place.key();
           case ElementEvent.ProcessCalled called -> called.calledKey();
           case ElementEvent.DetailsGiven given -> given.key();
+          case ElementEvent.TraceGiven given -> given.key();
           default -> 0;
         };
     ElementInstance instance = instanceKey == 0 ? null : state.elements().get(instanceKey);

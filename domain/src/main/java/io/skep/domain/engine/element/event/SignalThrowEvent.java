@@ -10,6 +10,8 @@ import io.skep.domain.engine.element.model.Element;
 import io.skep.domain.engine.element.model.Node;
 import io.skep.domain.engine.signal.SignalChains;
 import io.skep.domain.engine.signal.Signals;
+import io.skep.domain.engine.trace.TraceContext;
+import io.skep.domain.engine.trace.Traces;
 import io.skep.domain.engine.variable.Variables;
 import java.util.List;
 
@@ -22,7 +24,10 @@ public record SignalThrowEvent(Node node, SignalDefinition signal) implements El
     if (name == null || !SignalChains.allow(self, name, turn)) return;
     Elements.activated(self, turn);
     var variables = Variables.local(self.key(), List.of(), turn);
+    TraceContext before =
+        turn.continueTrace(turn.isTracing() ? Traces.contextOf(self.place(), turn) : null);
     Signals.broadcast(name, variables, self.definition().tenantId(), turn);
+    turn.continueTrace(before);
     turn.then(new CompleteElement(self.key(), Turn.nothing()));
   }
 }

@@ -32,6 +32,7 @@ import io.skep.domain.engine.instance.Instances;
 import io.skep.domain.engine.message.Messages;
 import io.skep.domain.engine.secret.SecretPlace;
 import io.skep.domain.engine.secret.Secrets;
+import io.skep.domain.engine.trace.Traces;
 import io.skep.domain.engine.usertask.TaskListeners;
 import io.skep.domain.engine.variable.VariableSizeLimit;
 import io.skep.domain.engine.variable.Variables;
@@ -181,9 +182,10 @@ public final class Elements {
     else begin(turn.state().elements().get(key), turn);
   }
 
-  /// Gives a process instance that was made just now what it was created with.
+  /// Gives its details and its trace to a process instance that was made just now.
   public static void give(long processInstanceKey, InstanceDetails details, Turn turn) {
     if (details != InstanceDetails.NONE) turn.append(new DetailsGiven(processInstanceKey, details));
+    if (turn.isTracing()) Traces.begin(processInstanceKey, turn);
   }
 
   /// Makes an instance of an element and does the first step.

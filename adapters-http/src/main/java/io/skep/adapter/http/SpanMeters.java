@@ -1,0 +1,38 @@
+package io.skep.adapter.http;
+
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.skep.port.out.SpanSink;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+
+/// Meters of the delivery of spans. A process that does not trace has none.
+@Singleton
+final class SpanMeters {
+  private final SpanSink sink;
+
+  @Inject
+  SpanMeters(MeterRegistry registry, Optional<SpanSink> spans) {
+    sink = spans.orElse(SpanSink.OFF);
+    if (!sink.isOn()) return;
+    FunctionCounter.builder("skep_spans_sent", sink, its -> (double) its.report().sent())
+        .description("Spans that the OTLP receiver has taken")
+        .register(registry);
+    FunctionCounter.builder("skep_spans_dropped", sink, its -> (double) its.report().dropped())
+        .description("Spans that the queue had no room for, or that the receiver has refused")
+        .register(registry);
+    Gauge.builder("skep_spans_queued", sink, its -> its.report().queued())
+        .description("Spans that wait to be sent")
+        .register(registry);
+    Gauge.builder("skep_spans_failing", sink, its -> its.report().problem().isEmpty() ? 0 : 1)
+        .description("1 while the OTLP receiver is away, refuses spans or is too slow, else 0")
+        .register(registry);
+  }
+
+  /// Why spans do not get to the receiver, empty if they do.
+  String problem() {
+    return sink.report().problem();
+  }
+}

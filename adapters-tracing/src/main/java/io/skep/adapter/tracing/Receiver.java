@@ -1,0 +1,104 @@
+package io.skep.adapter.tracing;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.opentelemetry.exporter.internal.FailedExportException.GrpcExportException;
+import io.opentelemetry.exporter.internal.FailedExportException.HttpExportException;
+import io.opentelemetry.exporter.internal.RetryUtil;
+import io.opentelemetry.exporter.otlp.internal.OtlpSpanExporterProvider;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
+import io.opentelemetry.sdk.common.CompletableResultCode;
+import io.opentelemetry.sdk.common.export.GrpcResponse;
+import io.opentelemetry.sdk.common.export.GrpcStatusCode;
+import io.opentelemetry.sdk.common.export.HttpResponse;
+import io.opentelemetry.sdk.trace.export.SpanExporter;
+import io.skep.domain.engine.trace.EndedSpan;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/// An OTLP receiver, reached by the SDK's exporter. For one thread.
+final class Receiver implements SpanQueue.Target {
+  static final String HTTP = "http/protobuf";
+
+  /// The exporter would write a stack trace for each try. Held, so that its level stays.
+  private static final Logger EXPORTER_LOG = Logger.getLogger("io.opentelemetry.exporter");
+
+  /// For a receiver that sends the head of an answer and then nothing: the SDK's time-out is over
+  /// by then.
+  private static final long LONGEST_WAIT_SECONDS = 120;
+
+  private final SpanExporter exporter;
+  private final Senders senders;
+  private final SpanMapper mapper;
+
+  private Receiver(SpanExporter exporter, Senders senders, SpanMapper mapper) {
+    this.exporter = exporter;
+    this.senders = senders;
+    this.mapper = mapper;
+  }
+
+  /// @param senders the component loader of the configuration
+  static Receiver of(ConfigProperties config, Senders senders, SpanMapper mapper) {
+    EXPORTER_LOG.setLevel(Level.OFF);
+    senders.use(config);
+    return new Receiver(new OtlpSpanExporterProvider().createExporter(config), senders, mapper);
+  }
+
+  static String protocol(ConfigProperties config) {
+    return requireNonNullElse(property(config, "protocol"), HTTP);
+  }
+
+  /// A property of the exporter: that for traces, else that for all signals.
+  static @Nullable String property(ConfigProperties config, String name) {
+    String own = config.getString("otel.exporter.otlp.traces." + name);
+    return own != null ? own : config.getString("otel.exporter.otlp." + name);
+  }
+
+  @Override
+  public SpanQueue.@Nullable Failure send(List<EndedSpan> spans) throws InterruptedException {
+    senders.reconnect();
+    CompletableResultCode result = exporter.export(spans.stream().map(mapper::map).toList());
+    var done = new CountDownLatch(1);
+    result.whenComplete(done::countDown);
+    if (!done.await(LONGEST_WAIT_SECONDS, TimeUnit.SECONDS))
+      return new SpanQueue.Failure("its answer has not ended", true);
+    return result.isSuccess() ? null : failure(result.getFailureThrowable());
+  }
+
+  /// Tells no text of the receiver and no address: `/health` is open to all.
+  private static SpanQueue.Failure failure(@Nullable Throwable thrown) {
+    HttpResponse http = thrown instanceof HttpExportException e ? e.getResponse() : null;
+    if (http != null) {
+      int status = http.getStatusCode();
+      return new SpanQueue.Failure(
+          "it has answered " + status, RetryUtil.retryableHttpResponseCodes().contains(status));
+    }
+    GrpcResponse grpc = thrown instanceof GrpcExportException e ? e.getResponse() : null;
+    if (grpc != null) {
+      GrpcStatusCode code = grpc.getStatusCode();
+      boolean isPassing =
+          switch (code) {
+            case CANCELLED, DEADLINE_EXCEEDED, ABORTED, OUT_OF_RANGE, UNAVAILABLE, DATA_LOSS ->
+                true;
+            // RESOURCE_EXHAUSTED too: a request that is too large would hold all others up.
+            default -> false;
+          };
+      return new SpanQueue.Failure("the call has ended with " + code, isPassing);
+    }
+    Throwable cause = thrown == null ? null : requireNonNullElse(thrown.getCause(), thrown);
+    while (cause != null && cause.getCause() != null && !(cause instanceof IOException))
+      cause = cause.getCause();
+    String kind = cause == null ? "no answer" : cause.getClass().getSimpleName();
+    return new SpanQueue.Failure("it cannot be reached (%s)".formatted(kind), true);
+  }
+
+  @Override
+  public void close() {
+    var _ = exporter.shutdown();
+  }
+}
