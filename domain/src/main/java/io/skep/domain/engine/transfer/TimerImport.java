@@ -53,7 +53,7 @@ final class TimerImport {
           it.evaluated(place, Timers.start(it.self(), event.index(), timer, startedAtMs, turn));
       if (first == null) return null;
       long untilMs = dueAt.isAbsent() ? in.readAtMs : dueAt.time(0) - 1;
-      known = event.interrupting() ? first : after(first, startedAtMs, untilMs);
+      known = event.interrupting() ? first : after(first, untilMs);
       if (given.isAbsent() && !event.interrupting() && known.dueAtMs() <= untilMs) {
         given.workedOut("no timer: it has run out");
         return null;
@@ -74,11 +74,11 @@ final class TimerImport {
   }
 
   /// The first time of a timer after another, or its last.
-  private Timer.Start after(Timer.Start first, long startedAtMs, long untilMs) {
+  private Timer.Start after(Timer.Start first, long untilMs) {
     Timer.Start at = first;
     while (at.dueAtMs() <= untilMs) {
       boolean isCounted = at.repetitions() > 0 && countedTimes++ < MAX_COUNTED_TIMES;
-      Timer.Start next = Timers.next(at, isCounted ? startedAtMs : untilMs);
+      Timer.Start next = Timers.next(at, isCounted ? at.dueAtMs() : untilMs);
       if (next == null) break;
       at = next;
     }
