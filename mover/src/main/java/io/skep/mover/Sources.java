@@ -1,5 +1,7 @@
 package io.skep.mover;
 
+import io.skep.mover.camunda8.records.RecordKinds;
+import io.skep.mover.camunda8.search.SearchKind;
 import io.skep.mover.skep.SkepKind;
 import io.skep.mover.source.MoveException;
 import io.skep.mover.source.SourceKind;
@@ -18,6 +20,8 @@ public final class Sources {
     all.add(new SkepKind());
 
     // Camunda 8.
+    all.addAll(List.of(RecordKinds.values()));
+    all.add(new SearchKind());
 
     // Camunda 7.
 

@@ -1,0 +1,81 @@
+package io.skep.mover.camunda8.records;
+
+import io.skep.mover.http.Endpoint;
+import io.skep.mover.source.MoveException;
+import io.skep.mover.source.Settings;
+import io.skep.mover.source.Source;
+import io.skep.mover.source.SourceKind;
+import java.util.List;
+import java.util.Objects;
+
+/// `skep import --from records FILE...` and `--from elasticsearch URL`.
+public enum RecordKinds implements SourceKind {
+  FILES {
+    @Override
+    public List<String> names() {
+      return List.of("records");
+    }
+
+    @Override
+    public String description() {
+      return "FILE...: Zeebe's exported records as JSON lines, or directories of them";
+    }
+
+    @Override
+    public List<Option> options() {
+      return List.of(MODEL, ALLOW_GAPS, TEMP_DIRECTORY);
+    }
+
+    @Override
+    public Source open(Settings settings) {
+      if (settings.locations().isEmpty())
+        throw new MoveException.Misuse("Expected files or directories of records, but got none");
+      var feed = new FileFeed(settings.locations(), settings.has(ALLOW_GAPS.name()));
+      return new RecordSource(feed, settings, Sorter.RUN_BYTES);
+    }
+  },
+
+  INDICES {
+    @Override
+    public List<String> names() {
+      return List.of("elasticsearch", "opensearch");
+    }
+
+    @Override
+    public String description() {
+      return "URL: the server with the indices of Zeebe's Elasticsearch or OpenSearch exporter";
+    }
+
+    @Override
+    public List<Option> options() {
+      return List.of(INDEX_PREFIX, MODEL, ALLOW_GAPS, TEMP_DIRECTORY);
+    }
+
+    @Override
+    public Source open(Settings settings) {
+      String prefix =
+          Objects.requireNonNullElse(
+              settings.option(INDEX_PREFIX.name()), IndexFeed.DEFAULT_PREFIX);
+      try (Endpoint server = Endpoint.ofSource(settings.location(), settings.environment())) {
+        var feed = new IndexFeed(server, prefix, IndexFeed.DEFAULT_PAGE_SIZE);
+        return new RecordSource(feed, settings, Sorter.RUN_BYTES);
+      }
+    }
+  };
+
+  static final Option INDEX_PREFIX =
+      new Option(
+          "--index-prefix",
+          "TEXT",
+          "What the exporter's indices begin with. Default: " + IndexFeed.DEFAULT_PREFIX);
+  static final Option MODEL =
+      new Option(
+          "--model",
+          "FILE[@VERSION]",
+          "A BPMN file for the versions of its processes whose records are gone. May be repeated.");
+  static final Option ALLOW_GAPS =
+      new Option("--allow-gaps", "", "Moves instances although records of their time are missing.");
+  static final Option TEMP_DIRECTORY =
+      new Option(
+          "--temp-directory", "DIRECTORY", "Where records are sorted. Default: that of the system");
+}
