@@ -38,6 +38,8 @@ import picocli.CommandLine.Spec;
     description =
         "Writes running instances to a file for 'skep import', with those they have called, their documents and their models. They go on here.")
 final class ExportCommand implements Runnable {
+  private static final int MAX_TOLD = 20;
+
   @Spec private CommandSpec command;
 
   @Parameters(
@@ -162,7 +164,9 @@ final class ExportCommand implements Runnable {
               .formatted(result.running()));
     lines.addAll(result.losses());
     lines.forEach(line -> command.commandLine().getErr().println(Controls.shown(line)));
-    var problems = new ArrayList<>(result.refused());
+    var problems = new ArrayList<>(result.refused().stream().limit(MAX_TOLD).toList());
+    if (result.refused().size() > MAX_TOLD)
+      problems.add("%,d more are not exported".formatted(result.refused().size() - MAX_TOLD));
     if (!keys.isEmpty() && !result.ended().isEmpty())
       problems.add(
           "Expected keys of instances that run, but there is none with "

@@ -130,6 +130,9 @@ final class Handover {
       if (!passage.isOpen()) return;
       List<String> running = InstanceTree.of(passage.instance).running();
       if (running.isEmpty()) return;
+      if (passage.instance.path("state").asText().equals("TERMINATING"))
+        throw new MoveException(
+            "Expected to suspend it at the source, but it is canceled there, perhaps by --delete-source, and waits for a listener. Complete that job there");
       held.addAll(running);
       ObjectNode entry = Json.object();
       held.forEach(entry.putArray("held")::add);

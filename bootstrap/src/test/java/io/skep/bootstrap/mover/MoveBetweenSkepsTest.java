@@ -204,6 +204,33 @@ class MoveBetweenSkepsTest {
   }
 
   @Test
+  void shouldSayThatAnInstanceWhichHasMovedWaitsForAListenerAtTheSource() {
+    old.deploy(
+        model(
+            "parting",
+            "<userTask id='a'><extensionElements><zeebe:userTask/><zeebe:taskListeners><zeebe:taskListener eventType='canceling' type='bye'/></zeebe:taskListeners></extensionElements></userTask>"));
+    old.start("parting");
+    move("--process parting --delete-source").expect(0, "1 moved");
+
+    move("--process parting --delete-source").expect(1, "waits for a listener");
+
+    assertEquals(List.of("ACTIVE"), here.states("parting"));
+  }
+
+  @Test
+  void shouldResumeAtTheSourceWhatIsRefusedHere() {
+    old.deploy(task("foreign", "t"));
+    old.start("foreign");
+    old.start("foreign");
+
+    // This cluster has no tenants.
+    move("--process foreign --delete-source --map-tenant <default>=shop")
+        .expect(1, "foreign.bpmn: refused", "for the same reason as", "2 refused");
+
+    assertEquals(List.of("ACTIVE", "ACTIVE"), old.states("foreign"));
+  }
+
+  @Test
   void shouldPauseStartTimersUntilAskedAndFireNoDateOfAnOldVersion() {
     // given
     String timed =
