@@ -16,6 +16,8 @@ export interface ProcessInstance {
   parentElementInstanceKey: string | null;
   rootProcessInstanceKey: string | null;
   tags: string[];
+  importSource: string | null;
+  importId: string | null;
   businessId: string | null;
   traceId: string | null;
 }

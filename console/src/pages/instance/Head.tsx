@@ -70,6 +70,9 @@ export function Head(props: HeadProps) {
           <Fact name="Business id">
             {instance.businessId ?? (instance.state === 'ACTIVE' && !parent && <AssignId instance={instance} />)}
           </Fact>
+          <Fact name="Imported from">
+            {instance.importSource && [instance.importSource, instance.importId].filter(Boolean).join(', as ')}
+          </Fact>
           <Fact name="Tenant">{instance.tenantId !== '<default>' && instance.tenantId}</Fact>
           <Fact name="Started">
             <Time iso={instance.startDate} />

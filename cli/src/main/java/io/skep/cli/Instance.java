@@ -86,6 +86,13 @@ final class Instance implements Runnable {
         Output.text(instance, "processDefinitionVersion"),
         state + (state.equals("suspended") ? ", started" : " since"),
         end.isEmpty() ? Output.text(instance, "startDate") : end);
+    if (instance.hasNonNull("importSource"))
+      output.say(
+          "Imported from %s%s",
+          Table.whole(Output.text(instance, "importSource")),
+          instance.hasNonNull("importId")
+              ? ", as " + Table.whole(Output.text(instance, "importId"))
+              : "");
     if (instance.hasNonNull("businessId"))
       output.say("Business id: %s", Table.whole(Output.text(instance, "businessId")));
     var tags = new StringJoiner(", ");

@@ -50,6 +50,7 @@ final class ElementRecordMapper {
       case ElementEvent.Internal _,
           ElementEvent.DetailsGiven _,
           ElementEvent.TraceGiven _,
+          ElementEvent.SourceNamed _,
           ElementEvent.ProcessCalled _ ->
           null;
     };

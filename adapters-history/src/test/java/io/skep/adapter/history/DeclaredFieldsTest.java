@@ -76,6 +76,8 @@ class DeclaredFieldsTest {
       unwritten.removeIf(field -> field.endsWith(".bytes"));
       // Clients expect it, and no agent is an actor.
       unwritten.remove("AUDIT_LOG.agentElementId");
+      // TransfersTest of the whole broker finds these.
+      unwritten.removeIf(field -> field.startsWith("PROCESS_INSTANCE.import"));
       // SubscriptionFieldsTest and BusinessIdsTest give these.
       unwritten.removeIf(
           field ->

@@ -143,7 +143,7 @@ final class LimitsPage {
         "400; RESOURCE_EXHAUSTED by gRPC");
     setting("size of a command", "zeebe.broker.network.maxMessageSize", "refused");
     setting("open calls, and connections of REST", "skep.gateway.maxCalls", "503");
-    fixed("tags of an instance", "domain", "Creations.MAX_TAGS", REFUSED);
+    fixed("tags of an instance", "domain", "InstanceDetails.MAX_TAGS", REFUSED);
     fixed("characters of a business id", "domain", "Creations.MAX_BUSINESS_ID", REFUSED);
     fixed("characters of a tenant id", "ports-in", "TenantScope.MAX_LENGTH", REFUSED);
     fixed("bytes of a cluster variable", "domain", "ClusterVariables.MAX_BYTES", REFUSED);
@@ -264,6 +264,21 @@ final class LimitsPage {
         "domain",
         "SignalChains.MAX_STARTS",
         INCIDENT);
+    fixed(
+        "elements, variables, jobs, tokens and events of an [imported instance](instance-format.md)",
+        "domain",
+        "Installation.MAX_KEYS",
+        "`REFUSED`; sooner on a small heap");
+    fixed(
+        "JSON values of an imported instance, beside its variables",
+        "domain",
+        "Given.MAX_VALUES",
+        "`REFUSED`; sooner on a small heap");
+    fixed(
+        "levels of JSON in an exported or imported instance; a call takes three",
+        "domain",
+        "Given.MAX_DEPTH",
+        "400; `REFUSED`");
   }
 
   private void connectors() {

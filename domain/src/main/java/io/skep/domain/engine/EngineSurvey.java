@@ -136,6 +136,8 @@ public final class EngineSurvey {
     if (!instance.details().equals(InstanceDetails.NONE))
       events.accept(new ElementEvent.DetailsGiven(key, instance.details()));
     if (instance.trace() != null) events.accept(new ElementEvent.TraceGiven(key, instance.trace()));
+    if (instance.source() != null)
+      events.accept(new ElementEvent.SourceNamed(key, instance.source(), instance.sourceId()));
     if (instance.startedBy() != null)
       events.accept(new ElementEvent.StarterNamed(key, instance.startedBy()));
     if (instance.scopeKey() == 0 && instance.isSuspended())

@@ -86,6 +86,7 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
       case ElementEvent.FlowTaken _,
           ElementEvent.DetailsGiven _,
           ElementEvent.TraceGiven _,
+          ElementEvent.SourceNamed _,
           ElementEvent.ProcessCalled _,
           InstanceEvent _,
           MessageEvent _,

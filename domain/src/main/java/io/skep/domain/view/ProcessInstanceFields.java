@@ -57,6 +57,12 @@ public final class ProcessInstanceFields {
   /// 32 hex digits; none unless the instance is traced and sampled.
   public static final TypedField<String> TRACE_ID = FIELDS.text("traceId", FILTER, SHOW);
 
+  /// The system from which it was imported; none if it was started here.
+  public static final TypedField<String> IMPORT_SOURCE = FIELDS.text("importSource", FILTER, SHOW);
+
+  /// What that system calls it.
+  public static final TypedField<String> IMPORT_ID = FIELDS.text("importId", FILTER, SHOW);
+
   private ProcessInstanceFields() {}
 
   /// In the order of their declaration, which is that of a hit's values.

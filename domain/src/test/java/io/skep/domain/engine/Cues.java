@@ -39,6 +39,7 @@ import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.signal.SignalSubscription;
 import io.skep.domain.engine.timer.Timer;
 import io.skep.domain.engine.timer.TimerCommand.TriggerTimer;
+import io.skep.domain.engine.transfer.NewKey;
 import io.skep.domain.engine.usertask.UserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.engine.variable.VariableCommand.SetVariables;
@@ -73,6 +74,16 @@ final class Cues {
 
   void gave(Action action) {
     given.add(action.mark());
+  }
+
+  /// The instance was imported, and its elements have other keys.
+  void follow(List<NewKey> keys) {
+    var moved = new HashSet<String>();
+    for (NewKey key : keys)
+      for (String mark : given)
+        if (mark.startsWith(key.id())) moved.add(key.key() + mark.substring(key.id().length()));
+    given.clear();
+    given.addAll(moved);
   }
 
   List<Action> allowed(State state) {

@@ -68,6 +68,13 @@ class RelationsTest {
         EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION, MIGRATION, RESTART, Interference.LEASES));
   }
 
+  @Test
+  void shouldEndAlikeWithExportsAndImportsIntoOtherClusters() {
+    holds(
+        EnumSet.of(Interference.TRANSFER),
+        EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION, MIGRATION, Interference.LEASES));
+  }
+
   /// @param perhaps each of these interferes in half of the runs
   private static void holds(Set<Interference> always, Set<Interference> perhaps) {
     Seeds.of(

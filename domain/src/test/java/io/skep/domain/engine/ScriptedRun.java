@@ -3,8 +3,11 @@ package io.skep.domain.engine;
 import static io.skep.domain.engine.EngineFixture.TENANT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.skep.domain.engine.Answer.InstanceImported;
 import io.skep.domain.engine.Cues.Action;
+import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.deployment.Resource;
 import io.skep.domain.engine.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.element.ElementEvent;
 import io.skep.domain.engine.element.ElementInstance;
@@ -25,11 +28,20 @@ import io.skep.domain.engine.job.JobCommand.FailJob;
 import io.skep.domain.engine.job.JobCommand.ThrowError;
 import io.skep.domain.engine.job.JobCommand.YieldJobs;
 import io.skep.domain.engine.job.JobState;
+import io.skep.domain.engine.message.Message;
+import io.skep.domain.engine.message.MessageCommand.PublishMessage;
+import io.skep.domain.engine.outbox.Mailbox;
+import io.skep.domain.engine.outbox.OutboxCommand.AcknowledgeMessages;
+import io.skep.domain.engine.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.store.Presence;
 import io.skep.domain.engine.trace.ConfigureTracing;
 import io.skep.domain.engine.trace.EndedSpan;
 import io.skep.domain.engine.trace.Sampling;
 import io.skep.domain.engine.trace.TraceContext;
+import io.skep.domain.engine.transfer.Export;
+import io.skep.domain.engine.transfer.ImportCommand.ImportInstance;
+import io.skep.domain.engine.transfer.ImportOptions;
+import io.skep.domain.engine.transfer.ImportStatus;
 import io.skep.domain.engine.variable.VariableEvent;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -49,6 +61,8 @@ final class ScriptedRun {
   /// A resumption has steps of its own: without a bound, very short turns would never catch up.
   private static final int MAX_SUSPENSIONS = 100;
 
+  private static final int MAX_TRANSFERS = 12;
+
   /// What happens beside the script, and must not change the outcome.
   enum Interference {
     /// Listeners that do nothing, and answer when nothing else can be done.
@@ -59,6 +73,8 @@ final class ScriptedRun {
     /// The second version has listeners if the first has none, and the other way round.
     OTHER_LISTENERS,
     RESTART,
+    /// The instance is exported, and goes on in a new cluster of up to three partitions.
+    TRANSFER,
     /// Jobs are leased and given back, with other priorities.
     LEASES,
     /// The instance is traced: each element instance ends one span of one tree.
@@ -71,13 +87,19 @@ final class ScriptedRun {
   private final SplittableRandom random;
   private final FakeResources resources = new FakeResources();
   private final CheckpointMemory checkpoints = new CheckpointMemory();
-  private final HistoryInvariants history = new HistoryInvariants(1);
+  private final List<Resource> files = new ArrayList<>();
+  private final List<Engine> partitions = new ArrayList<>();
+  private final List<HistoryInvariants> histories = new ArrayList<>();
   private final Map<String, Integer> outcome = new TreeMap<>();
   private final List<String> log = new ArrayList<>();
   private final List<EndedSpan> spans = new ArrayList<>();
   private final Cues cues;
   private final int maxFollowUps;
+
+  /// The partition of the instance.
   private Engine engine;
+
+  private int transfers;
   private int commands;
   private int suspensions;
   private int endings;
@@ -86,7 +108,7 @@ final class ScriptedRun {
     this.interferences = interferences;
     this.random = random;
     maxFollowUps = has(Interference.SHORT_TURNS) ? random.nextInt(1, 5) : Engine.MAX_FOLLOW_UPS;
-    engine = newEngine();
+    found(1);
     var names = new AtomicInteger();
     var first = new ScriptedModel(modelSeed, has(Interference.LISTENERS), false, names);
     cues = new Cues(first.script());
@@ -104,14 +126,26 @@ final class ScriptedRun {
     return interferences.contains(interference);
   }
 
-  private Engine newEngine() {
-    var fresh = new Engine(1, 1, resources, true);
+  /// Goes on in an empty cluster.
+  private void found(int partitionCount) {
+    partitions.clear();
+    histories.clear();
+    for (int id = 1; id <= partitionCount; id++) {
+      partitions.add(newEngine(id, partitionCount));
+      histories.add(new HistoryInvariants(id));
+    }
+    engine = partitions.getFirst();
+  }
+
+  private Engine newEngine(int partitionId, int partitionCount) {
+    var fresh = new Engine(partitionId, partitionCount, resources, true);
     fresh.limitFollowUps(maxFollowUps);
     return fresh;
   }
 
   private void deploy(ScriptedModel drawn) {
     var file = resources.file("drawn.bpmn", drawn.processes().toArray(ProcessModel[]::new));
+    files.add(file);
     process(new DeployResources(List.of(file), TENANT));
   }
 
@@ -158,6 +192,7 @@ final class ScriptedRun {
 
   private void interfere() {
     if (has(Interference.RESTART) && random.nextInt(3) == 0) restart();
+    if (has(Interference.TRANSFER) && random.nextInt(2 + transfers) == 0) transfer();
     if (has(Interference.LEASES) && random.nextBoolean()) lease();
     if (has(Interference.MIGRATION) && random.nextBoolean() && !instances().isEmpty())
       migrate(oneOf(instances()));
@@ -214,11 +249,46 @@ final class ScriptedRun {
   private void restart() {
     checkpoints.begin(engine);
     checkpoints.finish();
-    Engine restored = checkpoints.restore(newEngine(), resources);
+    Engine restored = checkpoints.restore(newEngine(1, 1), resources);
     assertEquals(EngineDigest.of(engine), EngineDigest.of(restored), "restored");
     engine = restored;
+    partitions.set(0, restored);
     Presence.bringAllBack(engine.state().aggregates());
     log.add("restart");
+  }
+
+  private void transfer() {
+    if (instances().isEmpty() || transfers == MAX_TRANSFERS) return;
+    Export export = Transfers.export(engine.state(), instances().getFirst().key());
+    if (export.refusal() != null && export.refusal().reason() == Reason.INVALID_STATE) return;
+    if (export.refusal() != null) throw failure(export.refusal().toString(), null);
+    // A message that is kept for a subscription under way does not travel with the instance.
+    if (hasUntakenMessage()) return;
+    transfers++;
+    log.add("transfer " + export.instance());
+    found(random.nextInt(1, 4));
+    for (Resource file : files) process(new DeployResources(List.of(file), TENANT));
+    var asked = new ImportInstance(export.instance(), ImportOptions.USUAL);
+    InstanceImported result =
+        Transfers.install(
+            asked,
+            partitions.size(),
+            (id, command) -> {
+              engine = partitions.get(id - 1);
+              return run(engine, command);
+            });
+    if (result.status() != ImportStatus.IMPORTED) throw failure(result.toString(), null);
+    cues.follow(result.keys());
+    carryMail();
+  }
+
+  private boolean hasUntakenMessage() {
+    for (Engine partition : partitions)
+      for (long key : partition.state().aggregates().sortedKeys()) {
+        Message message = partition.state().messages().get(key);
+        if (message != null && message.takers().isEmpty()) return true;
+      }
+    return false;
   }
 
   private void migrate(ElementInstance instance) {
@@ -239,23 +309,57 @@ final class ScriptedRun {
   }
 
   private void process(Command command) {
+    run(
+        command instanceof PublishMessage
+            ? partitions.get(Transfers.partitionOf(command, partitions.size()) - 1)
+            : engine,
+        command);
+    carryMail();
+  }
+
+  /// Until there is none. Only the partition of the instance keeps follow-ups for later.
+  private void carryMail() {
+    for (boolean isBusy = partitions.size() > 1; isBusy; ) {
+      isBusy = false;
+      for (Engine from : partitions) {
+        while (!from.equals(engine) && from.hasBacklog()) run(from, new ContinueFollowUps());
+        for (Engine to : partitions) isBusy |= carryMail(from, to);
+      }
+    }
+  }
+
+  private boolean carryMail(Engine from, Engine to) {
+    int toId = to.state().partitionId();
+    Mailbox mailbox = from.state().mailboxes().get(toId);
+    if (mailbox.unacknowledgedCount() == 0) return false;
+    long number = mailbox.firstUnacknowledged();
+    run(
+        to,
+        new ReceiveMessages(
+            from.state().partitionId(), number, List.of(mailbox.unacknowledged(0))));
+    run(from, new AcknowledgeMessages(toId, number));
+    return true;
+  }
+
+  private Answer run(Engine partition, Command command) {
     if (++commands > MAX_COMMANDS) throw failure("the instance does not end: " + living(), null);
-    Outcome result = engine.process(command, EngineFixture.START_MS, commands, commands);
+    Outcome result = partition.process(command, EngineFixture.START_MS, commands, commands);
     log.add("> " + (command instanceof MigrateProcessInstance ? "migrate" : command));
     spans.addAll(result.spans());
     for (Event event : result.events()) {
       log.add(Trace.line(event));
-      history.check(event, EngineFixture.START_MS);
+      histories.get(partition.state().partitionId() - 1).check(event, EngineFixture.START_MS);
       count(event);
     }
     if (result.fault() != null) throw failure("a fault", result.fault());
     if (result.answer() instanceof Rejection refused) throw failure(refused.toString(), null);
     try {
-      Presence.bringAllBack(engine.state().aggregates());
-      StateInvariants.check(engine.state(), true);
+      Presence.bringAllBack(partition.state().aggregates());
+      StateInvariants.check(partition.state(), true);
     } catch (AssertionError e) {
       throw failure(e.getMessage(), e);
     }
+    return result.answer();
   }
 
   private void count(Event event) {

@@ -29,8 +29,8 @@ final class ImportRun {
   /// Below what a partition admits at once, so that other clients keep their room.
   static final int MOST_AT_ONCE = 64;
 
-  /// An import is forwarded twice at most, or once more along the route of an earlier attempt.
-  private static final int LONGEST_ROUTE = 8;
+  /// An import is forwarded twice at most, behind the route of its earlier imports.
+  private static final int LONGEST_ROUTE = 64;
 
   private record Item(int index, ImportInstance command) {}
 

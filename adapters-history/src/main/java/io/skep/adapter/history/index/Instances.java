@@ -38,6 +38,11 @@ final class Instances {
       case ElementEvent.InstanceSuspended(Place place) ->
           become(place, ProcessInstanceState.SUSPENDED)
               .setTime(ProcessInstanceFields.SUSPENDED_DATE, timeMs);
+      case ElementEvent.SourceNamed(long key, String source, String id) ->
+          batch
+              .change(Entity.PROCESS_INSTANCE, key)
+              .set(ProcessInstanceFields.IMPORT_SOURCE, source)
+              .set(ProcessInstanceFields.IMPORT_ID, id.isEmpty() ? null : id);
       case ElementEvent.InstanceResumed(Place place) ->
           become(place, ProcessInstanceState.ACTIVE).clear(ProcessInstanceFields.SUSPENDED_DATE);
       case ElementEvent.ProcessCalled(long callerKey, long calledKey, _) ->

@@ -160,7 +160,7 @@ public sealed interface ElementEvent extends Event {
   ///
   /// @param source the system that it comes from
   /// @param id what that calls it; empty if it has not said
-  record SourceNamed(long key, String source, String id) implements Internal {}
+  record SourceNamed(long key, String source, String id) implements ElementEvent {}
 
   /// A multi-instance body or an ad-hoc sub-process was imported with this progress.
   record LoopImported(long key, Iterations progress) implements Internal {}

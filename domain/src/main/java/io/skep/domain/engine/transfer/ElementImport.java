@@ -82,14 +82,18 @@ final class ElementImport {
 
   /// Makes the element instance, with nothing in it.
   void begin(Imported it) {
-    long startedAtMs = it.given.get("startedAt").pastTime(turn.startTimeMs());
-    turn.append(new ElementEvent.ElementActivating(it.place, Cause.START, startedAtMs));
+    turn.append(new ElementEvent.ElementActivating(it.place, Cause.START, startOf(it.given)));
     in.steps.know(it);
     in.findings.name(
         it.isProcess() ? NewKey.Kind.PROCESS_INSTANCE : NewKey.Kind.ELEMENT_INSTANCE,
         it.given,
         it.key());
     var _ = it.given.get("type").oneOf(List.of(it.element().type()));
+  }
+
+  /// The source's clock may be ahead, and nothing may end before its start.
+  private long startOf(Given element) {
+    return Math.min(element.get("startedAt").pastTime(turn.startTimeMs()), turn.startTimeMs());
   }
 
   /// Gives an element instance its state, its parts and its children.
@@ -204,8 +208,7 @@ final class ElementImport {
     Place place = Elements.placeIn(adHoc.self(), inner, turn);
     var it = new Imported(activity, place, Stage.ACTIVE, adHoc.lookups, turn);
     adHoc.inner.add(it);
-    long startedAtMs = activity.get("startedAt").pastTime(turn.startTimeMs());
-    turn.append(new ElementEvent.ElementActivating(place, Cause.START, startedAtMs));
+    turn.append(new ElementEvent.ElementActivating(place, Cause.START, startOf(activity)));
     turn.append(new ElementEvent.ElementActivated(place));
     activity.workedOut("an element '%s' around it".formatted(inner.id()));
     var atJoins = new TokenImport.AtJoins();

@@ -4,7 +4,6 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.ImportForwarded;
 import io.skep.domain.engine.Answer.InstanceImported;
-import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.businessid.UniqueId;
 import io.skep.domain.engine.businessid.UniqueIds;
@@ -43,14 +42,7 @@ public final class Imports {
 
   public static void process(ImportCommand command, Turn turn) {
     switch (command) {
-      case ImportInstance asked -> {
-        if (asked.options() != null && turn.sender().sees(ImportId.of(asked.instance()).tenantId()))
-          turn.answer(new Imports(asked, turn).decide());
-        else
-          turn.reject(
-              Rejection.Reason.FORBIDDEN,
-              "Expected an instance of one of the sender's tenants, but it is of another");
-      }
+      case ImportInstance asked -> turn.answer(new Imports(asked, turn).decide());
       case KeepForward keep -> Receipts.confirm(keep, turn);
       case ReviewReceipt(long key) -> Receipts.review(key, turn);
     }

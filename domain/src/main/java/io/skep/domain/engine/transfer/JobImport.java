@@ -54,6 +54,8 @@ final class JobImport {
     JobKind kind = named == null ? possible.getFirst() : named;
     Listener work = workOf(kind, given, it);
     String type = type(given.get("type"), work, it);
+    if (type != null && type.isBlank() && !in.isExact)
+      given.get("type").expected("a type that workers can ask for");
     Integer retries = number(given.get("retries"), work == null ? null : work.retries(), it);
     JsonObject headers = headers(given, kind, work, it);
     if (type == null || retries == null || headers == null) {

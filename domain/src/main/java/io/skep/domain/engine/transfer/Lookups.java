@@ -27,6 +27,8 @@ final class Lookups {
   /// A multi-instance body and its activity have one id.
   private final Map<String, List<Element>> elements = new HashMap<>();
 
+  private final Map<String, Flow> flows = new HashMap<>();
+
   Lookups(ProcessModel model) {
     this.model = model;
     for (Element element : model.elements())
@@ -89,9 +91,9 @@ final class Lookups {
   /// A flow between elements of a scope.
   @Nullable Flow flow(Given id, Element scope) {
     String name = id.text("");
-    for (Flow flow : model.flows())
-      if (flow.id().equals(name) && model.element(flow.target()).node().scope() == scope.index())
-        return flow;
+    if (flows.isEmpty()) for (Flow flow : model.flows()) flows.put(flow.id(), flow);
+    Flow flow = flows.get(name);
+    if (flow != null && model.element(flow.target()).node().scope() == scope.index()) return flow;
     id.expected("a sequence flow in '%s'".formatted(scope.id()));
     return null;
   }

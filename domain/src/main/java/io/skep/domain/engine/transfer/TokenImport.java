@@ -9,6 +9,7 @@ import io.skep.domain.engine.element.model.Element;
 import io.skep.domain.engine.element.model.Flow;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 
 /// Installs the tokens of a scope.
@@ -44,8 +45,14 @@ final class TokenImport {
       if (in.hasRoom(2 * (count + atJoins.tokens.size()))) read(token, count, scope, atJoins);
       else token.skip();
     }
+    var reached = new HashMap<Integer, BitSet>();
     for (Unplaced token : atJoins.tokens) {
-      Flow flow = likeliest(token.join, scope);
+      BitSet ofJoin =
+          reached.computeIfAbsent(
+              token.join.index(),
+              _ ->
+                  InclusiveJoin.stillReached(token.join, scope.self(), aims(scope, atJoins), turn));
+      Flow flow = likeliest(token.join, ofJoin, scope);
       token.place.workedOut("a token at '%s' by flow '%s'".formatted(token.join.id(), flow.id()));
       take(flow, scope, turn);
     }
@@ -72,9 +79,15 @@ final class TokenImport {
     for (int i = 0; i < count; i++) atJoins.tokens.add(new Unplaced(token.get("flowId"), join));
   }
 
+  /// The elements that have tokens which the scope does not show yet.
+  private List<Integer> aims(Imported scope, AtJoins atJoins) {
+    var aims = new ArrayList<>(in.steps.aims(scope));
+    for (Unplaced token : atJoins.tokens) aims.add(token.join.index());
+    return aims;
+  }
+
   /// The flow with the fewest tokens, counting one for each that something can still reach.
-  private Flow likeliest(Element join, Imported scope) {
-    BitSet reached = InclusiveJoin.stillReached(join, scope.self(), in.steps.aims(scope), turn);
+  private static Flow likeliest(Element join, BitSet reached, Imported scope) {
     List<Flow> incoming = join.node().incoming();
     Flow best = incoming.getFirst();
     int least = Integer.MAX_VALUE;
