@@ -30,6 +30,8 @@ public final class Export {
     ALL
   }
 
+  /// What a run has written, and what not.
+  ///
   /// @param running how many of the instances are not suspended, with all that they have called
   /// @param ended the ids of those that did not run when they were read
   /// @param refused a sentence for each instance that could not be read
@@ -57,6 +59,8 @@ public final class Export {
     this.out = out;
   }
 
+  /// Writes the whole file, and leaves the writer open.
+  ///
   /// @param total of the candidates; -1 if it is not known
   /// @throws io.skep.mover.source.MoveException if the source is lost. The file then lacks its end
   public static Result run(

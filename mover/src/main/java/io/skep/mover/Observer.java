@@ -6,6 +6,8 @@ import io.skep.mover.deploy.Placement;
 public interface Observer {
   Observer NOBODY = new Observer() {};
 
+  /// Is called for each step, so thousands of times a second.
+  ///
   /// @param work such as "Moving instances"
   /// @param total -1 if it is not known
   default void progress(String work, long done, long total) {}

@@ -35,6 +35,8 @@ public record Outcome(
     REFUSED
   }
 
+  /// One reason for a refusal.
+  ///
   /// @param path in the instance, such as `$.children[0]`; empty if it is about all of it
   public record Fault(String path, String message) {}
 }

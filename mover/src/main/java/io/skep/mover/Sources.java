@@ -28,6 +28,8 @@ public final class Sources {
     return List.copyOf(all);
   }
 
+  /// The kind with one of its names, in any case.
+  ///
   /// @throws MoveException.Misuse if there is none of that name
   public static SourceKind named(String name) {
     for (SourceKind kind : all())

@@ -63,7 +63,7 @@ final class Site implements AutoCloseable {
     var body = new Multipart();
     for (String file : files) {
       boolean isForm = file.startsWith("{");
-      String id = file.split(isForm ? "'id':'" : "<process id='")[1].split("'")[0];
+      String id = file.split(isForm ? "'id':'" : "<process id='", 2)[1].split("'", 2)[0];
       body.file(
           "resources", id + (isForm ? ".form" : ".bpmn"), file.replace('\'', '"').getBytes(UTF_8));
     }

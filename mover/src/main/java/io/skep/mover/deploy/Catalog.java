@@ -35,6 +35,8 @@ public final class Catalog {
     this.api = api;
   }
 
+  /// Lists all versions. Their files are fetched when they are needed.
+  ///
   /// @param api at `/v2`
   public static Catalog of(Endpoint api) {
     var catalog = new Catalog(api);

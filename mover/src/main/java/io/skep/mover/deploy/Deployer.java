@@ -62,6 +62,8 @@ public final class Deployer {
     catalog = Catalog.ofTarget(api);
   }
 
+  /// Deploys, and tells what becomes of each file.
+  ///
   /// @param all that the source has
   /// @param needed those to be deployed, the oldest first
   public void deploy(List<Deployment> all, List<Deployment> needed, Consumer<Placement> placed) {

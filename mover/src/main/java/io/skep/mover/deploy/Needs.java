@@ -37,6 +37,8 @@ public final class Needs {
     }
   }
 
+  /// The deployments that are needed.
+  ///
   /// @param all the oldest first
   /// @param isUsed whether an instance may be of that version
   /// @param knowsAll whether `isUsed` holds for the versions of called instances and of tasks'

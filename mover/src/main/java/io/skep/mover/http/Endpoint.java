@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 /// address. Calls fail with [Refusal] if the server says no, and with [MoveException.Unavailable]
 /// if it stays away or does not take the credentials.
 public final class Endpoint implements AutoCloseable {
+  /// How long a server is waited for.
+  ///
   /// @param answer how long one request may take, with its body
   /// @param retries how long a request is tried again, from its first failure on
   public record Patience(Duration answer, Duration retries) {
@@ -120,6 +122,8 @@ public final class Endpoint implements AutoCloseable {
     return base;
   }
 
+  /// The JSON at a path.
+  ///
   /// @param path begins with a slash, and may have a query
   public JsonNode get(String path) {
     return send("GET", path, null);
@@ -139,6 +143,8 @@ public final class Endpoint implements AutoCloseable {
     return send("POST", path, body);
   }
 
+  /// Sends JSON, or nothing for `null`.
+  ///
   /// @return a missing node if the answer is empty
   public JsonNode send(String method, String path, @Nullable JsonNode body) {
     if (body == null) return json(exchange(method, path, JSON, null, BodyPublishers.noBody()));
@@ -153,6 +159,8 @@ public final class Endpoint implements AutoCloseable {
     return send(method, path, contentType, BodyPublishers.ofByteArray(body));
   }
 
+  /// Sends a body that need not be in memory.
+  ///
   /// @param body can be subscribed to several times
   public JsonNode send(String method, String path, String contentType, BodyPublisher body) {
     return json(exchange(method, path, JSON, contentType, body));

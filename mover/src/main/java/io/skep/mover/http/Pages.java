@@ -17,6 +17,8 @@ public final class Pages {
 
   private Pages() {}
 
+  /// All items that a filter finds.
+  ///
   /// @param entity such as `process-instances`
   /// @param keyField by which the items ascend
   public static Stream<JsonNode> of(Endpoint api, String entity, JsonNode filter, String keyField) {

@@ -44,6 +44,8 @@ public final class Journal implements AutoCloseable {
     return new Journal(null);
   }
 
+  /// Opens one with what an earlier run has left open.
+  ///
   /// @throws MoveException if it is no journal, or another run has it
   public static Journal at(Path file) {
     var journal = new Journal(file);

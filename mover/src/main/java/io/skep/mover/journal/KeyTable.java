@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class KeyTable implements AutoCloseable {
   private static final String HEADER = "type,sourceId,key";
 
+  /// One id with its key.
+  ///
   /// @param type `PROCESS_INSTANCE`, `JOB` and so on
   public record Row(String type, String sourceId, String key) {}
 
@@ -36,6 +38,8 @@ public final class KeyTable implements AutoCloseable {
     this.channel = channel;
   }
 
+  /// Opens the file, or makes it.
+  ///
   /// @throws MoveException if it cannot be written, or has something else
   public static KeyTable at(Path file) {
     KeyTable table = null;

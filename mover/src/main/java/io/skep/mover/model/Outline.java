@@ -44,6 +44,8 @@ public final class Outline {
     }
   }
 
+  /// Reads a BPMN file.
+  ///
   /// @param name of the file, for messages
   /// @throws MoveException if it is no BPMN
   public static Outline of(String name, byte[] xml) {
@@ -75,6 +77,8 @@ public final class Outline {
     return nodes.get(id);
   }
 
+  /// As [#find], for an element that has to be there.
+  ///
   /// @throws MoveException if there is none with that id
   public Node node(String id) {
     Node node = nodes.get(id);

@@ -17,6 +17,8 @@ public record SkepApi(Endpoint api) implements Control {
   private static final int MAX_TRIES = 50;
   private static final Duration PAUSE = Duration.ofMillis(100);
 
+  /// A root instance in the instance format.
+  ///
   /// @param source the name by which the result calls the cluster
   /// @return `null` if it does not run
   public @Nullable ObjectNode export(String key, String source) {

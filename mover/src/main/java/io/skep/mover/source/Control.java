@@ -9,9 +9,13 @@ package io.skep.mover.source;
 /// Any call may be repeated after an interruption. So none fails if the instance is in that state
 /// already, or is gone.
 public interface Control {
+  /// Has one instance stand still, without those it has called.
+  ///
   /// @param id the `id` of one instance, which may be a called one
   void suspend(String id);
 
+  /// Has one instance go on, without those it has called.
+  ///
   /// @param id the `id` of one instance, which may be a called one
   void resume(String id);
 

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /// Evaluates FEEL on the cluster that is moved into, to work out what a source does not tell.
 public interface Evaluator {
+  /// The value of an expression.
+  ///
   /// @param expression as a model has it, beginning with `=`
   /// @param tenantId as the source names it
   /// @throws MoveException if it cannot be evaluated

@@ -14,6 +14,8 @@ public final class Fingerprints {
 
   private int size;
 
+  /// Adds a text unless it is known.
+  ///
   /// @param place from 1, such as the line in which the text stands
   /// @return the place with which it was added before; 0 if it is new
   public int add(String text, int place) {

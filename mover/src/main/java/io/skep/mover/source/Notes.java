@@ -15,6 +15,8 @@ public final class Notes {
     LOST
   }
 
+  /// One line of the dry run.
+  ///
   /// @param elementId in the model; empty if the note is about the whole instance
   /// @param text a sentence without its full stop
   public record Note(Kind kind, String elementId, String text) {}

@@ -26,6 +26,8 @@ public record Settings(
     return new Settings(List.of(location), Map.of(), Scope.ALL, Map.of(), evaluator, _ -> {});
   }
 
+  /// The only location.
+  ///
   /// @throws MoveException.Misuse unless there is exactly one
   public String location() {
     if (locations.size() == 1) return locations.getFirst();

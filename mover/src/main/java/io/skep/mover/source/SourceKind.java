@@ -20,6 +20,8 @@ public interface SourceKind {
     return List.of();
   }
 
+  /// A source that the caller closes.
+  ///
   /// @throws MoveException.Misuse if the settings make no sense
   /// @throws MoveException if the source is not there, or is something else
   Source open(Settings settings);
