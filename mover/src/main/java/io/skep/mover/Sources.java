@@ -2,6 +2,7 @@ package io.skep.mover;
 
 import io.skep.mover.camunda8.records.RecordKinds;
 import io.skep.mover.camunda8.search.SearchKind;
+import io.skep.mover.operaton.OperatonKind;
 import io.skep.mover.skep.SkepKind;
 import io.skep.mover.source.MoveException;
 import io.skep.mover.source.SourceKind;
@@ -24,6 +25,7 @@ public final class Sources {
     all.add(new SearchKind());
 
     // Camunda 7.
+    all.add(new OperatonKind());
 
     return List.copyOf(all);
   }

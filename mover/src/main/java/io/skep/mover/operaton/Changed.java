@@ -1,0 +1,16 @@
+package io.skep.mover.operaton;
+
+import io.skep.mover.source.MoveException;
+
+/// The answers about an instance do not fit together, most likely because it went on between two
+/// requests. It is read again.
+final class Changed extends MoveException {
+  private static final long serialVersionUID = 1L;
+
+  /// @param finding what does not fit, to stand behind "but"
+  Changed(String finding) {
+    super(
+        "Expected the instance to stand still while it is read, but %s. Suspend it at the source, and import again"
+            .formatted(finding));
+  }
+}

@@ -1,0 +1,76 @@
+package io.skep.mover.operaton;
+
+import io.skep.converter.ConversionOptions;
+import io.skep.converter.Converter;
+import io.skep.mover.http.Endpoint;
+import io.skep.mover.source.MoveException;
+import io.skep.mover.source.Settings;
+import io.skep.mover.source.Source;
+import io.skep.mover.source.SourceKind;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+
+/// `skep import --from operaton URL`, and the same for Camunda 7.
+public final class OperatonKind implements SourceKind {
+  private static final String MODELS = "--models";
+  private static final String KEY = "--correlation-key";
+  private static final String KEY_OF = "--message-key";
+
+  @Override
+  public List<String> names() {
+    return List.of("operaton", "camunda7");
+  }
+
+  @Override
+  public String description() {
+    return "URL: the REST API of Operaton or Camunda 7";
+  }
+
+  @Override
+  public List<Option> options() {
+    return List.of(
+        new Option(
+            MODELS,
+            "DIRECTORY",
+            "Writes the converted models and their findings there. A file that is there already is deployed as you have left it."),
+        new Option(KEY, "FEEL", "The correlation key of all messages. Default: the business key."),
+        new Option(KEY_OF, "NAME=FEEL", "The correlation key of one message. May be repeated."));
+  }
+
+  @Override
+  public Source open(Settings settings) {
+    var converter = new Converter(conversion(settings));
+    String directory = settings.option(MODELS);
+    var copies = new WorkingCopies(directory == null ? null : Path.of(directory));
+    URI given = Endpoint.address(settings.location());
+    String address = given.getRawPath().isEmpty() ? given + "/engine-rest" : given.toString();
+    var api = new EngineApi(Endpoint.ofSource(address, settings.environment()));
+    try {
+      api.check();
+    } catch (MoveException e) {
+      api.close();
+      throw e;
+    }
+    var models = new Models(api, converter, copies, settings.scope(), settings.status());
+    return new OperatonSource(api, models, settings, InstantSource.system());
+  }
+
+  private static ConversionOptions conversion(Settings settings) {
+    ConversionOptions options = ConversionOptions.defaults();
+    try {
+      for (String feel : settings.values(KEY)) options = options.withCorrelationKey(feel);
+      for (String pair : settings.values(KEY_OF)) {
+        int cut = pair.indexOf('=');
+        if (cut < 1)
+          throw new MoveException.Misuse(
+              "Expected NAME=FEEL behind %s, but got '%s'".formatted(KEY_OF, pair));
+        options = options.withCorrelationKey(pair.substring(0, cut), pair.substring(cut + 1));
+      }
+    } catch (IllegalArgumentException e) {
+      throw new MoveException.Misuse(String.valueOf(e.getMessage()));
+    }
+    return options;
+  }
+}
