@@ -5,7 +5,7 @@ import { changed, to, useAddress } from '../../app/address';
 import { useCommand } from '../../app/command';
 import { mayOpen } from '../../app/entrance';
 import { useNow } from '../../app/live';
-import { PUBLISH_MESSAGE, READ_USER_TASK, REPAIR_INSTANCE, UPDATE_INSTANCE } from '../../app/needs';
+import { PUBLISH_MESSAGE, READ_USER_TASK, READ_WORKERS, REPAIR_INSTANCE, UPDATE_INSTANCE } from '../../app/needs';
 import { lacks, may } from '../../app/user';
 import { nameIn } from '../../diagram/model';
 import { Button } from '../../ui/Button';
@@ -15,6 +15,7 @@ import { count, counted, lasted } from '../../ui/format';
 import { TimerActions } from '../timers/TimerActions';
 import { CompleteJob, SendMessage } from './ByHand';
 import { IncidentBox } from './IncidentBox';
+import { JobHolds } from './JobHolds';
 import { JobTries } from './JobTries';
 import { isScope } from './lineage';
 import { type Reason, reasonsOf, USER_TASK_JOB, type Waiter } from './reasons';
@@ -76,6 +77,9 @@ export function WaitingFor({ standing }: { standing: Standing }) {
         <Empty title="Nothing">
           It is just moving on, or waits at a joining gateway for a branch that does not come.
         </Empty>
+      )}
+      {waits.jobs.length > 0 && may(READ_WORKERS) && (
+        <JobHolds instance={instance} types={waits.jobs.map((job) => job.type)} />
       )}
       <ul class="now-list">
         {rows.map(({ element, reasons }) => (

@@ -1,5 +1,6 @@
 // How each type of job is served. `type` in the address opens one.
 import { get } from '../../api/client';
+import type { JobSettings } from '../../api/types/job-types';
 import type { JobType, Workers } from '../../api/types/workers';
 import { changed, useAddress } from '../../app/address';
 import { useLive, useNow } from '../../app/live';
@@ -8,8 +9,13 @@ import { OfTenant } from '../../ui/Exact';
 import { count, counted, fromNow, lasted } from '../../ui/format';
 import { offset, PAGE, Pager, Table } from '../../ui/Table';
 import { Tabs } from '../../ui/Tabs';
+import { chosenTenant } from '../../ui/TenantChoice';
+import { RetryPolicyOfType } from './RetryPolicy';
 import { Served, Unasked } from './Served';
+import { SettingList } from './SettingList';
+import { settingOf, useJobSettings } from './settings';
 import { TypeDetails } from './TypeDetails';
+import { TypeLimit } from './TypeLimit';
 import { isUnserved } from './unserved';
 import { WebhookList } from './WebhookList';
 import './workers.css';
@@ -28,6 +34,7 @@ export default function WorkersPage() {
     everyMs: 5000,
     concerns: () => false,
   });
+  const settings = useJobSettings();
   const windows = Object.entries(WINDOWS).map(([value, label]) => ({
     label,
     href: changed(address, { minutes: value }),
@@ -47,13 +54,34 @@ export default function WorkersPage() {
         <Tabs kind="choices" label="Period of rates and failures" tabs={windows} />
       </div>
       {!data && !error && <Loading />}
-      {data && <Answer workers={data} isOne={!!type} />}
+      {data && <Answer workers={data} settings={settings} isOne={!!type} />}
+      {data && settings && type && <WithoutJobs jobType={type} listed={data.items} settings={settings} />}
+      {settings && !type && <SettingList settings={settings} />}
       {!type && <WebhookList />}
     </>
   );
 }
 
-function Answer({ workers: { items, minutes, isComplete }, isOne }: { workers: Workers; isOne: boolean }) {
+/** A type can have settings before it has jobs or workers, and keeps them afterwards. */
+function WithoutJobs({ jobType, listed, settings }: { jobType: string; listed: JobType[]; settings: JobSettings }) {
+  const set = settings.items.filter((one) => one.jobType === jobType);
+  const types = listed.length || set.length ? set : [{ jobType, tenantId: chosenTenant() }];
+  return (
+    <>
+      {types
+        .filter(({ tenantId }) => !listed.some((one) => one.tenantId === tenantId))
+        .map((type) => (
+          <section key={type.tenantId}>
+            <TypeLimit type={type} setting={settingOf(settings, type)} />
+            <RetryPolicyOfType jobType={jobType} tenantId={type.tenantId} />
+          </section>
+        ))}
+    </>
+  );
+}
+
+function Answer({ workers, settings, isOne }: { workers: Workers; settings?: JobSettings; isOne: boolean }) {
+  const { items, minutes, isComplete } = workers;
   const from = offset(useAddress());
   if (!items.length)
     return (
@@ -74,7 +102,13 @@ function Answer({ workers: { items, minutes, isComplete }, isOne }: { workers: W
       ))}
       <TypeList types={items.slice(from, from + PAGE)} minutes={minutes} isComplete={isComplete} />
       <Pager page={{ totalItems: items.length }} />
-      {isOne && items.map((one) => <TypeDetails key={keyOf(one)} type={one} />)}
+      {isOne &&
+        items.map((one) => (
+          <section key={keyOf(one)}>
+            {settings && <TypeLimit type={one} setting={settingOf(settings, one)} />}
+            <TypeDetails type={one} />
+          </section>
+        ))}
     </>
   );
 }

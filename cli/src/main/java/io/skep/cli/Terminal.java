@@ -131,6 +131,9 @@ public final class Terminal {
       case "modify" -> Modify.class;
       case "jobs" -> Jobs.class;
       case "workers" -> Workers.class;
+      case "limit" -> Limit.class;
+      case "pause-jobs" -> JobPause.Begin.class;
+      case "resume-jobs" -> JobPause.End.class;
       case "messages" -> Messages.class;
       case "audit" -> Audit.class;
       case "timers" -> Timers.class;

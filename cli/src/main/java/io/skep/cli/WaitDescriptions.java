@@ -10,11 +10,13 @@ import java.util.Map;
 final class WaitDescriptions {
   private final Map<String, String> byElement = new HashMap<>();
   private final String instance;
+  private final JobControls controls;
   private final Map<String, JsonNode> jobs;
   private final Map<String, JsonNode> tasks;
 
   WaitDescriptions(Server server, String instance) {
     this.instance = instance;
+    controls = new JobControls(server);
     jobs = byKey(of("jobs", instance).without("endTime"), "jobKey", server);
     tasks = byKey(of("user-tasks", instance).without("completionDate"), "userTaskKey", server);
     for (JsonNode state : of("element-instances/wait-states", instance).all(server)) {
@@ -63,7 +65,7 @@ final class WaitDescriptions {
             Output.text(subscription, "messageName"), Output.text(subscription, "correlationKey"));
   }
 
-  private static String job(JsonNode job) {
+  private String job(JsonNode job) {
     return jobState(job)
         + (job.hasNonNull("nextRetryTime")
             ? "; next try at " + Output.text(job, "nextRetryTime")
@@ -73,7 +75,7 @@ final class WaitDescriptions {
 
   /// A job keeps its last worker and deadline when it fails, and its state when it is activated
   /// again. So nothing tells whether a worker has one that has failed.
-  private static String jobState(JsonNode job) {
+  private String jobState(JsonNode job) {
     if (job.isMissingNode()) return "";
     String state = Output.text(job, "state");
     String worker = Output.text(job, "worker");
@@ -91,9 +93,11 @@ final class WaitDescriptions {
           .formatted(retries, retries == 1 ? "retry" : "retries");
     String who = worker.isEmpty() ? "a worker" : "worker " + worker;
     if (isWithinDeadline) return ", which %s has".formatted(who);
-    return state.equals("TIMED_OUT")
-        ? ", which %s did not finish in time".formatted(who)
-        : ", which no worker has";
+    String waits =
+        state.equals("TIMED_OUT")
+            ? ", which %s did not finish in time".formatted(who)
+            : ", which no worker has";
+    return waits + controls.ofJob(job);
   }
 
   /// Empty while its listeners run, whose jobs are what is waited for then.

@@ -62,6 +62,12 @@ final class Workers implements Runnable {
         output.say(
             "Jobs of '%s' that wait for a worker with leases: %d",
             name(item), item.path("leased").asLong());
+    var controls = new JobControls(server);
+    for (JsonNode item : items) {
+      String control =
+          controls.ofType(item.path("jobType").asText(), item.path("tenantId").asText());
+      if (!control.isEmpty()) output.say("'%s' is %s", name(item), control);
+    }
     if (!answer.path("isComplete").asBoolean()) {
       output.say("Not all workers are known: there are too many, or a broker is away");
       return;

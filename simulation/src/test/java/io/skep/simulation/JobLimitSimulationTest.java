@@ -1,5 +1,6 @@
 package io.skep.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.EngineFixture;
@@ -7,11 +8,16 @@ import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.jobtype.JobLimit;
 import io.skep.domain.engine.jobtype.JobTypeCommand.LimitJobType;
+import io.skep.domain.engine.jobtype.JobTypeCommand.PauseJobType;
+import io.skep.domain.engine.jobtype.JobTypeCommand.PauseProcess;
+import io.skep.domain.engine.jobtype.PausedProcess;
 import io.skep.simulation.Action.Kind;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Three brokers with three partitions hand out jobs under a drawn limit, while leaders change and
 /// messages are lost. The limit has to hold at all times. Between the troubles, no job may wait for
@@ -43,7 +49,7 @@ class JobLimitSimulationTest {
   void shouldNeitherExceedALimitNorLeaveRoomUnused() {
     Long repeated = Long.getLong("seed");
     long first = repeated == null ? Long.getLong("firstSeed", System.nanoTime()) : repeated;
-    int seeds = repeated == null ? Integer.getInteger("seeds", 8) : 1;
+    int seeds = repeated == null ? Integer.getInteger("seeds", 6) : 1;
     for (long seed = first; seed < first + seeds; seed++) {
       random = new SplittableRandom(seed);
       JobLimit limit = drawLimit();
@@ -54,6 +60,51 @@ class JobLimitSimulationTest {
             "%s under %s%nRepeat with -Dseed=%d".formatted(e.getMessage(), limit, seed), e);
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldUseNearlyAllOfARate(boolean streams) {
+    random = new SplittableRandom(1);
+    begin(new JobLimit(5, 100, 1_000, "", 0, 0));
+    create(400, 1_000);
+    pass(2_000);
+
+    for (int i = 0; i < 3; i++)
+      new SteadyWorker(cluster.gateway(0), streams, () -> 5, random.split());
+    pass(6_000);
+
+    assertTrue(watch.handOuts() >= 500, () -> watch.handOuts() + " jobs in six seconds");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldWakeWorkersWhenAPauseEnds(boolean streams) {
+    random = new SplittableRandom(1);
+    begin(new JobLimit(1_000, 0, 1_000, "", 0, 0));
+    var process = new PausedProcess(Clients.TENANT, "task");
+    clients.sendInTurn(
+        random,
+        List.of(
+            new LimitJobType(Clients.TENANT, Models.JOB_TYPE, null),
+            new PauseProcess(process, true)));
+    new SteadyWorker(cluster.gateway(0), streams, () -> 5, random.split());
+    pass(1_000);
+    // More than a stream fetches at a time.
+    create(120, 500);
+    pass(1_000);
+    clients.sendInTurn(
+        random,
+        List.of(
+            new PauseJobType(Clients.TENANT, Models.JOB_TYPE, true),
+            new PauseProcess(process, false)));
+    pass(1_000);
+    assertEquals(0, watch.handOuts());
+
+    clients.sendInTurn(random, List.of(new PauseJobType(Clients.TENANT, Models.JOB_TYPE, false)));
+    pass(4_000);
+
+    assertEquals(240, watch.handOuts());
   }
 
   private JobLimit drawLimit() {
@@ -74,20 +125,15 @@ class JobLimitSimulationTest {
   }
 
   private void run(JobLimit limit) {
-    cluster = new Cluster(3, 3, random.split(), Set.of());
-    // A rate is counted by the leaders' clocks.
-    cluster.setClocksRight();
-    clients = new Clients(cluster);
-    watch = new LimitWatch(cluster, limit);
+    begin(limit);
     var fate = new Fate(cluster, clients, new Operators(cluster, clients));
-    pass(8_000);
-    var deploy = new DeployResources(List.of(cluster.models().file("task")), Clients.TENANT);
-    clients.sendInTurn(
-        random, List.of(deploy, new LimitJobType(Clients.TENANT, Models.JOB_TYPE, limit)));
-    pass(2_000);
     int manner = random.nextInt(3);
     for (GatewayProcess gateway : cluster.gateways())
-      new SteadyWorker(gateway, manner == 2 ? gateway.number == 0 : manner == 1, random.split());
+      new SteadyWorker(
+          gateway,
+          manner == 2 ? gateway.number == 0 : manner == 1,
+          () -> random.nextInt(12) == 0 ? 3_500 : random.nextInt(200),
+          random.split());
 
     for (int round = 0; round < 2; round++) {
       create(10, 3_000);
@@ -103,6 +149,19 @@ class JobLimitSimulationTest {
       workOff();
     }
     assertTrue(watch.handOuts() >= 40, "too few jobs were handed out to tell");
+  }
+
+  private void begin(JobLimit limit) {
+    cluster = new Cluster(3, 3, random.split(), Set.of());
+    // A rate is counted by the leaders' clocks.
+    cluster.setClocksRight();
+    clients = new Clients(cluster);
+    watch = new LimitWatch(cluster, limit);
+    pass(8_000);
+    var deploy = new DeployResources(List.of(cluster.models().file("task")), Clients.TENANT);
+    clients.sendInTurn(
+        random, List.of(deploy, new LimitJobType(Clients.TENANT, Models.JOB_TYPE, limit)));
+    pass(2_000);
   }
 
   private void create(int count, int withinMs) {

@@ -10,6 +10,7 @@ import io.skep.port.in.JobStreaming.Terms;
 import io.skep.port.out.Reply;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.LongSupplier;
 
 /// Takes all the jobs that it can get, by long polls or by a stream alone, and completes them. It
 /// never asks again unless it has got an answer, so a notification that is lost leaves it idle.
@@ -19,9 +20,12 @@ final class SteadyWorker implements JobActivation.Receiver, JobStreaming.Receive
   private static final List<String> TENANTS = List.of(Clients.TENANT);
 
   private final GatewayProcess gateway;
+  private final LongSupplier workMs;
   private final SplittableRandom random;
 
-  SteadyWorker(GatewayProcess gateway, boolean streams, SplittableRandom random) {
+  SteadyWorker(
+      GatewayProcess gateway, boolean streams, LongSupplier workMs, SplittableRandom random) {
+    this.workMs = workMs;
     this.gateway = gateway;
     this.random = random;
     var terms =
@@ -68,8 +72,8 @@ final class SteadyWorker implements JobActivation.Receiver, JobStreaming.Receive
   @Override
   public boolean onJob(ActivatedJob job) {
     var complete = new CompleteJob(job.key(), JsonObject.empty());
-    long workMs = random.nextInt(12) == 0 ? 3_500 : random.nextInt(200);
-    gateway.machine.schedule(workMs, () -> gateway.commands.send(complete, TIMEOUT_MS, _ -> {}));
+    gateway.machine.schedule(
+        workMs.getAsLong(), () -> gateway.commands.send(complete, TIMEOUT_MS, _ -> {}));
     return true;
   }
 }

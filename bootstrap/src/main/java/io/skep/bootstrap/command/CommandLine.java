@@ -69,6 +69,7 @@ public record CommandLine(Task task, Role role, Path configFile, List<String> se
         import FILE       Installs them; --from takes them from another Skep, Camunda 8, Camunda 7 or Operaton
         jobs, incidents   List jobs and what went wrong
         workers           Lists job types with their backlog, and who asks for them
+        limit [TYPE]      Lists or sets limits of job types; pause-jobs and resume-jobs hold jobs back
         messages          Lists published messages; --why KEY tells why one met nobody
         timers            Lists timers that are set
         audit             Lists who changed what and when, and who was refused

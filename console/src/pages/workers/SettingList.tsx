@@ -1,0 +1,118 @@
+// All job types that have a setting, also those without jobs, and the processes whose jobs are paused.
+import { call } from '../../api/client';
+import type { JobSettings, PausedProcess } from '../../api/types/job-types';
+import { to } from '../../app/address';
+import { useCommand } from '../../app/command';
+import { SUSPEND_INSTANCE } from '../../app/needs';
+import { lacks } from '../../app/user';
+import { Button } from '../../ui/Button';
+import { Dialog, show } from '../../ui/Dialog';
+import { OfTenant } from '../../ui/Exact';
+import { Field } from '../../ui/Field';
+import { count } from '../../ui/format';
+import { Table } from '../../ui/Table';
+import { chosenTenant, TenantChoice } from '../../ui/TenantChoice';
+import { describeLimit } from './settings';
+import { Held } from './TypeLimit';
+
+const pathOf = ({ processDefinitionId, tenantId }: PausedProcess) =>
+  `paused-processes/${encodeURIComponent(processDefinitionId)}?tenantId=${encodeURIComponent(tenantId)}`;
+
+export function SettingList({ settings: { items, pausedProcesses, isComplete } }: { settings: JobSettings }) {
+  const { run, busy } = useCommand();
+  return (
+    <>
+      <h2>Limits and pauses</h2>
+      {!items.length && !pausedProcesses.length && (
+        <p class="quiet">There are none. Open a job type to limit or pause it.</p>
+      )}
+      {!isComplete && <p class="quiet">The counts lack a partition that does not answer.</p>}
+      {items.length > 0 && (
+        <Table label="Settings of job types">
+          <thead>
+            <tr>
+              <th>Job type</th>
+              <th>State</th>
+              <th>Limit</th>
+              <th class="number">Active</th>
+              <th class="number">In this period</th>
+              <th class="number">Waiting</th>
+              <th>Retry policy</th>
+            </tr>
+          </thead>
+          <tbody>
+            {items.map((one) => (
+              <tr key={`${one.tenantId} ${one.jobType}`}>
+                <td class="user-text">
+                  <a href={to('workers', { type: one.jobType })}>{one.jobType}</a>
+                  <OfTenant id={one.tenantId} />
+                </td>
+                <td>
+                  <Held setting={one} />
+                </td>
+                <td class="user-text">{one.limit ? describeLimit(one.limit) : '–'}</td>
+                <td class="number">{one.active === null ? '–' : count(one.active)}</td>
+                <td class="number">{one.recent === null ? '–' : count(one.recent)}</td>
+                <td class="number">{count(one.waiting)}</td>
+                <td>{one.retryPolicy ? 'Set' : '–'}</td>
+              </tr>
+            ))}
+          </tbody>
+        </Table>
+      )}
+      {pausedProcesses.length > 0 && (
+        <Table label="Paused processes">
+          <thead>
+            <tr>
+              <th>Process whose jobs are paused</th>
+              <th>
+                <span class="hidden">Actions</span>
+              </th>
+            </tr>
+          </thead>
+          <tbody>
+            {pausedProcesses.map((one) => (
+              <tr key={`${one.tenantId} ${one.processDefinitionId}`}>
+                <td class="user-text">
+                  {one.processDefinitionId}
+                  <OfTenant id={one.tenantId} />
+                </td>
+                <td>
+                  <Button
+                    kind="plain"
+                    busy={busy}
+                    disabled={lacks(SUSPEND_INSTANCE, one.processDefinitionId)}
+                    onClick={() => run('Its jobs are handed out again', () => call('DELETE', pathOf(one)))}
+                  >
+                    Resume jobs
+                  </Button>
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </Table>
+      )}
+      <div class="actions setting-actions">
+        <Button disabled={lacks(SUSPEND_INSTANCE)} onClick={() => show(<PauseProcess />)}>
+          Pause the jobs of a process
+        </Button>
+      </div>
+    </>
+  );
+}
+
+function PauseProcess() {
+  function pause(form: HTMLFormElement) {
+    const processDefinitionId = (new FormData(form).get('process') as string).trim();
+    return call('PUT', pathOf({ processDefinitionId, tenantId: chosenTenant() }));
+  }
+  return (
+    <Dialog title="Pause the jobs of a process" confirm="Pause" done="Its jobs are paused" onConfirm={pause}>
+      <p>Workers get no more jobs of any of its versions. Instances still start, and timers and messages move them.</p>
+      <Field label="Process id">
+        <input name="process" required autocomplete="off" />
+      </Field>
+      <TenantChoice />
+    </Dialog>
+  );
+}

@@ -1,0 +1,106 @@
+// The limit and the pause of one job type.
+import { call } from '../../api/client';
+import type { JobLimit, NamedType, TypeSetting } from '../../api/types/job-types';
+import { useCommand } from '../../app/command';
+import { SUSPEND_INSTANCE } from '../../app/needs';
+import { lacks } from '../../app/user';
+import { Button } from '../../ui/Button';
+import { Dialog, show } from '../../ui/Dialog';
+import { OfTenant } from '../../ui/Exact';
+import { Field } from '../../ui/Field';
+import { count, counted } from '../../ui/format';
+import { describeLimit, pathOf } from './settings';
+
+export function Held({ setting }: { setting: TypeSetting }) {
+  if (setting.isPaused) return <span class="state paused">Paused</span>;
+  if (setting.isHeldBack) return <span class="state paused">At its limit</span>;
+  if (!setting.heldBackKeys) return <span class="state running">Open</span>;
+  return <span class="state paused">{counted(setting.heldBackKeys, 'key at its limit', 'keys at their limit')}</span>;
+}
+
+export function TypeLimit({ type, setting }: { type: NamedType; setting: TypeSetting | undefined }) {
+  const { run, busy } = useCommand();
+  const lack = lacks(SUSPEND_INSTANCE, '*');
+  const limit = setting?.limit;
+  const resume = () => run('Its jobs are handed out again', () => call('DELETE', pathOf(type, 'pause')));
+  const remove = () => run('The limit is removed', () => call('DELETE', pathOf(type, 'limit')));
+  return (
+    <>
+      <h2>
+        Limit and pause
+        <OfTenant id={type.tenantId} />
+      </h2>
+      {setting && (limit || setting.isPaused) ? (
+        <p class="user-text">
+          <Held setting={setting} /> {limit && `Limited to ${describeLimit(limit)}. `}
+          {setting.active !== null && `Workers have ${count(setting.active)}. `}
+          {counted(setting.waiting, 'job waits', 'jobs wait')}.
+        </p>
+      ) : (
+        <p class="quiet">Workers get as many jobs as they ask for.</p>
+      )}
+      <div class="actions">
+        <Button disabled={lack} onClick={() => show(<EditLimit type={type} limit={limit} />)}>
+          {limit ? 'Change limit' : 'Set limit'}
+        </Button>
+        {setting?.isPaused ? (
+          <Button busy={busy} disabled={lack} onClick={resume}>
+            Resume jobs
+          </Button>
+        ) : (
+          <Button disabled={lack} onClick={() => show(<PauseType type={type} />)}>
+            Pause jobs
+          </Button>
+        )}
+        {limit && (
+          <Button kind="plain" busy={busy} disabled={lack} onClick={remove}>
+            Remove limit
+          </Button>
+        )}
+      </div>
+    </>
+  );
+}
+
+const PauseType = ({ type }: { type: NamedType }) => (
+  <Dialog
+    title={`Pause “${type.jobType}”`}
+    confirm="Pause"
+    done="The job type is paused"
+    onConfirm={() => call('PUT', pathOf(type, 'pause'))}
+  >
+    <p>Workers get no more jobs of this type, and finish those that they have. New jobs wait.</p>
+  </Dialog>
+);
+
+const COUNTS = ['maxActive', 'rate', 'maxActivePerKey', 'ratePerKey'] as const;
+
+function EditLimit({ type, limit }: { type: NamedType; limit?: JobLimit | null }) {
+  function save(form: HTMLFormElement) {
+    const typed = Object.fromEntries(new FormData(form)) as Record<string, string>;
+    const counts = Object.fromEntries(COUNTS.filter((name) => typed[name]).map((name) => [name, Number(typed[name])]));
+    const body = { ...counts, period: Math.round(Number(typed.period || 1) * 1000), key: typed.key?.trim() };
+    return call('PUT', pathOf(type, 'limit'), { body });
+  }
+  const jobs = (name: (typeof COUNTS)[number], label: string) => (
+    <Field label={label}>
+      <input type="number" name={name} min={1} max={1_000_000} defaultValue={`${limit?.[name] ?? ''}`} />
+    </Field>
+  );
+  const seconds = (limit?.period ?? 1000) / 1000;
+  return (
+    <Dialog title={`Limit of “${type.jobType}”`} confirm="Save" done="The limit is set" onConfirm={save}>
+      <p>It holds over the whole cluster. What is left empty is not limited.</p>
+      {jobs('maxActive', 'Jobs at once')}
+      {jobs('rate', 'Jobs in a period')}
+      <Field label="Period in seconds">
+        <input type="number" name="period" min={0.01} max={86_400} step={0.001} defaultValue={`${seconds}`} />
+      </Field>
+      <Field label="Key" hint="A variable, such as order.customerId. Jobs take turns by its value.">
+        <input name="key" defaultValue={limit?.key ?? ''} autocomplete="off" />
+      </Field>
+      {jobs('maxActivePerKey', 'At once for each key')}
+      {jobs('ratePerKey', 'In a period for each key')}
+    </Dialog>
+  );
+}

@@ -1,0 +1,32 @@
+// Reads what is set for job types and processes, and says it in words.
+import { get } from '../../api/client';
+import type { JobLimit, JobSettings, NamedType } from '../../api/types/job-types';
+import { useLive } from '../../app/live';
+import { count, span } from '../../ui/format';
+
+export const useJobSettings = (quiet = false) =>
+  useLive((signal) => get<JobSettings>('job-types', signal), [], {
+    poll: true,
+    everyMs: 5000,
+    concerns: () => false,
+    quiet,
+  }).data;
+
+export const settingOf = (settings: JobSettings | undefined, { jobType, tenantId }: NamedType) =>
+  settings?.items.find((one) => one.jobType === jobType && one.tenantId === tenantId);
+
+export const pathOf = ({ jobType, tenantId }: NamedType, what: 'limit' | 'pause') =>
+  `job-types/${encodeURIComponent(jobType)}/${what}?tenantId=${encodeURIComponent(tenantId)}`;
+
+export function describeLimit({ maxActive, rate, period, key, maxActivePerKey, ratePerKey }: JobLimit) {
+  const within = period === 1000 ? 'a second' : `in ${span(period)}`;
+  return [
+    maxActive && `${count(maxActive)} at once`,
+    rate && `${count(rate)} ${within}`,
+    maxActivePerKey && `${count(maxActivePerKey)} at once for each ${key}`,
+    ratePerKey && `${count(ratePerKey)} ${within} for each ${key}`,
+    key && !maxActivePerKey && !ratePerKey && `in turn by ${key}`,
+  ]
+    .filter(Boolean)
+    .join(', ');
+}

@@ -1,0 +1,77 @@
+// Limits and pauses of job types and processes.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { deploy, expectAccessible, screenshots, until, useConsole } from '../support/console.js';
+
+const MODEL = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+  xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="t">
+  <process id="order" isExecutable="true"><startEvent id="start"/>
+    <serviceTask id="pay"><extensionElements><zeebe:taskDefinition type="pay/out"/></extensionElements></serviceTask>
+    <sequenceFlow id="to-pay" sourceRef="start" targetRef="pay"/></process></definitions>`;
+
+const skep = useConsole({ prepare: (broker) => deploy(broker, { 'order.bpmn': MODEL }) });
+
+const start = async (customer) =>
+  (await skep.broker.api('POST', 'process-instances', { processDefinitionId: 'order', variables: { customer } }))
+    .processInstanceKey;
+const ask = { type: 'pay/out', timeout: 600_000, maxJobsToActivate: 10, requestTimeout: -1 };
+const take = async () => (await skep.broker.api('POST', 'jobs/activation', ask)).jobs;
+const click = (within, name) => within.getByRole('button', { name, exact: true }).click();
+async function confirm(page, name) {
+  await click(page.getByRole('dialog'), name);
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+}
+
+test('should limit a type before it has jobs, pause and resume it, and remove the limit', async () => {
+  const page = await skep.open('#/workers?type=pay%2Fout');
+  await click(page, 'Set limit');
+  await page.getByLabel('At once for each key').fill('1');
+  await click(page, 'Save');
+  await page.getByText('Expected a key for maxActivePerKey').waitFor();
+  await page.getByLabel('Key', { exact: true }).fill('customer');
+  await page.getByLabel('Jobs in a period').fill('100');
+  await expectAccessible(page);
+  await confirm(page, 'Save');
+  await page.getByText('Limited to 100 a second, 1 at once for each customer.').waitFor();
+
+  for (const customer of ['a', 'a', 'a', 'b']) await start(customer);
+  const jobs = [];
+  await until(async () => jobs.push(...(await take())) >= 2);
+  assert.deepEqual(jobs.map((job) => job.variables.customer).sort(), ['a', 'b']);
+
+  await page.reload();
+  await page.getByText('Workers have 2. 2 jobs wait.').waitFor();
+  await click(page, 'Pause jobs');
+  await confirm(page, 'Pause');
+  await click(page, 'Remove limit');
+  await page.getByRole('button', { name: 'Set limit' }).waitFor();
+  assert.deepEqual(await take(), []);
+  await screenshots(page, 'type-paused');
+
+  await click(page, 'Resume jobs');
+  await page.getByText('Workers get as many jobs as they ask for.').waitFor();
+  await until(async () => jobs.push(...(await take())) === 4);
+});
+
+test('should pause the jobs of a process, and say so on its instances', async () => {
+  await skep.broker.api('PUT', 'job-types/pay%2Fout/limit', { maxActive: 50 });
+  const page = await skep.open('#/workers');
+  await click(page, 'Pause the jobs of a process');
+  await page.getByLabel('Process id').fill('order');
+  await confirm(page, 'Pause');
+  await page.getByRole('cell', { name: 'order', exact: true }).waitFor();
+  await page.getByRole('cell', { name: '50 at once' }).waitFor();
+  await expectAccessible(page);
+  await screenshots(page, 'limits');
+
+  const instance = await skep.open(`#/instance/${await start('c')}`);
+  await instance
+    .getByText('The jobs of this process are paused. Jobs of the type “pay/out” are limited to 50')
+    .waitFor();
+  await expectAccessible(instance);
+  await screenshots(instance, 'instance-held');
+  assert.deepEqual(await take(), []);
+
+  await click(page, 'Resume jobs');
+  await until(async () => (await take()).length === 1);
+});
