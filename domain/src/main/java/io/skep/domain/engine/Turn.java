@@ -172,10 +172,12 @@ public final class Turn {
   public void tentatively(BooleanSupplier changes) {
     int eventsBefore = outcome.events.size();
     int recordsBefore = outcome.records.size();
+    int spansBefore = outcome.spans.size();
     long positionBefore = position;
     if (changes.getAsBoolean()) return;
     state.undoTurn();
     outcome.events.subList(eventsBefore, outcome.events.size()).clear();
+    outcome.spans.subList(spansBefore, outcome.spans.size()).clear();
     outcome.records.subList(recordsBefore, outcome.records.size()).clear();
     position = positionBefore;
     followUps.clear();

@@ -12,6 +12,7 @@ import io.skep.domain.engine.instance.InstanceEvent.InstanceCreated;
 import io.skep.domain.engine.instance.Suspensions;
 import io.skep.domain.engine.message.MessageEvent.StartMigrated;
 import io.skep.domain.engine.message.StartLockTable.Subject;
+import io.skep.domain.engine.trace.TraceContext;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -64,7 +65,9 @@ final class Installation {
   /// @return whether there is no fault
   boolean run(boolean isUnique) {
     isBusinessIdUnique = isUnique;
+    TraceContext before = turn.continueTrace(traceParent());
     Imported top = process(root, null);
+    turn.continueTrace(before);
     if (top == null) return false;
     lockStart(top);
     // Steps at elements that have faults would only repeat these.
@@ -82,6 +85,16 @@ final class Installation {
     if (findings.hasFaults()) return false;
     steps.release();
     return true;
+  }
+
+  /// The instance's span at its source, `null` if it names none.
+  private @Nullable TraceContext traceParent() {
+    Given parent = root.get(TraceContext.PARENT_HEADER);
+    TraceContext trace =
+        TraceContext.parse(parent.text(""), root.get(TraceContext.STATE_HEADER).text(""));
+    if (trace == null && !parent.text("").isEmpty())
+      parent.expected("a traceparent of W3C Trace Context");
+    return trace;
   }
 
   long rootKey() {

@@ -13,6 +13,8 @@ import io.skep.domain.engine.element.model.ProcessModel;
 import io.skep.domain.engine.element.multiinstance.MultiInstance;
 import io.skep.domain.engine.element.multiinstance.MultiInstances;
 import io.skep.domain.engine.message.StartLockTable;
+import io.skep.domain.engine.trace.InstanceTrace;
+import io.skep.domain.engine.trace.TraceContext;
 import io.skep.domain.engine.variable.VariableScope;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
@@ -89,6 +91,10 @@ public final class InstanceExport {
             .flag("exact", true);
     StartLockTable.Subject lock = state.startLocks().heldBy(root.key());
     if (lock != null) out.text("startCorrelationKey", lock.correlationKey());
+    InstanceTrace trace = root.trace();
+    if (trace != null)
+      out.text(TraceContext.PARENT_HEADER, trace.context().traceparent())
+          .text(TraceContext.STATE_HEADER, trace.context().state());
     process(root, out, 1);
     JsonObject instance = out.list("steps", steps.pending()).build();
     bytes = 0;

@@ -35,7 +35,12 @@ import io.skep.domain.engine.purge.PurgeCommand.PurgePartition;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.trace.EndedSpan.Ending;
 import io.skep.domain.engine.trace.SpanNote.Kind;
+import io.skep.domain.engine.transfer.ImportCommand.ImportInstance;
+import io.skep.domain.engine.transfer.ImportOptions;
+import io.skep.domain.engine.transfer.ImportOptions.Suspension;
+import io.skep.domain.engine.transfer.InstanceExport;
 import io.skep.domain.json.Json;
+import io.skep.domain.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -328,6 +333,53 @@ class TracesTest {
             Kind.INSTANCE_MIGRATED,
             Kind.INSTANCE_MODIFIED),
         kinds(span("new")));
+  }
+
+  /// An instance with an incident beneath a call activity, as its export has it.
+  private JsonObject exportTo(EngineFixture target) {
+    target.process(new ConfigureTracing(ALL));
+    for (EngineFixture each : List.of(engine, target)) {
+      each.deploy(order());
+      each.deploy(process("shop").start("begin").call("call", "order"));
+    }
+    engine.process(new TracedCommand(createCommand("shop", "{}"), CALLER));
+    engine.fail(engine.activate("pay"), 0, 0);
+    long key = engine.element("call").processInstanceKey();
+    JsonObject instance = InstanceExport.of(engine.state(), key, "old", 1 << 20).instance();
+    engine.cancel(key);
+    return instance;
+  }
+
+  @Test
+  void shouldGoOnInItsTraceWhereItIsImported() {
+    // given
+    var target = new EngineFixture();
+    JsonObject instance = exportTo(target);
+
+    // when
+    target.process(new ImportInstance(instance, ImportOptions.USUAL));
+    target.cancel(target.element("call").processInstanceKey());
+
+    // then
+    assertChild(span("shop").context(), spans(target, "shop").getFirst());
+    assertChild(spans(target, "call").getFirst().context(), spans(target, "order").getFirst());
+  }
+
+  @Test
+  void shouldEndNoSpanForAnImportThatIsTriedOrRefused() {
+    // given
+    var target = new EngineFixture();
+    JsonObject instance = exportTo(target);
+    var malformed = json(instance.toString().replace("\"00-", "\"0-"));
+
+    // when
+    target.process(
+        new ImportInstance(instance, new ImportOptions(Suspension.AS_WRITTEN, false, true)));
+    var refusal = target.process(new ImportInstance(malformed, ImportOptions.USUAL)).answer();
+
+    // then
+    assertTrue(refusal.toString().contains("Expected a traceparent"), refusal::toString);
+    assertEquals(List.of(), target.spans());
   }
 
   @Test
