@@ -115,7 +115,7 @@ class NamedCodecTest {
   @Test
   void shouldWriteAsEver() {
     // given
-    String pinned = "0000c8005a0a0700120000001e5265736f6c7665496e636964656e74020e";
+    String pinned = "0000c8005a0a0800120000001e5265736f6c7665496e636964656e74020e";
 
     // when
     byte[] bytes = Scratch.encode(new ResolveIncident(7), NamedCodec::encode);

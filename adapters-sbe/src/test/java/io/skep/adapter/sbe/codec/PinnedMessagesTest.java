@@ -271,6 +271,26 @@ class PinnedMessagesTest {
     assertPinned(name, codec.encode(codec.decode(former)));
   }
 
+  /// Brokers of former versions read messages without a trace.
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"CorrelateMessage@7", "CorrelateAwaited@7", "ClaimBusinessId@7", "AnswerClaim@7"})
+  void shouldWriteAsBeforeWhatHasNoTrace(String name) {
+    byte[] former = HexFormat.of().parseHex(PINNED.get(name));
+
+    assertPinned(name, codec.encode(codec.decode(former)));
+  }
+
+  /// Gateways of former versions read the report of a broker without erasures.
+  @Test
+  void shouldWriteAsBeforeAReportWithoutErasures() {
+    byte[] former = HexFormat.of().parseHex(PINNED.get("BrokerReport@7"));
+
+    var read = Message.read(former, 0, former.length, Origin.OWN, AnswerCodec::decode);
+
+    assertPinned("BrokerReport@7", Scratch.encode(read, AnswerCodec::encode));
+  }
+
   private static void assertPinned(String name, byte[] bytes) {
     String hex = HexFormat.of().formatHex(bytes);
     assertNotNull(PINNED.get(name), () -> "Add to " + FILE + ": " + name + " " + hex);
