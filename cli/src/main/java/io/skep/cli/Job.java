@@ -56,7 +56,8 @@ final class Job implements Runnable {
           Long.toString(++number),
           Output.text(failure, "time"),
           Output.text(failure, "retries"),
-          Output.text(failure, "message"));
+          // Clients send stack traces, which --json has.
+          Output.text(failure, "message").strip().lines().findFirst().orElse(""));
     output.say("");
     output.table(table);
   }

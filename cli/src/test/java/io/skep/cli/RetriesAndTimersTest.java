@@ -63,7 +63,7 @@ class RetriesAndTimersTest {
         """
         {"items": [{"type": "pay", "elementId": "e", "processInstanceKey": "1", "state": "FAILED", "retries": 2,
           "nextRetryTime": "2030-01-02T03:04:05.000Z", "failureCount": 12,
-          "failures": [{"time": "2030-01-02T03:00:00Z", "retries": 2, "message": "closed"}]}]}
+          "failures": [{"time": "2030-01-02T03:00:00Z", "retries": 2, "message": "closed\\n\\tat Bank.pay"}]}]}
         """);
 
     assertEquals(

@@ -1,5 +1,6 @@
 package io.skep.adapter.history;
 
+import io.skep.domain.engine.timer.TimerChange;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -49,7 +50,8 @@ class JobFailuresTest {
       fixture.engine.pass(Duration.ofSeconds(5));
       assertNull(job(fixture).get("nextRetryTime"));
 
-      fail(fixture, 5_000, "");
+      fail(fixture, Long.MAX_VALUE, "");
+      assertEquals(TimerChange.LATEST_MS, job(fixture).get("nextRetryTime"));
       fixture.engine.process(new CancelProcessInstance(instance));
       assertNull(job(fixture).get("nextRetryTime"));
     }

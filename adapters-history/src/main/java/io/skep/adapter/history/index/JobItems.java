@@ -1,5 +1,6 @@
 package io.skep.adapter.history.index;
 
+import static io.skep.domain.engine.timer.TimerChange.LATEST_MS;
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.ElementDictionary;
 import io.skep.adapter.history.store.Row;
@@ -94,12 +95,13 @@ final class JobItems {
   private void fail(JobEvent.JobFailed failed, long timeMs) {
     long count = stored.number(Entity.JOB, failed.key(), JobFields.FAILURE_COUNT);
     String before = count == 0 ? null : stored.text(Entity.JOB, failed.key(), JobFields.FAILURES);
+    // A worker may name any back-off, but clients read no date beyond the year 9999.
     Row row =
         changed(failed.origin(), timeMs)
             .set(JobFields.STATE, JobState.FAILED)
             .set(JobFields.IS_RELEASED, true)
             .setTime(JobFields.FAILURE_TIME, timeMs)
-            .setTime(JobFields.NEXT_RETRY_TIME, failed.againAtMs())
+            .setTime(JobFields.NEXT_RETRY_TIME, Math.min(failed.againAtMs(), LATEST_MS))
             .set(JobFields.RETRIES, failed.retries())
             .set(JobFields.HAS_FAILED_WITH_RETRIES_LEFT, failed.retries() > 0)
             .set(JobFields.ERROR_MESSAGE, failed.errorMessage());
