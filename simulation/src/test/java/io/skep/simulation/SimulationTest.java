@@ -21,8 +21,11 @@ class SimulationTest {
   /// Unless so many seeds were asked for, no build waits longer.
   private static final long LIMIT_NANOS = 30_000_000_000L;
 
-  /// What happens in every tenth run at least has happened after so many.
+  /// So many runs tell whether something happens at all.
   private static final int ENOUGH = 100;
+
+  /// The rarest things happen in about every seventh run, and chance may halve that.
+  private static final int RAREST = 50;
 
   @Test
   void shouldKeepItsPromisesWhateverHappens() {
@@ -42,7 +45,7 @@ class SimulationTest {
     }
     if (ran < ENOUGH) return;
     for (What what : What.values())
-      assertTrue(tally.of(what) * 10 > ENOUGH, () -> what + " hardly ever happened: " + tally);
+      assertTrue(tally.of(what) * RAREST > ran, () -> what + " hardly ever happened: " + tally);
   }
 
   private static boolean isOver(long sinceNanos) {

@@ -1,6 +1,5 @@
 package io.skep.adapter.history;
 
-import io.skep.domain.engine.timer.TimerChange;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.job.JobCommand.FailJob;
+import io.skep.domain.engine.timer.TimerChange;
 import io.skep.domain.json.JsonArray;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.view.Entity;

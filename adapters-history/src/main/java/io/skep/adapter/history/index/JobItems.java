@@ -1,6 +1,7 @@
 package io.skep.adapter.history.index;
 
 import static io.skep.domain.engine.timer.TimerChange.LATEST_MS;
+
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.ElementDictionary;
 import io.skep.adapter.history.store.Row;
