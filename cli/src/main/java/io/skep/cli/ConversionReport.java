@@ -12,6 +12,7 @@ import java.util.StringJoiner;
 
 /// What `skep convert` prints. A finding begins with `FILE:LINE:`, which editors can follow.
 record ConversionReport(List<Entry> entries, Output output) {
+  private static final int WIDEST_PATH = 70;
 
   /// @param destination a last line; empty for none
   void print(boolean showsNotes, String destination) {
@@ -26,7 +27,7 @@ record ConversionReport(List<Entry> entries, Output output) {
     var table = new Table("FILE", "STATUS", "ERRORS", "HANDWORK", "REVIEW", "NOTES");
     for (Entry entry : entries) {
       table.row(
-          entry.model().file().toString(),
+          endOf(entry.model().file().toString()),
           status(entry),
           count(entry, Severity.ERROR),
           count(entry, Severity.HANDWORK),
@@ -73,6 +74,12 @@ record ConversionReport(List<Entry> entries, Output output) {
       }
     }
     return report;
+  }
+
+  /// A table would cut off the end, which tells files apart.
+  private static String endOf(String path) {
+    int surplus = path.codePointCount(0, path.length()) - WIDEST_PATH;
+    return surplus <= 0 ? path : "…" + path.substring(path.offsetByCodePoints(0, surplus));
   }
 
   private static String status(Entry entry) {

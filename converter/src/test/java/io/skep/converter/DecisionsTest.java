@@ -62,6 +62,49 @@ class DecisionsTest {
     assertEquals(expected, run.variable("r"), run.incidents()::toString);
   }
 
+  /// The results are those of Operaton 1.0, but that it leaves an empty output out.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          '5' | integer | > 3 | v | long | 5
+          4 | string | "4" | v | string | '4'
+          'true' | boolean | true | v | boolean | true
+          false | boolean | false | "7" | integer | 7
+          null | integer | null | v | string | null
+          1.5 | double | [1..2] | ~~ | string | null
+          'abc' | string | starts with(cellInput, "a") | 1 | string | '1'
+          """)
+  void shouldMakeValuesFitTheirColumns(
+      String value,
+      String inputType,
+      String test,
+      String output,
+      String outputType,
+      String expected) {
+    // given
+    var table =
+        Models.file(
+            "t.dmn",
+            """
+            <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="r" name="r" namespace="n">
+            <decision id="d"><decisionTable>
+              <input><inputExpression typeRef="%s"><text>v</text></inputExpression></input>
+              <output name="matched"/><output name="o" typeRef="%s"/>
+              <rule><inputEntry><text>%s</text></inputEntry>
+                <outputEntry><text>true</text></outputEntry><outputEntry><text>%s</text></outputEntry></rule>
+            </decisionTable></decision></definitions>"""
+                .formatted(inputType, outputType, test, output));
+
+    // when
+    String result = new Run(table).decide("d", "{'v': " + value + "}");
+
+    // then
+    assertEquals("{'matched':true,'o':" + expected + "}", result);
+  }
+
   @Test
   void shouldKeepTheDrawingOfDmn11() {
     // when

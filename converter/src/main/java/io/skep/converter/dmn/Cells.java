@@ -22,8 +22,6 @@ final class Cells {
   private static final Pattern ONLY_JUEL =
       Pattern.compile(
           "[$#]\\{|==|&&|\\|\\||!(?!=)|%|'|\\?.*:|\\.\\w+\\(|\\[0]|\\b(empty|not|eq|ne|lt|gt|le|ge|div|mod) +\\w");
-  private static final Pattern LOCAL_TIME =
-      Pattern.compile("\"\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\"");
   private static final Pattern TOKEN =
       Pattern.compile(STRING + "|`[^`]*+`|\\.?[\\p{L}_][\\p{L}\\p{N}_]*+\\(?");
   private static final Feel INPUT = Feel.any("?");
@@ -67,15 +65,9 @@ final class Cells {
         if (column < entries.size()) convertTest(entries.get(column), variable);
       }
     }
-    List<Element> columns = table.children("output");
-    for (Element rule : table.children("rule")) {
-      List<Element> entries = rule.children("outputEntry");
-      entries.forEach(this::convertValue);
-      for (int column = 0; column < Math.min(entries.size(), columns.size()); column++)
-        coerce(entries.get(column), columns.get(column).get("typeRef"));
-    }
-    for (Element output : columns)
-      if (output.get("typeRef").equals("date")) output.set("typeRef", "dateTime");
+    for (Element rule : table.children("rule"))
+      rule.children("outputEntry").forEach(this::convertValue);
+    Columns.convert(table, report);
   }
 
   /// Converts an input expression, an output entry or a literal expression.
@@ -110,13 +102,6 @@ final class Cells {
           "The input has no expression, so its value is null; '%s' only named it for the entries."
               .formatted(inputVariable),
           "If the variable of that name is meant, write it as the expression.");
-    } else if (expression.get("typeRef").equals("date")) {
-      expression.set("typeRef", "dateTime");
-      text.setText("date and time(substring(string(%s), 1, 19))".formatted(text.text()));
-      report.review(
-          expression,
-          "Dates are texts in ISO 8601 now. This one is compared by its local time, without its offset.",
-          "Check that it is written in the time zone of the entries.");
     }
   }
 
@@ -142,24 +127,6 @@ final class Cells {
       String test = replaceNames(quoted, names);
       if (!test.equals(source)) text.setText(test);
     }
-  }
-
-  /// Camunda 7 made a value fit the type of its column.
-  private static void coerce(Element entry, String type) {
-    Element text = entry.child("text");
-    if (text == null) return;
-    String value = text.text();
-    boolean fits =
-        switch (type) {
-          case "integer", "long", "double" -> value.matches("\"-?\\d+(\\.\\d+)?\"");
-          case "boolean" -> value.matches("\"(true|false)\"");
-          default -> false;
-        };
-    if (fits) text.setText(value.replace("\"", ""));
-    else if (type.equals("string") && value.matches("-?\\d+|true|false"))
-      text.setText(Feel.quote(value));
-    else if (type.equals("date") && LOCAL_TIME.matcher(value).matches())
-      text.setText("date and time(" + value + ")");
   }
 
   /// Camunda 7 gives a decision the outputs of those that it requires as variables. Here it gets

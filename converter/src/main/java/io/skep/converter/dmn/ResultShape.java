@@ -11,7 +11,7 @@ import java.util.Set;
 ///
 /// @param outputs the names of its columns
 public record ResultShape(boolean isList, List<String> outputs) {
-  private static final Set<String> MANY = Set.of("COLLECT", "RULE ORDER", "OUTPUT ORDER");
+  static final Set<String> MANY = Set.of("COLLECT", "RULE ORDER", "OUTPUT ORDER");
 
   /// Those of the tables and literal expressions in a DMN file, by the ids of their decisions.
   public static Map<String, ResultShape> of(Element definitions) {

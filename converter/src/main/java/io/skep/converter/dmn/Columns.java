@@ -1,0 +1,102 @@
+package io.skep.converter.dmn;
+
+import io.skep.converter.juel.Feel;
+import io.skep.converter.report.Report;
+import io.skep.converter.xml.Element;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// Camunda 7 makes a value fit the type of its column, and FEEL does not: the text "5" would match
+/// no rule for numbers, without a word. Runs after the expressions of a table are FEEL.
+final class Columns {
+  private static final Pattern PATH =
+      Pattern.compile("(?!(true|false|null)$)[\\p{L}_][\\p{L}\\p{N}_.\\[\\]]*+");
+  private static final Pattern SPELLED_VALUE = Pattern.compile("\"(-?\\d+(\\.\\d+)?|true|false)\"");
+  private static final Pattern LOCAL_TIME =
+      Pattern.compile("\"\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\"");
+
+  private Columns() {}
+
+  static void convert(Element table, Report report) {
+    List<Element> inputs = table.children("input");
+    for (int column = 0; column < inputs.size(); column++)
+      for (Element expression : inputs.get(column).children("inputExpression"))
+        convertInput(expression, cells(table, "inputEntry", column), report);
+    List<Element> outputs = table.children("output");
+    boolean isList = outputs.size() == 1 && ResultShape.MANY.contains(table.get("hitPolicy"));
+    for (int column = 0; column < outputs.size(); column++) {
+      Element output = outputs.get(column);
+      for (Element entry : cells(table, "outputEntry", column)) {
+        if (isList && textOf(entry).text().isEmpty())
+          report.review(
+              entry,
+              "The rule has no output, and now adds null to the results.",
+              "Give it a value, or remove it.");
+        convertOutput(textOf(entry), output.get("typeRef"));
+      }
+      if (!output.get("typeRef").equals("date")) continue;
+      output.set("typeRef", "dateTime");
+      report.review(
+          output,
+          "Dates of this column are texts without an offset now, which timers and due dates do not take.",
+          "Append an offset such as Z to them where the process needs one.");
+    }
+  }
+
+  private static void convertInput(Element expression, List<Element> entries, Report report) {
+    Element text = textOf(expression);
+    String type = expression.get("typeRef");
+    if (type.equals("date")) {
+      expression.set("typeRef", "dateTime");
+      text.setText("date and time(substring(string(%s), 1, 19))".formatted(text.text()));
+      report.review(
+          expression,
+          "Dates are texts in ISO 8601 now. This one is compared by its local time, without its offset.",
+          "Check that it is written in the time zone of the entries.");
+    } else if (!type.equals("string") || entries.stream().anyMatch(Columns::spellsValue)) {
+      fit(text, type);
+    }
+  }
+
+  private static boolean spellsValue(Element entry) {
+    return entry.children("text").stream()
+        .anyMatch(text -> SPELLED_VALUE.matcher(text.text()).find());
+  }
+
+  private static void convertOutput(Element text, String type) {
+    String value = text.text();
+    boolean isSpelled = SPELLED_VALUE.matcher(value).matches();
+    if (value.isEmpty()) text.setText("null");
+    else if (isSpelled && type.matches("integer|long|double|boolean"))
+      text.setText(value.replace("\"", ""));
+    else if (type.equals("string") && value.matches("-?\\d+|true|false"))
+      text.setText(Feel.quote(value));
+    else if (type.equals("date") && LOCAL_TIME.matcher(value).matches())
+      text.setText("date and time(" + value + ")");
+    else fit(text, type);
+  }
+
+  /// Only a variable's type is open; what is computed has that of its operator.
+  private static void fit(Element text, String type) {
+    if (!PATH.matcher(text.text()).matches()) return;
+    String form =
+        switch (type) {
+          case "integer", "long", "double" -> "number(string(#))";
+          case "boolean" -> "if # instance of string then # = \"true\" else #";
+          case "string" -> "string(#)";
+          default -> "#";
+        };
+    if (!form.equals("#")) text.setText(form.replace("#", text.text()));
+  }
+
+  private static List<Element> cells(Element table, String kind, int column) {
+    return table.children("rule").stream()
+        .flatMap(rule -> rule.children(kind).stream().skip(column).limit(1))
+        .toList();
+  }
+
+  private static Element textOf(Element expression) {
+    Element text = expression.child("text");
+    return text == null ? expression.add("text") : text;
+  }
+}
