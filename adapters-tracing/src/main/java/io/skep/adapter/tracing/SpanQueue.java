@@ -19,7 +19,7 @@ final class SpanQueue implements SpanSink {
   private static final long FIRST_PAUSE_MS = 100;
   private static final long LONGEST_PAUSE_MS = 5_000;
   private static final Duration STOP_GRACE = Duration.ofSeconds(3);
-  private static final int SPAN_BYTES = 200;
+  private static final long SPAN_BYTES = 200;
   private static final int NOTE_BYTES = 200;
 
   /// @param spans how many may wait, those on their way included
@@ -114,7 +114,7 @@ final class SpanQueue implements SpanSink {
   private void run() {
     long pauseMs = FIRST_PAUSE_MS;
     try {
-      for (List<EndedSpan> batch; !(batch = next()).isEmpty(); ) {
+      for (List<EndedSpan> batch = next(); !batch.isEmpty(); batch = next()) {
         Failure failed = send(batch);
         if (failed == null || !failed.isPassing()) {
           settle(batch.size(), failed);

@@ -129,9 +129,11 @@ class TracingTest {
   }
 
   private SpanSink.Report await(Predicate<SpanSink.Report> condition) throws InterruptedException {
-    SpanSink.Report report;
-    while (!condition.test(report = sink.report())) Thread.sleep(5);
-    return report;
+    while (true) {
+      SpanSink.Report report = sink.report();
+      if (condition.test(report)) return report;
+      Thread.sleep(5);
+    }
   }
 
   private static Map<String, String> texts(List<KeyValue> attributes) {

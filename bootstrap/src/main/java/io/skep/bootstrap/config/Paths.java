@@ -39,6 +39,7 @@ public final class Paths {
         || path.startsWith("skep.access.")
         || path.startsWith("skep.connectors.")
         || path.startsWith("skep.personaldata.")
+        || path.startsWith("skep.tracing.")
         || path.startsWith("skep.documents.")
         || path.startsWith("skep.gateway.")
         || isSkepsOrScripts(path);

@@ -55,6 +55,7 @@ class CatalogueTest {
           entry("list of categories", "ADMIN"),
           entry("list of entity types", "VARIABLE,JOB"),
           entry("list of texts", "sample"),
+          entry("URL", "https://sample:4711"),
           entry("path prefix", "/sample"),
           entry("schedule", "0 0 3 * * *"),
           entry("tree", ONE_PARTITION));
@@ -132,6 +133,8 @@ class CatalogueTest {
     if (key.equals(AuthenticationKeys.METHOD)) return "basic";
     if (key.name().endsWith(".client-authentication-method")) return "private_key_jwt";
     if (key.name().endsWith(".id-token-algorithm")) return "ES256";
+    if (key.name().equals("skep.tracing.protocol")) return "grpc";
+    if (key.name().equals("skep.tracing.link")) return "https://sample/{traceId}";
     if (key.name().endsWith(".proxy.scheme")) return "https";
     if (key.name().endsWith(".disabledTypes")) return "io.camunda:webhook:1";
     return key.equals(BackupKeys.STORE) ? "FILESYSTEM" : SAMPLES.get(key.type().kind());

@@ -51,7 +51,7 @@ class TracesTest {
       <serviceTask id='call'><extensionElements>
         <zeebe:taskDefinition type='io.camunda:http-json:1'/>
         <zeebe:ioMapping>
-          <zeebe:input target='method' source='GET'/><zeebe:input target='url' source='%s/shop'/>
+          <zeebe:input target='method' source='GET'/><zeebe:input target='url' source='ADDRESS/shop'/>
         </zeebe:ioMapping>
       </extensionElements></serviceTask>
       <sequenceFlow id='a' sourceRef='hook' targetRef='call'/>
@@ -269,7 +269,7 @@ class TracesTest {
     String traceId = "2".repeat(32);
     String hook = "<startEvent id='hook'>%s</startEvent>".formatted(Models.webhook("traced"));
     broker.deploy(Models.process("told", TOLD));
-    broker.deploy(Models.process("hooked", hook, CALLING.formatted(address())));
+    broker.deploy(Models.process("hooked", hook, CALLING.replace("ADDRESS", address())));
 
     // when
     int status =

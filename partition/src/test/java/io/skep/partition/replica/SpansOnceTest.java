@@ -2,7 +2,6 @@ package io.skep.partition.replica;
 
 import static io.skep.partition.replica.SimulatedPartition.activate;
 import static io.skep.partition.replica.SimulatedPartition.complete;
-import static io.skep.partition.replica.SimulatedPartition.create;
 import static io.skep.partition.replica.SimulatedPartition.oneTask;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -57,7 +56,7 @@ class SpansOnceTest {
   void shouldSendEachSpanOnceThroughAReplayAndAChangeOfLeader() {
     // given
     SimulatedPartition partition = start();
-    partition.run(create("order"));
+    partition.run(SimulatedPartition.create("order"));
     ActivatedJob job = partition.jobs("work").getFirst();
 
     // when
@@ -80,7 +79,7 @@ class SpansOnceTest {
     SimulatedPartition partition = start();
 
     // when
-    partition.submit(create("order"));
+    partition.submit(SimulatedPartition.create("order"));
     partition.elect(1, 0);
     partition.log.settle();
 
@@ -96,7 +95,7 @@ class SpansOnceTest {
 
     // when
     partition.elect(2);
-    partition.run(create("order"));
+    partition.run(SimulatedPartition.create("order"));
 
     // then
     assertNull(partition.state(0).tracing().sampling());
@@ -110,7 +109,8 @@ class SpansOnceTest {
     world.spans.put(0, new Sink(ALL, sent));
     var partition = new SimulatedPartition(world, 1, 0, 1, 2);
     partition.elect(0);
-    var traced = new TracedCommand(create("order"), new TraceContext(1, 2, 3, 1, ""));
+    var traced =
+        new TracedCommand(SimulatedPartition.create("order"), new TraceContext(1, 2, 3, 1, ""));
 
     // when
     Answer answer = partition.run(AttributedCommand.of(traced, "ada"));
@@ -133,11 +133,11 @@ class SpansOnceTest {
 
   private void run(SplittableRandom random) {
     SimulatedPartition partition = start();
-    partition.run(create("order"));
+    partition.run(SimulatedPartition.create("order"));
     for (int step = 0; step < 100; step++) {
       int nodeId = random.nextInt(3);
       switch (random.nextInt(8)) {
-        case 0, 1, 2 -> partition.submit(create("order"));
+        case 0, 1, 2 -> partition.submit(SimulatedPartition.create("order"));
         case 3 -> partition.jobs("work").forEach(job -> partition.submit(complete(job)));
         case 4 -> partition.log.commit();
         case 5 -> partition.submit(activate("work"));

@@ -46,7 +46,7 @@ public record TraceContext(long traceHigh, long traceLow, long spanId, int flags
     for (int i = 0; i < LENGTH; i++) {
       char c = text.charAt(i);
       boolean isHex = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
-      if (i == 2 || i == 35 || i == 52 ? c != '-' : !isHex) return false;
+      if ((i == 2 || i == 35 || i == 52) ? c != '-' : !isHex) return false;
     }
     // Later versions may have more fields. A comma comes of a header that was sent twice.
     return text.length() == LENGTH
