@@ -43,7 +43,7 @@ class Camunda8ExamplesTest {
   private static final String RATE =
       """
       <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="rates" name="rates" namespace="x">
-        <decision id="rate" name="rate"><variable name="rate"/><literalExpression><text>%d</text></literalExpression></decision>
+        <decision id="rate" name="rate"><variable name="rate"/><literalExpression><text>VERSION</text></literalExpression></decision>
       </definitions>
       """;
   private static final String FORM = "{\"id\":\"check\",\"components\":[],\"n\":%d}";
@@ -69,7 +69,7 @@ class Camunda8ExamplesTest {
     source.deploy(
         Map.of(
             "order.bpmn", model + "<!-- %d -->".formatted(version),
-            "rates.dmn", RATE.formatted(version),
+            "rates.dmn", RATE.replace("VERSION", Integer.toString(version)),
             "check.form", FORM.formatted(version)));
   }
 

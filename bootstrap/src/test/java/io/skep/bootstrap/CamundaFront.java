@@ -32,7 +32,7 @@ final class CamundaFront implements AutoCloseable {
 
   CamundaFront(Endpoint broker) throws IOException {
     this.broker = broker;
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+    server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
     server.createContext("/v2/", this::answer);
     server.start();
   }

@@ -199,8 +199,10 @@ final class DrawnModel {
   private Block call(int depth) {
     String called = processId + "-" + ++count;
     process(called, depth - 2);
-    String element = "<zeebe:calledElement processId='%s' propagateAllChildVariables='%s'/>";
-    return guarded(node("callActivity", "", extensions(element.formatted(called, oneIn(2)))));
+    String element =
+        "<zeebe:calledElement processId='%s' propagateAllChildVariables='%s'/>"
+            .formatted(called, oneIn(2));
+    return guarded(node("callActivity", "", extensions(element)));
   }
 
   private Block adHoc() {

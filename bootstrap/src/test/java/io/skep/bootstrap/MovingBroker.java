@@ -60,6 +60,7 @@ final class MovingBroker implements AutoCloseable {
   }
 
   /// @param body has ' for "
+  @SuppressWarnings("AnnotateFormatMethod") // Its annotation is not on the class path.
   JsonNode send(String method, String path, String body, Object... values) {
     byte[] json = body.formatted(values).replace('\'', '"').getBytes(UTF_8);
     return api.send(method, path, "application/json", json);

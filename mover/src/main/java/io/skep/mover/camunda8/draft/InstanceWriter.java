@@ -38,6 +38,8 @@ public final class InstanceWriter {
     loops = new LoopWriter(evaluator, notes);
   }
 
+  /// Writes an instance that no other has called.
+  ///
   /// @throws MoveException if it cannot be moved as it is
   public ObjectNode write(Draft draft) {
     ObjectNode json = Json.object().put("formatVersion", 1).put("source", SOURCE);

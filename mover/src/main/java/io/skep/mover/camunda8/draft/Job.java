@@ -20,6 +20,8 @@ public record Job(
   /// What the keys of the engine's own headers begin with.
   public static final String HEADER = "io.camunda.zeebe:";
 
+  /// The kind as the instance format has it.
+  ///
   /// @param kind as records and searches have it; empty before 8.5
   /// @param event what a listener hears, such as `START`
   public static String kindOf(String kind, String event) {

@@ -24,6 +24,8 @@ public final class Values {
 
   private Values() {}
 
+  /// Reads the value of a variable or a field.
+  ///
   /// @throws MoveException if it is no JSON
   public static JsonNode parse(String name, String text) {
     try {
@@ -43,6 +45,8 @@ public final class Values {
     return unmasked(all);
   }
 
+  /// Returns the same variables.
+  ///
   /// @throws MoveException if one of the variables is masked
   public static <T extends JsonNode> T unmasked(T variables) {
     for (var each : variables.properties())

@@ -30,9 +30,13 @@ public final class Visit {
   /// @param json as the instance format has it
   public record Wait(String list, ObjectNode json) {}
 
+  /// An incident that is open.
+  ///
   /// @param jobKey 0 or less if it is not about a job
   public record Incident(long key, String type, String message, long jobKey) {}
 
+  /// A token that waits at a join.
+  ///
   /// @param flowId a flow that ends at the gateway
   public record Token(String gatewayId, String flowId) {}
 

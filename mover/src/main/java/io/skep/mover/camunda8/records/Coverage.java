@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -146,7 +147,7 @@ final class Coverage {
             .thenComparing(Gap::type));
   }
 
-  private void findGaps(Series series, TreeMap<Long, Stretch> stretches) {
+  private void findGaps(Series series, SortedMap<Long, Stretch> stretches) {
     Stretch before = null;
     for (var next : stretches.entrySet()) {
       Mark first = next.getValue().first();

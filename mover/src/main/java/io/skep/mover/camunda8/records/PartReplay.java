@@ -8,8 +8,10 @@ import io.skep.mover.camunda8.draft.Visit;
 import io.skep.mover.camunda8.draft.Visit.Incident;
 import io.skep.mover.camunda8.draft.Visit.Wait;
 import io.skep.mover.source.Json;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -27,6 +29,9 @@ final class PartReplay {
   /// Keys of multi-instance bodies whose output collections have records of their changes.
   private final Set<Long> tellResults = new HashSet<>();
 
+  /// Variables that are told before their elements, as by a modification, by the keys of those.
+  private final Map<Long, List<Event>> early = new HashMap<>();
+
   PartReplay(Draft draft) {
     this.draft = draft;
   }
@@ -40,7 +45,11 @@ final class PartReplay {
           default -> event.number("elementInstanceKey");
         };
     Visit visit = draft.find(key);
-    if (visit == null) return;
+    if (visit == null) {
+      if (event.is("VARIABLE", "CREATED") || event.is("VARIABLE", "UPDATED"))
+        early.computeIfAbsent(key, _ -> new ArrayList<>()).add(event);
+      return;
+    }
     switch (event.type()) {
       case "VARIABLE" -> variable(visit, event);
       case "JOB" -> job(visit, event);
@@ -52,6 +61,11 @@ final class PartReplay {
       case "MULTI_INSTANCE" -> visit.loop.items = event.value().get("inputCollection");
       default -> {}
     }
+  }
+
+  void begin(Visit visit) {
+    List<Event> events = early.remove(visit.key);
+    if (events != null) events.forEach(event -> variable(visit, event));
   }
 
   private void variable(Visit visit, Event event) {

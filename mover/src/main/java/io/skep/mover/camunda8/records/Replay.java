@@ -110,6 +110,7 @@ final class Replay {
         draft.begin(event.key(), id, event.text("bpmnElementType"), event.timeMs(), scope);
     visit.state = State.ACTIVATING;
     visit.beginning = occurred.remove(id);
+    parts.begin(visit);
     List<String> expected = underWay.get(scope.key);
     if (expected != null) expected.remove(id);
     Node node = draft.model.find(id);
@@ -154,10 +155,12 @@ final class Replay {
   private void take(Visit scope, Event event) {
     Node flow = draft.model.find(event.text("elementId"));
     Node target = flow == null ? null : draft.model.find(flow.tag().attribute("targetRef"));
+    if (flow == null || target == null) return;
     // A migration takes the flows of waiting tokens again, which #migrate has in hand.
-    if (flow == null || target == null || event.sourcePosition() == migratedBy) return;
-    if (Model.isJoin(target)) scope.tokens.add(new Token(target.id(), flow.id()));
-    else underWay.computeIfAbsent(scope.key, _ -> new ArrayList<>()).add(target.id());
+    boolean isAgain = migratedBy > 0 && event.sourcePosition() == migratedBy;
+    if (!Model.isJoin(target))
+      underWay.computeIfAbsent(scope.key, _ -> new ArrayList<>()).add(target.id());
+    else if (!isAgain) scope.tokens.add(new Token(target.id(), flow.id()));
   }
 
   /// An event of an instance that this one has called.
@@ -180,9 +183,14 @@ final class Replay {
       occurred.put(isStart && around != null ? around.id() : target.id(), trigger);
       if (target.isInterrupting() && !target.eventKind().equals("compensate"))
         waiting.ending = trigger;
-    } else if (waiting != null) {
+    } else if (waiting != null && waiting.state == State.ACTIVE && isCatching(target)) {
       parts.expectProgress(waiting);
     }
+  }
+
+  /// Other elements get an event of their own also with the answer of a job or a listener.
+  private static boolean isCatching(Node node) {
+    return node.kind().equals("intermediateCatchEvent") || node.kind().equals("receiveTask");
   }
 
   private static JsonNode variablesOf(Event event) {

@@ -43,7 +43,7 @@ final class RunningInstances {
     for (Entry first = sorted.peek(); first != null; first = sorted.peek()) {
       long key = first.owner();
       if (first.partition() != Intake.END_MARK) keep(key, sorted, scope);
-      else while (sorted.take(key) != null) continue;
+      else sorted.skip(key);
     }
     spool.flush();
   }

@@ -70,6 +70,12 @@ final class Sorter implements AutoCloseable {
     return next;
   }
 
+  /// Drops the next entries as long as they are of this owner.
+  void skip(long owner) {
+    while (!heads.isEmpty() && heads.element().entry().owner() == owner)
+      advance(heads.remove().rest());
+  }
+
   private void advance(Iterator<Entry> run) {
     if (run.hasNext()) heads.add(new Head(run.next(), run));
   }

@@ -243,12 +243,12 @@ final class InstanceSearch {
           visit.elementId, "What can be undone, from the activities that have completed");
     if (visit.state != State.ACTIVE) return;
     SearchedTimers.addCounted(visit, model, trail);
+    List<Node> timers = SearchedTimers.untold(visit, model);
+    for (Node timer : timers)
+      notes.workedOut(
+          timer.id(), "When it is due, from the model and the variables as they are now");
     // Timers count from the start of their element. That of the root tells it from other imports.
-    boolean hasTimers =
-        model.node(visit.elementId).eventKind().equals("timer")
-            || SearchedTimers.eventsOf(visit, model).stream()
-                .anyMatch(event -> event.eventKind().equals("timer"));
-    if (hasTimers && visit.scope != null)
+    if (!timers.isEmpty() && visit.scope != null)
       visit.startedAtMs = Math.max(visit.startedAtMs, waitingSinceMs.getOrDefault(visit.key, 0L));
   }
 

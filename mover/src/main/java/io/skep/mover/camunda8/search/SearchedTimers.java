@@ -56,8 +56,22 @@ final class SearchedTimers {
     visit.knowsTimers = true;
   }
 
+  /// The timer events of an active element whose due dates the source does not tell.
+  static List<Node> untold(Visit visit, Model model) {
+    Node node = model.node(visit.elementId);
+    var events = new ArrayList<>(eventsOf(visit, model));
+    events.add(node);
+    if (node.kind().equals("eventBasedGateway"))
+      for (Node flow : node.outgoing()) events.add(model.node(flow.tag().attribute("targetRef")));
+    events.removeIf(event -> !event.eventKind().equals("timer"));
+    for (Wait wait : visit.waits.values())
+      if (wait.json().has("dueAt"))
+        events.removeIf(event -> event.id().equals(wait.json().path("eventId").asText()));
+    return events;
+  }
+
   /// The boundary events and the starts of event sub-processes that an element waits for.
-  static List<Node> eventsOf(Visit visit, Model model) {
+  private static List<Node> eventsOf(Visit visit, Model model) {
     Node node = model.node(visit.elementId);
     if (visit.isBody()) return node.boundaryEvents();
     if (visit.type.equals(Visit.AD_HOC_ACTIVATION)) return List.of();

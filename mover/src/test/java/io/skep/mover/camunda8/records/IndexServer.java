@@ -24,7 +24,7 @@ final class IndexServer implements AutoCloseable {
   IndexServer(String prefix, List<ObjectNode> documents) throws IOException {
     this.prefix = prefix;
     this.documents = documents.reversed();
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+    server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
     server.createContext("/", this::search);
     server.start();
   }

@@ -375,6 +375,35 @@ class RecordSourceTest {
   }
 
   @Test
+  void shouldKeepVariablesThatAreToldBeforeTheirElement() throws IOException {
+    log.deploy(DEFINITION, 1, ORDER);
+    root = log.begin();
+    log.variable("CREATED", root + 2, "given", "true");
+    log.task("pay", root);
+
+    assertEquals(json("{'given':true}"), read().at("/children/0/variables"));
+  }
+
+  @Test
+  void shouldNotTakeTheAnswerOfAListenerForTheEndOfItsElement() throws IOException {
+    log.deploy(DEFINITION, 1, "<userTask id=\"check\"/>");
+    long check = log.enter("check", "USER_TASK", log.begin());
+    log.part("USER_TASK", "CREATED", log.key(), check, "{'candidateGroupsList':['a']}");
+    log.part("PROCESS_EVENT", "TRIGGERING", log.key(), 0, "{'targetElementId':'check'}")
+        .put("scopeKey", check);
+
+    assertEquals("a", read().at("/children/0/userTask/candidateGroups/0").asText());
+  }
+
+  @Test
+  void shouldCountTokensInRecordsThatDoNotNameTheirCommands() throws IOException {
+    deployedOrder();
+    log.records.forEach(record -> record.remove("sourceRecordPosition"));
+
+    assertEquals(1, read().path("tokens").size());
+  }
+
+  @Test
   void shouldFollowAMigration() throws IOException {
     log = new ZeebeLog("8.7.0");
     deployedOrder();

@@ -56,6 +56,7 @@ final class ZeebeLog {
     command = records.size();
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // Its annotation is not on the class path.
   ObjectNode add(String type, String intent, long key, String value, Object... arguments) {
     int position = records.size() + 1;
     ObjectNode record = Json.object().put("partitionId", 1).put("position", position);
@@ -103,7 +104,7 @@ final class ZeebeLog {
         .formatted(DEFINITION, instance, id, type, scope);
   }
 
-  /// @return the value of the last
+  /// Returns the value of the last record.
   ObjectNode step(long key, String... intents) {
     ObjectNode last = null;
     for (String intent : intents)
