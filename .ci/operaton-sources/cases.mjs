@@ -1,6 +1,7 @@
 // The states in which instances are moved. Each case has its `files`, and perhaps `later` ones in a second deployment. The process
 // with the name of the case is started, and `prepare` brings the instance into the state. `events` happen after the move, each when
-// no task is left but those in `holds`, which wait until all timers have had their time. `becomes` has variables that change their form.
+// no task is left but those in `holds`, which wait until all timers have had their time. `becomes` has variables that change
+// their form, and `loses` names one that does not come along.
 import {
   COMPENSATE, after, association, call, condition, decision, edge, end, eventBased, eventSub, every, exclusive, extensions, fire, flow,
   flows, forEach, inclusive, mappings, message, model, parallel, receive, rule, signal, start, sub, task, times, undoneBy, user, wait,
@@ -215,6 +216,36 @@ export const CASES = {
       inner('each', 'fork a join', parallel('fork'), task('a'), user('b'), parallel('join'), flows('fork b join'))))],
     variables: {items: ITEMS},
     prepare: finish('a:a', 'b:b', 'a:c', 'b:c'),
+  },
+  compensableLoop: {
+    files: [line('compensableLoop', 'each decide undo last', task('each', '', times('2', true)), undoneBy('each', 'revoke'),
+      task('decide'), fire('undo', COMPENSATE), task('last'), association('each', 'revoke'))],
+    prepare: finish('each', 'each'),
+    // There the handlers of both items see the counter of the last.
+    loses: 'loopCounter',
+  },
+  afterChoice: {
+    files: [model('afterChoice', start('start'), inclusive('fork', AFTER), task('a'), task('b'), task('c'), end('end'),
+      flows('start fork', 'a end', 'b end', 'c end'), flow('fork', 'a', '${n > 0}'), flow('fork', 'b', '${n > 1}'), flow('fork', 'c', '${n > 2}'))],
+    variables: {n: 2},
+  },
+  afterConditions: {
+    files: [model('afterConditions', start('start'), task('first', AFTER), task('a'), task('b'), end('end'),
+      flows('start first', 'a end', 'b end'), flow('first', 'a', '${n > 0}'), flow('first', 'b', '${n > 1}'))],
+    variables: {n: 1},
+    prepare: finish('first'),
+  },
+  timedLoop: {
+    files: [line('timedLoop', 'each', user('each', '', forEach('items', false)), edge('late', 'each', after('PT4H')), task('a'), flows('late a end'))],
+    variables: {items: ITEMS},
+    prepare: finish('each:a'),
+    holds: ['each'],
+  },
+  overdue: {files: [line('overdue', 'pause a', wait('pause', after('PT1H')), task('a'))]},
+  shrunkLoop: {
+    files: [line('shrunkLoop', 'each last', task('each', '', times('${count}', false)), task('last'))],
+    variables: {count: 3},
+    prepare: (instance) => instance.set({count: 1}),
   },
   beforeLoop: {files: [line('beforeLoop', 'each', task('each', BEFORE, forEach('items', true)))], variables: {items: ITEMS}},
   afterLoop: {

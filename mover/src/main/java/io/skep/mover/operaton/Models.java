@@ -183,7 +183,7 @@ final class Models {
       io.skep.converter.Resource file,
       List<Finding> findings,
       Map<String, Integer> versions) {
-    String name = file.name().replaceFirst("(?i)\\.bpmn20\\.xml$", ".bpmn");
+    String name = file.name();
     byte[] mended = copies.keep(deployment, name, file.content(), findings);
     if (mended != null) return new Resource(name, mended, versions);
     var faults = new ArrayList<String>();
