@@ -16,6 +16,8 @@ import java.util.function.Function;
 final class Calls {
   private Calls() {}
 
+  /// The called instance of each call activity that is active.
+  ///
   /// @param history the running activities that the history has, by their ids
   /// @param processIdOf the process of an item of `/process-instance`
   /// @return items of `/process-instance`

@@ -87,7 +87,7 @@ final class EngineApi implements Control {
     return all;
   }
 
-  /// @return how many pages there were
+  /// Hands over the items of all pages, and gives the number of pages.
   int each(String query, Consumer<JsonNode> item) {
     for (int first = 0, pages = 0; ; ) {
       int size = pageSize;
