@@ -18,7 +18,7 @@ final class SourceOptions {
   SourceOptions(CommandSpec command) {
     var kinds = new ArrayList<>(List.of("", "Sources behind --from:"));
     for (SourceKind kind : Sources.all()) {
-      kinds.add(escaped("  " + String.join(", ", kind.names()) + " " + kind.description()));
+      kinds.add(escaped("- " + String.join(", ", kind.names()) + " " + kind.description()));
       for (SourceKind.Option option : kind.options())
         if (all.stream().noneMatch(known -> known.longestName().equals(option.name())))
           all.add(spec(option));

@@ -38,6 +38,8 @@ class ImportCommandTest {
         "import --from nothing x | Expected one of skep",
         "import --from skep x --suspend-source --delete-source | but got both",
         "import f --process= | one is empty",
+        "import f --allow-gaps | Expected --allow-gaps with --from records",
+        "import --from skep x --index-prefix z | with --from elasticsearch",
         "export 1 --process p | but got both",
         "export --state completed | instances that run",
       })
@@ -47,6 +49,16 @@ class ImportCommandTest {
     assertEquals(2, result.code());
     assertTrue(result.err().contains(expected), result.err());
     assertEquals(List.of(), api.requests);
+  }
+
+  @Test
+  void shouldHandItsOptionsToASource() throws IOException {
+    Path records = Files.writeString(directory.resolve("records.jsonl"), "");
+    String model = directory.resolve("missing.bpmn").toString();
+
+    var result = api.type("import", "--from", "records", "--model", model, records.toString());
+
+    assertTrue(result.err().contains(model), result.err());
   }
 
   @Test
