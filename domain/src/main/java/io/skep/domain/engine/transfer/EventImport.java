@@ -37,6 +37,8 @@ final class EventImport {
     timers = new TimerImport(in);
   }
 
+  /// Opens what is listed, and what is missing.
+  ///
   /// @return indexes of the events that wait for an incident of the element
   List<Integer> install(Imported it) {
     boolean waits = it.stage == Stage.ACTIVE || it.stage == Stage.COMPLETING;

@@ -54,6 +54,8 @@ final class IncidentImport {
         && Subscriptions.missing(it.self(), turn.state().elements()).isEmpty();
   }
 
+  /// Makes one incident.
+  ///
   /// @param jobKey 0 if it is not about a job
   /// @return its key
   static long raise(Given given, Imported it, IncidentType usual, long jobKey, Installation in) {

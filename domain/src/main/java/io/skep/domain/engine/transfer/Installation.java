@@ -61,6 +61,8 @@ final class Installation {
     elements = new ElementImport(this);
   }
 
+  /// Installs and checks the instance.
+  ///
   /// @param isUnique whether the home of the business id counts the instance
   /// @return whether there is no fault
   boolean run(boolean isUnique) {

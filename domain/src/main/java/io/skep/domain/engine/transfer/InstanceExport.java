@@ -45,6 +45,8 @@ public final class InstanceExport {
     steps = new StepExport(state);
   }
 
+  /// The instance with this key, or why it cannot be written down.
+  ///
   /// @param source what the result calls this cluster
   /// @param maxBytes of the result
   public static Export of(State state, long key, String source, int maxBytes) {

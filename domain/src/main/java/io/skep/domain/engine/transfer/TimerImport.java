@@ -33,7 +33,9 @@ final class TimerImport {
     } catch (DateTimeException | ArithmeticException e) {
       given
           .get("interval")
-          .fault("Expected a duration, a cycle or a cron expression, but: %s", e.getMessage());
+          .fault(
+              "Expected a duration, a cycle or a cron expression, but: %s",
+              String.valueOf(e.getMessage()));
     }
   }
 

@@ -35,7 +35,7 @@ final class Target {
     return send(id, members, ImportOptions.USUAL);
   }
 
-  /// @return the new key
+  /// Gives the new key.
   long install(String id, String members) {
     InstanceImported result = send(id, members);
     assertEquals(List.of(), result.faults());
