@@ -21,12 +21,16 @@ public record ConversionOptions(String correlationKey, Map<String, String> keysB
     return new ConversionOptions(BUSINESS_ID_OR_KEY, Map.of());
   }
 
+  /// The same with this key for messages that have none of their own.
+  ///
   /// @param feel with or without a leading `=`
   /// @throws IllegalArgumentException if it is blank
   public ConversionOptions withCorrelationKey(String feel) {
     return new ConversionOptions(bare(feel), keysByMessage);
   }
 
+  /// The same with this key for one message.
+  ///
   /// @param feel with or without a leading `=`
   /// @throws IllegalArgumentException if it is blank
   public ConversionOptions withCorrelationKey(String messageName, String feel) {

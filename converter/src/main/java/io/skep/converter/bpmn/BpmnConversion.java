@@ -70,7 +70,7 @@ public final class BpmnConversion {
     flows = new Flows(model, events, report);
   }
 
-  /// @return whether the file has changed
+  /// Converts the file, and tells whether it has changed.
   public boolean convert() {
     String platform = Platform.of(definitions);
     if (platform.equals(Platform.NAME)) return false;

@@ -29,7 +29,7 @@ final class Decisions {
     this.report = report;
   }
 
-  /// @return false if it names no decision
+  /// Converts the task; false if it names no decision.
   boolean convert(Element task) {
     String id = Model.take(task, "decisionRef");
     if (id.isEmpty()) return false;

@@ -2,7 +2,6 @@ package io.skep.converter.bpmn;
 
 import io.skep.converter.juel.Feel;
 import io.skep.converter.juel.Feel.Binding;
-import io.skep.converter.juel.Feel.Type;
 import io.skep.converter.juel.Juel;
 import io.skep.converter.juel.JuelParser;
 import io.skep.converter.juel.Translator;
@@ -27,7 +26,7 @@ final class Expressions {
           "nrOfActiveInstances", "numberOfActiveInstances",
           "nrOfCompletedInstances", "numberOfCompletedInstances");
   private static final Feel FROM_ZERO =
-      new Feel("loopCounter - 1", Type.NUMBER, false, Binding.SUM);
+      new Feel("loopCounter - 1", Feel.Type.NUMBER, false, Binding.SUM);
 
   private final Report report;
   private final Translations translations;
@@ -126,7 +125,7 @@ final class Expressions {
               .formatted(Report.quote(source)),
           "Change it where it relies on them.");
     }
-    return new Feel(source, Type.ANY, true, Binding.IF);
+    return new Feel(source, Feel.Type.ANY, true, Binding.IF);
   }
 
   /// Most scripts in conditions are one comparison, which reads the same in JUEL.
@@ -153,7 +152,7 @@ final class Expressions {
   private Map<String, Feel> namesAt(Element at) {
     var names = new HashMap<>(extraNames);
     if (at.is("completionCondition"))
-      COUNTERS.forEach((name, ours) -> names.put(name, Feel.atom(ours, Type.NUMBER)));
+      COUNTERS.forEach((name, ours) -> names.put(name, Feel.atom(ours, Feel.Type.NUMBER)));
     for (Element each = at; each != null; each = each.parent()) {
       if (each.name().matches(".*(Task|Event|Activity)|task|subProcess"))
         names.putIfAbsent("execution.currentActivityId", Feel.string(each.id()));

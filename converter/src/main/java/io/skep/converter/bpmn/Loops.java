@@ -2,7 +2,6 @@ package io.skep.converter.bpmn;
 
 import io.skep.converter.juel.Feel;
 import io.skep.converter.juel.Feel.Binding;
-import io.skep.converter.juel.Feel.Type;
 import io.skep.converter.juel.JuelParser;
 import io.skep.converter.report.Report;
 import io.skep.converter.xml.Element;
@@ -33,7 +32,7 @@ final class Loops {
     Model.takeExtensions(loop, "failedJobRetryTimeCycle");
 
     String list = collection.isEmpty() ? "" : collection(loop, collection);
-    Feel size = Feel.atom("count(" + list + ")", Type.NUMBER);
+    Feel size = Feel.atom("count(" + list + ")", Feel.Type.NUMBER);
     if (!cardinality.isEmpty()) {
       size = cardinality(loop, cardinality);
       String count = size.within(Binding.ATOM);
@@ -77,13 +76,14 @@ final class Loops {
   }
 
   private Feel cardinality(Element loop, String source) {
-    if (source.matches("\\d{1,9}")) return Feel.atom("" + Integer.parseInt(source), Type.NUMBER);
+    if (source.matches("\\d{1,9}"))
+      return Feel.atom("" + Integer.parseInt(source), Feel.Type.NUMBER);
     Feel count = expressions.feel(loop, source);
     // Camunda 7 takes a number or its text, and cuts off a fraction.
     return switch (count.type()) {
       case NUMBER -> count;
-      case DOUBLE -> Feel.atom("floor(" + count.text() + ")", Type.NUMBER);
-      default -> Feel.atom("floor(number(string(" + count.text() + ")))", Type.NUMBER);
+      case DOUBLE -> Feel.atom("floor(" + count.text() + ")", Feel.Type.NUMBER);
+      default -> Feel.atom("floor(number(string(" + count.text() + ")))", Feel.Type.NUMBER);
     };
   }
 

@@ -33,6 +33,8 @@ public final class FormFile {
     this.form = form;
   }
 
+  /// Reads the text of a form file.
+  ///
   /// @throws UnreadableException if it is no object in JSON
   public static FormFile parse(String text) throws UnreadableException {
     try {
@@ -51,7 +53,7 @@ public final class FormFile {
     return id.isBlank() ? fileName.replaceFirst("(?i)\\.form$", "") : id;
   }
 
-  /// @return false if it is for Camunda 8 already
+  /// Converts the form; false if it is for Camunda 8 already.
   public boolean convert(String fileName, Report report) {
     if (form.path("executionPlatform").asText("").equals(Platform.NAME)) return false;
     form.put("id", id(fileName));

@@ -24,7 +24,7 @@ public final class GeneratedForm {
     components = form.putArray("components");
   }
 
-  /// @return the variable that the field shows and sets
+  /// Adds a field, and gives the variable that it shows and sets.
   public String add(Element field) {
     String key = field.get("variable").isEmpty() ? field.id() : field.get("variable");
     String given = field.get("label") + field.get("name");

@@ -10,6 +10,8 @@ public sealed interface Juel {
 
   record Bool(boolean value) implements Juel {}
 
+  /// A number, never negative.
+  ///
   /// @param isWhole whether it is written without a point and an exponent
   record Numeral(BigDecimal value, boolean isWhole) implements Juel {}
 
@@ -23,12 +25,18 @@ public sealed interface Juel {
 
   record Method(Juel target, String name, List<Juel> arguments) implements Juel {}
 
+  /// A call without a target, such as `now()`.
+  ///
   /// @param name with its prefix, if it has one
   record Function(String name, List<Juel> arguments) implements Juel {}
 
+  /// An operator before its operand.
+  ///
   /// @param operator `-`, `!` or `empty`
   record Unary(String operator, Juel operand) implements Juel {}
 
+  /// An operator between two operands.
+  ///
   /// @param operator in its spelling with signs, such as `&&` for `and`
   record Binary(String operator, Juel left, Juel right) implements Juel {}
 

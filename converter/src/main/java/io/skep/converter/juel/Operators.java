@@ -9,7 +9,6 @@ import static io.skep.converter.juel.Feel.Type.NUMBER;
 import static io.skep.converter.juel.Feel.Type.STRING;
 
 import io.skep.converter.juel.Feel.Binding;
-import io.skep.converter.juel.Feel.Type;
 import java.util.Locale;
 import java.util.Set;
 
@@ -93,7 +92,7 @@ final class Operators {
   private static Feel parsed(Feel text) {
     String literal = text.plainString();
     if (!literal.matches(NUMERAL)) return Feel.call(DOUBLE, "number", text).nullable();
-    Type type = literal.contains(".") ? DOUBLE : NUMBER;
+    Feel.Type type = literal.contains(".") ? DOUBLE : NUMBER;
     return new Feel(literal, type, false, literal.startsWith("-") ? Binding.SUM : Binding.ATOM);
   }
 
@@ -145,7 +144,7 @@ final class Operators {
     Feel first = asNumber(left);
     Feel second = asNumber(right);
     boolean isDouble = operator.equals("/") || first.type() == DOUBLE || second.type() == DOUBLE;
-    Type type = isDouble ? DOUBLE : NUMBER;
+    Feel.Type type = isDouble ? DOUBLE : NUMBER;
     if (!operator.equals("%")) return first.calculate(operator, second, type);
     // Java's remainder has the sign of the dividend, FEEL's modulo that of the divisor.
     Feel divisor = second.isWholeLiteral() ? second : Feel.call(type, "abs", second);

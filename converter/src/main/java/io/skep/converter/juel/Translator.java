@@ -22,6 +22,8 @@ public final class Translator {
       Set.of("externalTask", "connector", "caseExecution", "authenticatedUserId", "variableScope");
   private static final Set<String> READERS = Set.of("getVariable", "getVariableLocal");
 
+  /// An expression in FEEL.
+  ///
   /// @param doubts clauses that say how the meaning may differ
   /// @param variables the names that it reads
   public record Translation(Feel feel, List<String> doubts, Set<String> variables) {}
@@ -36,6 +38,8 @@ public final class Translator {
     this.replacements = replacements;
   }
 
+  /// Translates a parsed expression.
+  ///
   /// @param replacements what stands for names such as `loopCounter`, and for properties such as
   ///   `execution.currentActivityId`
   /// @throws UntranslatableException if it needs Java, or the engine's objects

@@ -21,6 +21,8 @@ public record DecodedText(String text, String guess) {
   private static final Pattern DECLARED =
       Pattern.compile("\\s*<\\?xml[^>]*encoding\\s*=\\s*[\"']([^\"']*)");
 
+  /// Decodes a file, without its byte order mark.
+  ///
   /// @throws UnreadableException if it declares an encoding that Java lacks
   public static DecodedText of(byte[] content) throws UnreadableException {
     Charset marked = marked(content);

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// An element that can be changed. What is missing reads as an empty text.
 public final class Element extends Node {
 
+  /// An attribute, or the declaration of a namespace.
+  ///
   /// @param namespace empty for none
   /// @param prefix empty for none
   public record Attribute(String namespace, String prefix, String name, String value) {

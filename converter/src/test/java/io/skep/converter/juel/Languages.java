@@ -29,7 +29,7 @@ final class Languages {
     }
   }
 
-  /// @return null if it throws
+  /// Null if it throws.
   static JsonNode juel(String source, Map<String, Object> variables) {
     var context = new SimpleContext();
     variables.forEach(

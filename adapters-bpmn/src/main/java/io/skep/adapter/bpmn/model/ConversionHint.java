@@ -13,6 +13,8 @@ public final class ConversionHint {
 
   private ConversionHint() {}
 
+  /// Adds the hint to a refusal.
+  ///
   /// @param definitions the root of a BPMN or DMN file
   /// @return the problems, behind the hint if the command would change the file
   public static String before(String problems, Element definitions) {
