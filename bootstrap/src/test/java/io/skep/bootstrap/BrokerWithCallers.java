@@ -78,7 +78,8 @@ final class BrokerWithCallers implements AutoCloseable {
   /// @param more settings, as `key=value`
   BrokerWithCallers(Path directory, String... more) throws IOException {
     List<String> settings = settings();
-    for (String each : more) settings.removeIf(given -> given.startsWith(each.split("=")[0] + "="));
+    for (String each : more)
+      settings.removeIf(given -> given.startsWith(each.split("=", 2)[0] + "="));
     settings.addAll(List.of(more));
     var inputs = new Inputs(settings, Map.of(), Map.of(), null, directory, directory);
     BrokerComponent broker =

@@ -21,7 +21,7 @@ class RetryReaderTest {
   private static String extensions(String others, String settings) {
     var xml = new StringBuilder("<bpmn:extensionElements>" + others + "<zeebe:properties>");
     xml.append("<zeebe:property name='owner' value='sales'/>");
-    for (String setting : settings.split(";")) {
+    for (String setting : settings.split(";", -1)) {
       String[] parts = setting.split("=", 2);
       if (parts.length == 2)
         xml.append(

@@ -15,7 +15,7 @@ public sealed interface StartTimerEvent extends Event {
 
   record StartTimerTriggered(StartTimer timer) implements StartTimerEvent {}
 
-  /// @param timer as it is from now on; likewise below
+  /// Has the timer as it is from now on, and so has [StartTimerResumed].
   record StartTimerPaused(StartTimer timer) implements StartTimerEvent {}
 
   record StartTimerResumed(StartTimer timer) implements StartTimerEvent {}

@@ -47,7 +47,7 @@ public final class StartTimers {
     }
   }
 
-  /// @return its key
+  /// Sets a start timer, paused if those of its process are, and returns its key.
   static long create(ProcessDefinition definition, Timer.Start start, Turn turn) {
     boolean isPaused =
         turn.state().startTimers().isPaused(definition.bpmnProcessId(), definition.tenantId());
@@ -56,7 +56,8 @@ public final class StartTimers {
     return key;
   }
 
-  /// @return the key of the instance that it has started, 0 if there is no such timer
+  /// Fires a start timer. Returns the key of the instance that it has started, 0 if there is no
+  /// such timer
   static long trigger(long key, Turn turn) {
     StartTimer timer = turn.state().startTimers().get(key);
     if (timer == null) return 0;
