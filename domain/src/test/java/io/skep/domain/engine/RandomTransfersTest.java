@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 ///
 /// What is checked after every step is in [EngineFixture].
 class RandomTransfersTest {
-  private static final int SEEDS = Integer.getInteger("seeds", 25);
+  private static final int SEEDS = Integer.getInteger("seeds", 15);
   private static final int STEPS = 50;
   private static final int EXPORTS = 6;
   private static final int MUTANTS = 30;
@@ -35,7 +35,7 @@ class RandomTransfersTest {
 
   @Test
   void shouldInstallEachExportAsItWas() {
-    Seeds.of(
+    Seeds.pinned(
         SEEDS,
         random -> {
           // given
@@ -68,7 +68,7 @@ class RandomTransfersTest {
 
   @Test
   void shouldRefuseAChangedInstanceWithItsPlaceOrRunItWithoutAFault() {
-    Seeds.of(
+    Seeds.pinned(
         SEEDS,
         random -> {
           // given

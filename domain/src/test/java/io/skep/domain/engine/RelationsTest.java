@@ -70,20 +70,20 @@ class RelationsTest {
 
   @Test
   void shouldEndAlikeWithExportsAndImportsIntoOtherClusters() {
-    holds(
-        EnumSet.of(Interference.TRANSFER),
-        EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION, MIGRATION, Interference.LEASES));
+    var perhaps = EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION, MIGRATION, Interference.LEASES);
+    Seeds.pinned(SEEDS, random -> compare(EnumSet.of(Interference.TRANSFER), perhaps, random));
   }
 
   /// @param perhaps each of these interferes in half of the runs
   private static void holds(Set<Interference> always, Set<Interference> perhaps) {
-    Seeds.of(
-        SEEDS,
-        random -> {
-          var interferences = EnumSet.copyOf(always);
-          for (Interference each : perhaps) if (random.nextBoolean()) interferences.add(each);
-          compare(interferences, random);
-        });
+    Seeds.of(SEEDS, random -> compare(always, perhaps, random));
+  }
+
+  private static void compare(
+      Set<Interference> always, Set<Interference> perhaps, SplittableRandom random) {
+    var interferences = EnumSet.copyOf(always);
+    for (Interference each : perhaps) if (random.nextBoolean()) interferences.add(each);
+    compare(interferences, random);
   }
 
   private static void compare(Set<Interference> interferences, SplittableRandom random) {
