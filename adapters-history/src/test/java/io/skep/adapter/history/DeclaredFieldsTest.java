@@ -30,6 +30,8 @@ import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.job.JobKind;
 import io.skep.domain.engine.job.JobResult;
 import io.skep.domain.engine.message.MessageCommand;
+import io.skep.domain.engine.trace.ConfigureTracing;
+import io.skep.domain.engine.trace.Sampling;
 import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.expression.FakeExpression;
@@ -84,6 +86,7 @@ class DeclaredFieldsTest {
               field.matches(
                   ".*\\.(tool.*|inboundConnectorType|eventProperties|businessIdAfterKey|suspendedDate)"));
       EngineFixture engine = fixture.engine;
+      engine.process(new ConfigureTracing(Sampling.of(true, 1)));
       deploy(engine);
 
       // when
