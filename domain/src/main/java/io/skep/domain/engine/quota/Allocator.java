@@ -62,7 +62,7 @@ final class Allocator {
     }
     if (before != null && report.isFirst()) drop(from);
     if (before != null && before.isSilent()) editAll();
-    if (awaited.remove((Integer) from) && awaited.isEmpty()) editAll();
+    if (awaited.removeIf(each -> each == from) && awaited.isEmpty()) editAll();
     for (Report each : report.shares())
       edited.put(
           each.pool(),

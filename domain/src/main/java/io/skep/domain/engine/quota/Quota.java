@@ -38,6 +38,8 @@ final class Quota {
     this.epoch = epoch;
   }
 
+  /// Replaces the share of a pool.
+  ///
   /// @param share `null` for none
   /// @return the one before
   @Nullable Share put(long pool, @Nullable Share share) {
