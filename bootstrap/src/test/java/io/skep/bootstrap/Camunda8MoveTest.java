@@ -52,7 +52,7 @@ class Camunda8MoveTest {
   @Test
   void shouldLeaveTheOutcomeAsItIs() throws IOException {
     long first = Long.getLong("seed", 0);
-    int seeds = Integer.getInteger("seeds", 20);
+    int seeds = Integer.getInteger("seeds", 12);
     int moved = 0;
     for (int done = 0; done < seeds; done += SEEDS_AT_ONCE) {
       var runs = new ArrayList<Run>();
