@@ -14,6 +14,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Event;
+import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.batch.BatchCommand.ChangeBatch;
@@ -48,10 +49,14 @@ import io.skep.domain.engine.job.JobCommand.ThrowError;
 import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
 import io.skep.domain.engine.job.JobCommand.YieldJobs;
+import io.skep.domain.engine.job.JobDecisionCommand.EndBackoff;
 import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.job.JobResult;
 import io.skep.domain.engine.secret.SecretCommand.Withheld;
 import io.skep.domain.engine.secret.SecretCommand.WithholdJobs;
+import io.skep.domain.engine.timer.TimerChange;
+import io.skep.domain.engine.timer.TimerCommand.FireTimer;
+import io.skep.domain.engine.timer.TimerCommand.RescheduleTimer;
 import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.engine.usertask.UserTaskCommand.SaveTaskDraft;
@@ -112,6 +117,20 @@ class RestrictedCommandTest {
     long failed = partition.state().jobs().nextActivatable(List.of("\0a\0work")).key();
     partition.process(new FailJob(failed, 0, 0, "", json("{}")));
     long incident = partition.incident().key();
+    deploy(
+        ModelBuilder.process("waiting")
+            .start("start")
+            .waitFor("early", Events.after("PT1H"))
+            .end("end"));
+    create("waiting");
+    long fired = partition.element("early").part(PartKind.TIMER);
+    deploy(
+        ModelBuilder.process("sleeping")
+            .start("start")
+            .waitFor("late", Events.after("PT1H"))
+            .end("end"));
+    create("sleeping");
+    long moved = partition.element("late").part(PartKind.TIMER);
     var work = BatchWork.of(BatchType.CANCEL_PROCESS_INSTANCE);
     var create = new CreateBatch(1, 0, work, List.of(new BatchItem(failing, failing)));
     long batch = ((Answer.Done) process(create, OWN)).key();
@@ -131,6 +150,9 @@ class RestrictedCommandTest {
         new CompleteJob(job, json("{}"), new JobResult(false, "", json("{}"))),
         new CompleteJob(failed, json("{}")),
         new ThrowError(failed, "e", "", json("{}")),
+        new EndBackoff(failed),
+        new FireTimer(fired),
+        new RescheduleTimer(moved, TimerChange.by(1_000)),
         new ResolveIncident(incident),
         new AssignUserTask(task, "ada", true, ""),
         new UpdateUserTask(task, json("{\"priority\":7}"), ""),
