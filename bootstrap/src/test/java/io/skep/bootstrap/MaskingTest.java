@@ -113,7 +113,7 @@ class MaskingTest {
   }
 
   private static String text(Api api, String call) {
-    String[] words = call.split(" ");
+    String[] words = call.split(" ", -1);
     return (words[0].equals("GET") ? api.get(words[1]) : api.post(words[1], "{}"))
         .json()
         .toString();

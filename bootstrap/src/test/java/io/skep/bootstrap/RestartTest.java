@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -128,6 +129,16 @@ class RestartTest {
             "process-instances/" + ended + "/restart", "{'variables':{'email':'[masked]'}}");
 
     assertEquals(Map.of("email", "\"ada@example.com\""), variablesOf(keyOf(answer.json())));
+  }
+
+  @Test
+  void shouldKeepEndedInstancesFromWorkers() {
+    String path = "process-instances/%s/restart".formatted(canceled("'variables':{}"));
+    Function<Set<Role>, Integer> status =
+        roles -> broker.as(new Caller("bob", roles, List.of())).post(path, "{}").status();
+
+    assertEquals(403, status.apply(Set.of(Role.WORK)));
+    assertEquals(200, status.apply(Set.of(Role.OPERATE)));
   }
 
   @Test

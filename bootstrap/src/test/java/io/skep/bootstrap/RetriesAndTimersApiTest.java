@@ -86,6 +86,22 @@ class RetriesAndTimersApiTest {
     assertAudited("retry policy: backoff PT1H, multiplier 3");
   }
 
+  @Test
+  void shouldRecordAndAuditLimitsAndPauses() throws Exception {
+    // when
+    assertEquals(204, api.put("job-types/ship/limit", "{'maxActive':5}").status());
+    assertEquals(204, api.delete("job-types/ship/limit").status());
+    assertEquals(204, api.put("paused-processes/order", "{}").status());
+    assertEquals(204, api.delete("paused-processes/order").status());
+
+    // then
+    awaitRecord("JOB_TYPE", "UPDATED", "\"maxActive\":5");
+    awaitRecord("PROCESS_JOBS", "PAUSED", "\"bpmnProcessId\":\"order\"");
+    awaitRecord("PROCESS_JOBS", "RESUMED", "\"bpmnProcessId\":\"order\"");
+    assertAudited("limit: 5 at once");
+    assertAudited("jobs of the process");
+  }
+
   /// Fails each job, and ends its back-off.
   private static List<Long> hoursAfterFailing() {
     for (JsonNode job : api.search("jobs", "{}").items())

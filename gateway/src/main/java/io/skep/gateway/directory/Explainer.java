@@ -100,6 +100,8 @@ final class Explainer {
     List<Operation> operations =
         Stream.of(Operation.values())
             .filter(each -> each != Operation.WATCH_CHANGES && each.permits().contains(permit))
+            // It takes a second permit, so it is no part of this one.
+            .filter(each -> each != Operation.RESTART_INSTANCES)
             .toList();
     List<Operation> held =
         operations.stream().filter(each -> each.clearance().isHeldBy(caller)).toList();

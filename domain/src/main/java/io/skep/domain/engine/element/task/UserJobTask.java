@@ -36,7 +36,7 @@ public record UserJobTask(Node node, JsonObject headers, Assignment assignment) 
     Elements.activated(self, turn);
   }
 
-  /// @return `null` if they cannot be found out: there is an incident then
+  /// Those of its job; `null` if they cannot be found out: there is an incident then.
   JsonObject headers(ElementInstance self, Turn turn) {
     var found = new Assignments(self, turn);
     var all = new JsonObject.Builder();
