@@ -1,12 +1,18 @@
 package io.skep.bootstrap;
 
+import static io.skep.domain.access.ResourceType.PROCESS_DEFINITION;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.bootstrap.BrokerWithCallers.Answer;
 import io.skep.bootstrap.BrokerWithCallers.Api;
+import io.skep.domain.access.Grants;
+import io.skep.domain.access.PermissionType;
+import io.skep.domain.access.Permit;
+import io.skep.domain.access.ResourceType;
 import io.skep.port.in.Caller;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -116,6 +122,49 @@ class ErasureTest {
           "terms", api.get("documents/" + job.at("/variables/terms/documentId").asText()).body());
       assertEquals("ACTIVE", api.get("process-instances/" + other).json().path("state").asText());
     }
+  }
+
+  @Test
+  void shouldEraseNothingRatherThanWhatTheCallerMayDeleteOfIt() throws Exception {
+    try (var broker = new BrokerWithCallers(directory)) {
+      // given: an instance of 'order' that has called one of 'check'
+      Api api = broker.as(Caller.ANYBODY);
+      api.upload("deployments", "resources", Map.of("order.bpmn", MODEL)).json();
+      cancel(api, create(api, "{'email':'%s'}".formatted(PERSONAL)));
+      String orders = "{'filter':{'processDefinitionId':'order'}}";
+
+      for (String route :
+          List.of("process-instances/erasure/dry-run", "process-instances/erasure")) {
+        // when
+        Answer called = eraser(broker, "order", "order").post(route, orders);
+        Answer found = eraser(broker, "*", "check").post(route, "{'filter':{}}");
+
+        // then
+        assertEquals(List.of(403, 403), List.of(called.status(), found.status()), called::body);
+        assertTrue(called.body().contains("DELETE_PROCESS_INSTANCE"), called::body);
+        assertTrue(called.body().contains("have called"), called::body);
+        assertFalse(called.body().contains("check"), called::body);
+        assertTrue(found.body().contains("'order'"), found::body);
+      }
+      assertEquals(2, api.search("process-instances", "{}").items().size());
+
+      // then: what was called need not be readable
+      JsonNode begun =
+          eraser(broker, "order", "*").post("process-instances/erasure", orders).json();
+      assertEquals(2, begun.path("erasedInstances").asInt());
+      await(() -> api.search("process-instances", "{}").items().isEmpty());
+    }
+  }
+
+  /// A caller without a role, who may read and delete the instances of these processes.
+  private static Api eraser(BrokerWithCallers broker, String read, String deleted) {
+    Grants grants =
+        new Grants.Builder()
+            .on(new Permit(ResourceType.PERSONAL_DATA, PermissionType.DELETE), "*")
+            .on(new Permit(PROCESS_DEFINITION, PermissionType.READ_PROCESS_INSTANCE), read)
+            .on(new Permit(PROCESS_DEFINITION, PermissionType.DELETE_PROCESS_INSTANCE), deleted)
+            .build("eve", List.of());
+    return broker.as(new Caller("eve", Set.of(), List.of(), false, grants));
   }
 
   private static String upload(Api api, String content) {

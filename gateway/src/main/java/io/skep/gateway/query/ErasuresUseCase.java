@@ -1,10 +1,15 @@
 package io.skep.gateway.query;
 
 import static io.skep.domain.view.ProcessInstanceFields.PARENT_PROCESS_INSTANCE_KEY;
+import static io.skep.domain.view.ProcessInstanceFields.PROCESS_DEFINITION_ID;
 import static io.skep.domain.view.ProcessInstanceFields.STATE;
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.skep.domain.access.Grants;
 import io.skep.domain.access.MaskedVariables;
+import io.skep.domain.access.Permit;
+import io.skep.domain.access.Reach;
 import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.batch.BatchItem;
@@ -13,11 +18,13 @@ import io.skep.domain.engine.batch.BatchWork;
 import io.skep.domain.engine.document.Document;
 import io.skep.domain.engine.erasure.ErasureCommand.EraseDocuments;
 import io.skep.domain.engine.erasure.ErasureCommand.ScrubFiles;
+import io.skep.domain.engine.permission.CommandPermits;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Hit;
 import io.skep.gateway.commands.PartitionBroadcast;
 import io.skep.port.in.Batches;
 import io.skep.port.in.Caller;
@@ -26,12 +33,14 @@ import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.BatchSelection;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.QueryRejectedException;
+import io.skep.port.in.query.ReadForbiddenException;
 import jakarta.inject.Inject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 
 /// Erases in an order that can be repeated: the instances, by which all else is found, go last.
 final class ErasuresUseCase implements Erasures {
@@ -80,8 +89,8 @@ final class ErasuresUseCase implements Erasures {
   private CompletionStage<Found> find(TenantScope callers, Condition filter) {
     TenantScope scope = callers.masking(MaskedVariables.NONE);
     var items = new LinkedHashMap<Long, BatchItem>();
-    return selection
-        .select(scope, DELETION, filter)
+    return selectAllOrNone(
+            scope, scope, filter, "instances of the process '%s' that the filter finds"::formatted)
         .thenCompose(found -> addWithCalled(scope, found, items))
         .thenCompose(_ -> ErasedDocuments.find(queries, scope, items.keySet()))
         .thenCombine(
@@ -107,10 +116,39 @@ final class ErasuresUseCase implements Erasures {
       List<Long> parents = added.subList(from, Math.min(added.size(), from + PARENTS_AT_ONCE));
       done =
           done.thenCompose(
-                  _ -> selection.select(scope, DELETION, PARENT_PROCESS_INSTANCE_KEY.in(parents)))
+                  _ ->
+                      selectAllOrNone(
+                          scope,
+                          scope.granting(Grants.ALL),
+                          PARENT_PROCESS_INSTANCE_KEY.in(parents),
+                          _ -> "instances that those of the filter have called"))
               .thenCompose(called -> addWithCalled(scope, called, items));
     }
     return done;
+  }
+
+  /// Other batches pass over what their creator may not do. Here that would leave values behind
+  /// which the caller takes for erased, and delete the instances by which they are found.
+  ///
+  /// @param among where the filter looks
+  /// @param what names the instances in a refusal, given the id of their process
+  private CompletionStage<List<BatchItem>> selectAllOrNone(
+      TenantScope scope, TenantScope among, Condition filter, UnaryOperator<String> what) {
+    Permit permit = CommandPermits.ofItems(DELETION);
+    Reach deletable = scope.grants().reach(permit);
+    if (deletable.isAll()) return selection.select(among, DELETION, filter);
+    Condition ended = Condition.all(STATE.in(Instances.ENDED_STATES), filter);
+    return Scan.of(queries, among, Entity.PROCESS_INSTANCE, ended)
+        .forEachPage(
+            hits -> {
+              for (Hit hit : hits) {
+                String process = requireNonNull(PROCESS_DEFINITION_ID.of(hit));
+                if (!deletable.has(process))
+                  throw new ReadForbiddenException(List.of(permit), what.apply(process));
+              }
+              return completedFuture(null);
+            })
+        .thenCompose(_ -> selection.select(among, DELETION, filter));
   }
 
   private CompletionStage<Long> countRunning(TenantScope scope, Condition filter) {

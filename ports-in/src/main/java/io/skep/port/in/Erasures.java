@@ -8,7 +8,9 @@ import java.util.concurrent.CompletionStage;
 public interface Erasures {
   /// Erases the ended instances that a filter finds, and the ended ones that these have called. The
   /// files are scrubbed also if there are none. It can be repeated after a failure, which is one of
-  /// [io.skep.port.in.query.BatchSelection] or [Batches].
+  /// [io.skep.port.in.query.BatchSelection] or [Batches]. It fails with a
+  /// [io.skep.port.in.query.ReadForbiddenException], and changes nothing, if the caller may not
+  /// delete one of them.
   ///
   /// @param filter compares the values of masked variables too: they are what people are known by
   CompletionStage<Begun> erase(TenantScope scope, Caller caller, Condition filter);
