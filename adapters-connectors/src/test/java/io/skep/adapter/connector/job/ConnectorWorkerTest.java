@@ -198,7 +198,7 @@ class ConnectorWorkerTest {
     // then
     var back = assertInstanceOf(FailJob.class, rig.outcome());
     assertEquals(3, back.retries());
-    assertEquals(0, back.backoffMs());
+    assertEquals(1, back.backoffMs());
     assertEquals(Outcome.GIVEN_BACK, take(rig.counted));
     assertFalse(open.receiver().onJobs(List.of(job("{}"))));
   }
