@@ -132,6 +132,10 @@ class FlowsAndEventsTest {
           """
           true | timeDuration | PT${hours}H | 2 | 1
           true | timeDate | 2026-03-02T05:00 | 5 | 1
+          true | timeDate | ${local} | 5 | 1
+          true | timeDate | ${day} | 24 | 1
+          true | timeDate | ${day}T06:00:00.000+0200 | 28 | 1
+          true | timeDate | ${day}T06:00:00-01:00 | 31 | 1
           true | timeCycle | R3/PT4H | 4 | 1
           true | timeCycle | ${cycle} | 3 | 1
           false | timeCycle | ${cycle} | 3 | 2
@@ -145,7 +149,10 @@ class FlowsAndEventsTest {
             <userTask id='x'/><boundaryEvent id='a' attachedToRef='x' cancelActivity='%s'>
               <timerEventDefinition><%2$s>%3$s</%2$s></timerEventDefinition></boundaryEvent>"""
                 .formatted(interrupts, kind, time));
-    Run run = new Run(model).start("{'hours': 2, 'cycle': 'R2/PT3H'}");
+    Run run =
+        new Run(model)
+            .start(
+                "{'hours': 2, 'cycle': 'R2/PT3H', 'local': '2026-03-02T05:00:00', 'day': '2026-03-03'}");
 
     // when
     run.pass(Duration.ofHours(firstHour).minusSeconds(1));

@@ -14,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Converted activities do in the engine what they did in Camunda 7.
 class TasksTest {
@@ -167,6 +168,77 @@ class TasksTest {
     assertTrue(task.followUpDate().matches("2026-04-01T10:00.*\\+02:00"), task.followUpDate());
     assertEquals(100, task.priority());
     assertEquals("app:a.html", task.externalForm());
+  }
+
+  @Test
+  void shouldTakeDatesOfATaskFromTextsWithoutAnOffset() {
+    // given
+    var model = around("<userTask id='x' c:dueDate='${due}' c:followUpDate='${none}'/>");
+
+    // when
+    Run run = new Run(model).start("{'due': '2026-04-01T10:00:00', 'none': null}");
+
+    // then
+    assertEquals(List.of(), run.incidents());
+    assertEquals("2026-04-01T10:00Z", run.task().details().dueDate());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"error", "escalation"})
+  void shouldTellThatNoVariablesComeBackWithAThrow(String kind) {
+    // given
+    var model =
+        around(
+            """
+            <%1$s id='failed' %1$sCode='F'/>
+            <process id='q' isExecutable='true'><startEvent id='s'/>
+              <serviceTask id='check' c:type='external' c:topic='check'/>
+              <endEvent id='e'><%1$sEventDefinition %1$sRef='failed'/></endEvent>%2$s</process>"""
+                .formatted(kind, Models.flows("s", "check", "e")),
+            """
+            <callActivity id='x' calledElement='q'><extensionElements><c:out variables='all'/></extensionElements></callActivity>
+            <boundaryEvent id='b' attachedToRef='x'><%1$sEventDefinition %1$sRef='failed'/></boundaryEvent>"""
+                .formatted(kind));
+
+    // when
+    Run run = new Run(model).start("{}");
+    run.work("check", "{'reason': 'late'}");
+
+    // then
+    assertTrue(run.passed().contains("b"));
+    assertEquals(null, run.variable("reason"));
+    assertEquals(
+        List.of("x"),
+        findings(run.conversions.getFirst(), HANDWORK).stream().map(Finding::elementId).toList());
+  }
+
+  /// Camunda 7 runs a handler for each item, of a task and of a sub-process alike.
+  @ParameterizedTest
+  @CsvSource({"book, 1, 1", "x, 2, 0"})
+  void shouldTellThatALoopIsCompensatedOnce(String loopOf, int handlers, int findings) {
+    // given
+    String loop =
+        "<multiInstanceLoopCharacteristics><loopCardinality>2</loopCardinality></multiInstanceLoopCharacteristics>";
+    var model =
+        around(
+            """
+            <subProcess id='x'>%s<startEvent id='s'/><serviceTask c:type='external' c:topic='undo' id='undo' isForCompensation='true'/>
+              <task id='book'>%s</task>%s
+              <boundaryEvent id='b' attachedToRef='book'><compensateEventDefinition/></boundaryEvent>
+              <association id='a' associationDirection='One' sourceRef='b' targetRef='undo'/></subProcess>
+            <endEvent id='e'><compensateEventDefinition/></endEvent>%s"""
+                .formatted(
+                    loopOf.equals("x") ? loop : "",
+                    loopOf.equals("book") ? loop : "",
+                    Models.flows("s", "book"),
+                    Models.flows("x", "e")));
+
+    // when
+    Run run = new Run(model).start("{}");
+
+    // then
+    assertEquals(handlers, run.jobs("undo").size());
+    assertEquals(findings, findings(run.conversions.getFirst(), HANDWORK).size());
   }
 
   @Test

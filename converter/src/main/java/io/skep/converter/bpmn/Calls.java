@@ -48,6 +48,13 @@ final class Calls {
     map(call, "input", ins, allIn);
     map(call, "output", outs, allOut);
     if (allOut) checkAllOut(call);
+    if (!outs.isEmpty()
+        && (Model.hasOnItsEdge(call, "error") || Model.hasOnItsEdge(call, "escalation"))) {
+      report.handwork(
+          call,
+          "Variables came back with an error or an escalation too. Now they come back only when the called process completes.",
+          "If the path behind the boundary event needs them, let the called process complete, and branch on a variable.");
+    }
     for (Element out : outs) {
       if (!Model.isTrue(out.get("local"))) continue;
       report.review(

@@ -52,6 +52,12 @@ final class Loops {
     Element converted = Model.zeebe(loop, "loopCharacteristics").set("inputCollection", "=" + list);
     if (!item.isEmpty() && !collection.isEmpty()) converted.set("inputElement", item);
     expressions.enterLoop(activity, size);
+    if (Model.hasOnItsEdge(activity, "compensate")) {
+      report.handwork(
+          activity,
+          "Its compensation handler ran for each item that had completed. Now it runs once, without an item, and only if the whole loop has completed.",
+          "Make the handler a multi-instance over the same collection, or put the activity with its handler into a sub-process that has the loop.");
+    }
 
     for (Element condition : loop.children("completionCondition")) {
       if (condition.text().isEmpty()) condition.remove();

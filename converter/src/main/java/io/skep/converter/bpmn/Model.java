@@ -125,6 +125,13 @@ final class Model {
     return event.child(kind + "EventDefinition") != null;
   }
 
+  /// Whether an activity has a boundary event of this kind.
+  static boolean hasOnItsEdge(Element activity, String kind) {
+    return parentOf(activity).children("boundaryEvent").stream()
+        .anyMatch(
+            event -> event.get("attachedToRef").equals(activity.id()) && isEvent(event, kind));
+  }
+
   static Element processOf(Element element) {
     return element.is("process") ? element : processOf(parentOf(element));
   }

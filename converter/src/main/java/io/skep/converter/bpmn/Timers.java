@@ -70,6 +70,22 @@ final class Timers {
         + offset;
   }
 
+  /// FEEL for the date that an expression gives. Camunda 7 takes texts without a time, without an
+  /// offset, and with one that has no colon.
+  String date(Element at, Feel value) {
+    if (value.type() == Feel.Type.MOMENT) return value.text();
+    report.noteOnce(
+        at,
+        "A date that an expression gives as a text without an offset was in the server's time zone, and is now in UTC.",
+        "If the server had another zone, give such texts an offset, as in 2027-01-31T09:00:00+01:00.");
+    String text = value.within(Feel.Binding.ATOM);
+    String withTime = "replace(%s, \"^([0-9-]{10})$\", \"$1T00:00\")".formatted(text);
+    String withOffset = "replace(%s, \"(T[0-9:.]+)$\", \"$1Z\")".formatted(withTime);
+    String withColon =
+        "replace(%s, \"([-+][0-9]{2})([0-9]{2})$\", \"$1:$2\")".formatted(withOffset);
+    return "if %1$s instance of string then %2$s else %1$s".formatted(text, withColon);
+  }
+
   /// FEEL keeps months and days in different kinds of durations, and has no weeks.
   static String asFeel(String duration) {
     Matcher parts = DURATION.matcher(duration);
@@ -86,7 +102,8 @@ final class Timers {
 
   private void expression(Element time, boolean repeats) {
     String source = time.text();
-    String feel = expressions.feel(time, source).text();
+    Feel value = expressions.feel(time, source);
+    String feel = value.text();
     if (time.is("timeCycle") && !repeats) {
       time.rename("timeDuration");
       feel = "substring after(%s, \"/\")".formatted(feel);
@@ -102,10 +119,7 @@ final class Timers {
               .formatted(Report.quote(source)),
           "Check the values that occur.");
     } else if (time.is("timeDate")) {
-      report.noteOnce(
-          time,
-          "Dates that expressions give to timers need an offset, as in 2027-01-31T09:00:00+01:00.",
-          "Check the values that occur.");
+      feel = date(time, value);
     }
     time.setText("=" + feel);
   }

@@ -111,8 +111,8 @@ final class UserTasks {
           : timers.date(task, source);
     Feel value = expressions.feel(task, source);
     if (value.type() == Feel.Type.MOMENT) return "=" + value.text();
-    return "=if starts with(string(%1$s), \"P\") then now() + duration(%1$s) else %1$s"
-        .formatted(value.text());
+    return "=if starts with(string(%1$s), \"P\") then now() + duration(%1$s) else %2$s"
+        .formatted(value.text(), timers.date(task, value));
   }
 
   private String priority(Element task, String source) {
