@@ -10,6 +10,7 @@ import io.skep.mover.source.MoveException;
 import io.skep.mover.source.SavedFile;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +74,11 @@ final class Entries implements AutoCloseable {
           "%s, column %d: Expected JSON as skep export writes it, but: %s"
               .formatted(place(at.getLineNr()), at.getColumnNr(), reason),
           e);
+    } catch (CharacterCodingException e) {
+      // Bytes are decoded ahead of the parser.
+      throw fault(
+          parser.currentLocation().getLineNr(),
+          "Expected text in UTF-8, but this line or one soon after it has other bytes. Save the file as UTF-8");
     } catch (IOException e) {
       throw fault(
           parser.currentLocation().getLineNr(), "Expected to read on, but " + SavedFile.reason(e));

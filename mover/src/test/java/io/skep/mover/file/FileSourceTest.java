@@ -1,5 +1,6 @@
 package io.skep.mover.file;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -57,6 +58,15 @@ class FileSourceTest {
         assertEquals(List.of(), source.losses());
       }
     }
+  }
+
+  @Test
+  void shouldSayWhatToDoAboutAnotherEncoding() throws IOException {
+    byte[] saved = whole().getBytes(ISO_8859_1);
+
+    var refusal = assertThrows(MoveException.class, () -> open(saved));
+
+    assertTrue(refusal.getMessage().endsWith("Save the file as UTF-8"), refusal.getMessage());
   }
 
   @Test
