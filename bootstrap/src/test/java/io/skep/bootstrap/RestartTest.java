@@ -40,6 +40,13 @@ class RestartTest {
           <startEvent id="begin"/><sequenceFlow id="f4" sourceRef="begin" targetRef="call"/>
           <callActivity id="call"><extensionElements><zeebe:calledElement processId="order"/></extensionElements></callActivity>
         </process>
+        <message id="returned" name="returned"/>
+        <process id="return" isExecutable="true">
+          <subProcess id="inner"><startEvent id="within"/></subProcess>
+          <startEvent id="onReturn"><messageEventDefinition messageRef="returned"/></startEvent>
+          <sequenceFlow id="f5" sourceRef="onReturn" targetRef="refund"/>
+          <serviceTask id="refund"><extensionElements><zeebe:taskDefinition type="refund"/></extensionElements></serviceTask>
+        </process>
         <process id="quick" isExecutable="true"><startEvent id="only"/></process>
       </definitions>
       """;
@@ -95,6 +102,24 @@ class RestartTest {
 
     assertEquals(List.of("ship"), activeIn(keyOf(atElement.json())));
     assertEquals(List.of("ship"), activeIn(keyOf(restart(byMessage, "{}").json())));
+  }
+
+  @Test
+  void shouldTakeTheOnlyStartEventOrAskIfTheHistoryHasNone() {
+    String ofOne = importedAndCanceled("return", "refund");
+    String ofTwo = importedAndCanceled("order", "ship");
+
+    assertEquals(List.of("refund"), activeIn(keyOf(restart(ofOne, "{}").json())));
+    assertRefused(409, "start, byMessage", restart(ofTwo, "{}"));
+  }
+
+  private static String importedAndCanceled(String process, String elementId) {
+    String body =
+        "{'instances':[{'formatVersion':1,'source':'old','id':'%1$s','process':{'id':'%1$s'},'children':[{'elementId':'%2$s'}]}]}"
+            .formatted(process, elementId);
+    String key = keyOf(api.post("process-instances/import", body).json().at("/results/0"));
+    cancel(key);
+    return key;
   }
 
   @Test

@@ -52,6 +52,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Restarts by ordinary creations. A tag ties each new instance to the ended one, so that a call
@@ -254,22 +255,46 @@ final class RestartsUseCase implements Restarts {
           .thenCompose(
               found ->
                   found.hits().isEmpty()
-                      ? completedFuture(List.of())
+                      ? behindOnlyStartEvent(ended, parts)
                       : behind(found.hits().getFirst(), parts));
     }
 
     private CompletionStage<List<String>> behind(Hit startEvent, TenantScope parts) {
       String id = requireNonNull(ElementInstanceFields.ELEMENT_ID.of(startEvent));
       long definition = requireNonNull(ElementInstanceFields.PROCESS_DEFINITION_KEY.of(startEvent));
+      return fromModel(definition, parts, xml -> reader.behindTrigger(xml, id));
+    }
+
+    /// For an instance that was imported or has begun at an element, as restarts may.
+    private CompletionStage<List<String>> behindOnlyStartEvent(Hit ended, TenantScope parts) {
+      return fromModel(
+          requireNonNull(PROCESS_DEFINITION_KEY.of(ended)),
+          parts,
+          xml -> {
+            List<String> ids =
+                reader.startEvents(xml, requireNonNull(PROCESS_DEFINITION_ID.of(ended)));
+            if (ids.size() > 1) {
+              String why =
+                  "Expected to know at which of the start events %s instance '%d' began, but it was imported or began at an element. Name the element behind one of them, by 'startInstructions' or --at"
+                      .formatted(String.join(", ", ids), ended.id());
+              throw new ReadingException(
+                  why, new Reply.Answered(new Rejection(Rejection.Reason.INVALID_STATE, why)));
+            }
+            return ids.isEmpty() ? List.of() : reader.behindTrigger(xml, ids.getFirst());
+          });
+    }
+
+    /// None if the model is gone.
+    private CompletionStage<List<String>> fromModel(
+        long definition, TenantScope parts, Function<String, List<String>> elementIds) {
       return queries
           .search(parts, Search.one(Entity.PROCESS_DEFINITION, definition))
           .thenApply(
               found ->
                   found.hits().isEmpty()
                       ? List.of()
-                      : reader.behindTrigger(
-                          requireNonNull(ProcessDefinitionFields.XML.of(found.hits().getFirst())),
-                          id));
+                      : elementIds.apply(
+                          requireNonNull(ProcessDefinitionFields.XML.of(found.hits().getFirst()))));
     }
 
     private CreateProcessInstance creation(

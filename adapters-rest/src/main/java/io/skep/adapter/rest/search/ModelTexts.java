@@ -62,6 +62,27 @@ public final class ModelTexts implements Tasks.ModelReader {
   }
 
   @Override
+  public List<String> startEvents(String xml, String processId) {
+    var ids = new ArrayList<String>();
+    int depth = 0;
+    boolean isWithin = false;
+    try {
+      for (XMLStreamReader reader = open(xml); reader.hasNext(); ) {
+        int event = reader.next();
+        if (event == XMLStreamConstants.END_ELEMENT) depth--;
+        if (event != XMLStreamConstants.START_ELEMENT) continue;
+        // Processes lie directly in the root.
+        if (++depth == 2) isWithin = processId.equals(reader.getAttributeValue(null, "id"));
+        else if (depth == 3 && isWithin && reader.getLocalName().equals("startEvent"))
+          ids.add(reader.getAttributeValue(null, "id"));
+      }
+    } catch (XMLStreamException e) {
+      throw notXml(e);
+    }
+    return ids;
+  }
+
+  @Override
   public List<String> behindTrigger(String xml, String startEventId) {
     var targets = new ArrayList<String>();
     boolean isWithin = false;

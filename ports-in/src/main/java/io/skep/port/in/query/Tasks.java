@@ -43,6 +43,9 @@ public interface Tasks {
     /// The ids of the elements that follow a start event which waits for a message, signal, timer
     /// or condition. Empty for one that waits for nothing.
     List<String> behindTrigger(String xml, String startEventId);
+
+    /// The ids of the start events of a process, without those of its sub-processes.
+    List<String> startEvents(String xml, String processId);
   }
 
   /// Its deployed or embedded form. Empty if it has none, or one that only others know.
