@@ -68,6 +68,17 @@ class UpgradeIT {
     PackedData.resource("/data-of-8d03cdea.zip", directory.resolve("data"));
 
     // then
+    try (var skep = StoredJobs.configured(SkepProcess.broker(directory)).start()) {
+      expectUpToLogic7(skep);
+    }
+  }
+
+  @Test
+  void shouldKeepTheImportsLimitsAndTracesOfAFormerVersion() throws IOException {
+    // given
+    PackedData.resource("/data-of-e4e8ed16.zip", directory.resolve("data"));
+
+    // then
     expectAll(directory);
   }
 
@@ -85,7 +96,7 @@ class UpgradeIT {
     }
     var records = new RecordLogFile(home.resolve("records.jsonl"));
     try (var skep =
-            StoredJobs.configured(SkepProcess.broker(home))
+            StoredControls.configured(StoredJobs.configured(SkepProcess.broker(home)))
                 .with("SKEP_BROKER_RECORDLOG_FILE", records.path().toAbsolutePath())
                 .with("ZEEBE_BROKER_DATA_SNAPSHOTPERIOD", "1m")
                 .start();
@@ -95,11 +106,13 @@ class UpgradeIT {
       upload(skep, "early");
       identities(skep).keep("early");
       jobs(skep).keep("early");
+      controls(skep).keep("early");
       if (kept != null) awaitSnapshot(home);
       work.goOn();
       upload(skep, "late");
       identities(skep).keep("late");
       jobs(skep).keep("late");
+      controls(skep).keep("late");
       assertEquals(0, skep.terminate(), skep::log);
     }
 
@@ -108,8 +121,15 @@ class UpgradeIT {
   }
 
   private static void expectAll(Path home) {
-    try (var skep = StoredJobs.configured(SkepProcess.broker(home)).start();
-        ZeebeClient client = skep.client()) {
+    try (var skep =
+        StoredControls.configured(StoredJobs.configured(SkepProcess.broker(home))).start()) {
+      List.of("early", "late").forEach(controls(skep)::expect);
+      expectUpToLogic7(skep);
+    }
+  }
+
+  private static void expectUpToLogic7(SkepProcess skep) {
+    try (ZeebeClient client = skep.client()) {
       expectDocumentsAndHistory(skep);
       jobs(skep).expectAssigned();
       List.of("early", "late").forEach(jobs(skep)::expect);
@@ -120,6 +140,10 @@ class UpgradeIT {
 
   private static StoredIdentities identities(SkepProcess skep) {
     return new StoredIdentities(new RestApi(skep.ports.rest()));
+  }
+
+  private static StoredControls controls(SkepProcess skep) {
+    return new StoredControls(new RestApi(skep.ports.rest()));
   }
 
   private static StoredJobs jobs(SkepProcess skep) {
