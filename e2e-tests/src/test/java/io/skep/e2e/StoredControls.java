@@ -83,15 +83,17 @@ record StoredControls(RestApi rest) {
         """
         {'instances':[{'formatVersion':1,'source':'%1$s','id':'%2$s','process':{'id':'%1$s'},
           'traceparent':'00-%3$s-00f067aa0ba902b7-01','variables':{'customer':7},'children':[{'elementId':'task'}]}]}
-        """;
-    return send("POST", "process-instances/import", body.formatted(id, which, TRACE))
-        .at("/results/0");
+        """
+            .formatted(id, which, TRACE);
+    return send("POST", "process-instances/import", body).at("/results/0");
   }
 
   /// @param waitMs -1 for not at all
   private JsonNode activate(String type, long waitMs) {
-    String body = "{'type':'%s','timeout':%d,'maxJobsToActivate':1,'requestTimeout':%d}";
-    return send("POST", "jobs/activation", body.formatted(type, YEARS_MS, waitMs)).path("jobs");
+    String body =
+        "{'type':'%s','timeout':%d,'maxJobsToActivate':1,'requestTimeout':%d}"
+            .formatted(type, YEARS_MS, waitMs);
+    return send("POST", "jobs/activation", body).path("jobs");
   }
 
   private JsonNode send(String method, String path, String body) {
