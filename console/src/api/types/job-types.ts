@@ -1,3 +1,5 @@
+import type { RetryPolicy } from './workers';
+
 /** `null` is no limit. `period` is in ms. */
 export interface JobLimit {
   maxActive: number | null;
@@ -16,7 +18,7 @@ export interface NamedType {
 export interface TypeSetting extends NamedType {
   isPaused: boolean;
   limit: JobLimit | null;
-  retryPolicy: object | null;
+  retryPolicy: RetryPolicy | null;
   waiting: number;
   active: number | null;
   recent: number | null;

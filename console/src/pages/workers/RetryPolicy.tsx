@@ -1,21 +1,14 @@
 // The retry policy that is set for a job type.
-import { call, get } from '../../api/client';
+import { call } from '../../api/client';
+import type { NamedType, TypeSetting } from '../../api/types/job-types';
 import type { RetryPolicy } from '../../api/types/workers';
 import { useCommand } from '../../app/command';
-import { useLive } from '../../app/live';
 import { SUSPEND_INSTANCE } from '../../app/needs';
 import { lacks } from '../../app/user';
 import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
-
-interface Named {
-  jobType: string;
-  tenantId: string;
-}
-
-const pathOf = ({ jobType, tenantId }: Named) =>
-  `job-types/${encodeURIComponent(jobType)}/retry-policy?tenantId=${encodeURIComponent(tenantId)}`;
+import { pathOf } from './settings';
 
 function describePolicy({ backoff, multiplier, maxBackoff, jitter, noRetryOn }: RetryPolicy) {
   return [
@@ -29,16 +22,9 @@ function describePolicy({ backoff, multiplier, maxBackoff, jitter, noRetryOn }: 
     .join('; ');
 }
 
-export function RetryPolicyOfType({ jobType, tenantId }: Named) {
+export function RetryPolicyOfType({ type, setting }: { type: NamedType; setting: TypeSetting | undefined }) {
   const { run, busy } = useCommand();
-  const { data } = useLive(
-    (signal) => get<{ items: (Named & { retryPolicy: RetryPolicy | null })[] }>('job-types', signal),
-    [],
-    { poll: true, concerns: () => false },
-  );
-  if (!data) return null;
-  const type = { jobType, tenantId };
-  const policy = data.items.find((one) => one.jobType === jobType && one.tenantId === tenantId)?.retryPolicy;
+  const policy = setting?.retryPolicy;
   const lack = lacks(SUSPEND_INSTANCE, '*');
   return (
     <>
@@ -55,7 +41,7 @@ export function RetryPolicyOfType({ jobType, tenantId }: Named) {
             kind="plain"
             busy={busy}
             disabled={lack}
-            onClick={() => run('The retry policy is removed', () => call('DELETE', pathOf(type)))}
+            onClick={() => run('The retry policy is removed', () => call('DELETE', pathOf(type, 'retry-policy')))}
           >
             Remove retry policy
           </Button>
@@ -65,7 +51,7 @@ export function RetryPolicyOfType({ jobType, tenantId }: Named) {
   );
 }
 
-function EditPolicy({ type, policy }: { type: Named; policy?: RetryPolicy | null }) {
+function EditPolicy({ type, policy }: { type: NamedType; policy?: RetryPolicy | null }) {
   function save(form: HTMLFormElement) {
     const typed = Object.fromEntries(new FormData(form)) as Record<string, string>;
     const body = {
@@ -75,7 +61,7 @@ function EditPolicy({ type, policy }: { type: Named; policy?: RetryPolicy | null
       jitter: Number(typed.jitter || 0),
       noRetryOn: typed.noRetryOn?.split(/\r?\n/).filter((line) => line.trim()),
     };
-    return call('PUT', pathOf(type), { body });
+    return call('PUT', pathOf(type, 'retry-policy'), { body });
   }
   return (
     <Dialog title={`Retry policy of “${type.jobType}”`} confirm="Save" done="The retry policy is set" onConfirm={save}>

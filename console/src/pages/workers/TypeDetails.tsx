@@ -10,7 +10,6 @@ import { PageLink } from '../../ui/PageLink';
 import { Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
 import { JobTries } from '../instance/JobTries';
-import { RetryPolicyOfType } from './RetryPolicy';
 
 interface OpenJob extends Pick<Job, 'nextRetryTime' | 'failureCount' | 'failures'> {
   jobKey: string;
@@ -74,7 +73,6 @@ export function TypeDetails({ type }: { type: JobType }) {
           was leased once.
         </p>
       )}
-      <RetryPolicyOfType jobType={jobType} tenantId={tenantId} />
       {!!data?.items.length && (
         <>
           <h2>Open jobs{data.page.totalItems > SHOWN_JOBS && `: the ${SHOWN_JOBS} with the fewest retries`}</h2>

@@ -73,7 +73,7 @@ function WithoutJobs({ jobType, listed, settings }: { jobType: string; listed: J
         .map((type) => (
           <section key={type.tenantId}>
             <TypeLimit type={type} setting={settingOf(settings, type)} />
-            <RetryPolicyOfType jobType={jobType} tenantId={type.tenantId} />
+            <RetryPolicyOfType type={type} setting={settingOf(settings, type)} />
           </section>
         ))}
     </>
@@ -106,6 +106,7 @@ function Answer({ workers, settings, isOne }: { workers: Workers; settings?: Job
         items.map((one) => (
           <section key={keyOf(one)}>
             {settings && <TypeLimit type={one} setting={settingOf(settings, one)} />}
+            {settings && <RetryPolicyOfType type={one} setting={settingOf(settings, one)} />}
             <TypeDetails type={one} />
           </section>
         ))}

@@ -15,7 +15,7 @@ export const useJobSettings = (quiet = false) =>
 export const settingOf = (settings: JobSettings | undefined, { jobType, tenantId }: NamedType) =>
   settings?.items.find((one) => one.jobType === jobType && one.tenantId === tenantId);
 
-export const pathOf = ({ jobType, tenantId }: NamedType, what: 'limit' | 'pause') =>
+export const pathOf = ({ jobType, tenantId }: NamedType, what: 'limit' | 'pause' | 'retry-policy') =>
   `job-types/${encodeURIComponent(jobType)}/${what}?tenantId=${encodeURIComponent(tenantId)}`;
 
 export function describeLimit({ maxActive, rate, period, key, maxActivePerKey, ratePerKey }: JobLimit) {

@@ -1,12 +1,9 @@
 package io.skep.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
-import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,14 +89,9 @@ final class RetryPolicies implements Runnable {
   }
 
   private void change(String type, ObjectNode policy) {
-    String path =
-        "/job-types/%s/retry-policy?tenantId=%s".formatted(encoded(type), encoded(tenant.id()));
+    String path = JobControls.path("job-types", type, "/retry-policy", tenant);
     if (!output.tookJson(remove ? server.delete(path) : server.put(path, policy)))
       output.say("%s the retry policy of %s", remove ? "Removed" : "Set", Table.printable(type));
-  }
-
-  private static String encoded(String text) {
-    return URLEncoder.encode(text, UTF_8).replace("+", "%20");
   }
 
   private void list() {

@@ -170,6 +170,7 @@ public final class Turn {
   ///
   /// @param changes says whether they are
   public void tentatively(BooleanSupplier changes) {
+    // Not by the outcome's mark: that lies before the record of the command, which stays.
     int eventsBefore = outcome.events.size();
     int recordsBefore = outcome.records.size();
     int spansBefore = outcome.spans.size();
