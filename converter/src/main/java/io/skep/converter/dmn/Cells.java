@@ -11,20 +11,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The expressions of a DMN file. Until Camunda 7.12 all but input entries were JUEL by default,
 /// and FEEL since; a file does not tell which. So text without a language is translated only if it
 /// has something that FEEL lacks.
 final class Cells {
-  private static final Pattern STRING = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"");
   private static final Pattern ONLY_JUEL =
       Pattern.compile(
           "[$#]\\{|==|&&|\\|\\||!(?!=)|%|'|\\?.*:|\\.\\w+\\(|\\[0]|\\b(empty|not|eq|ne|lt|gt|le|ge|div|mod) +\\w");
-  private static final Pattern TOKEN =
-      Pattern.compile(STRING + "|`[^`]*+`|\\.?[\\p{L}_][\\p{L}\\p{N}_]*+\\(?");
-  private static final Feel INPUT = Feel.any("?");
+  private static final Pattern COMPARES_DATE =
+      Pattern.compile("(not)?[\\s<>=\\[\\](]*+date and time\\(\"");
 
   private final String defaultLanguage;
   private final Report report;
@@ -55,16 +52,8 @@ final class Cells {
 
   void convertTable(Element table) {
     List<Element> inputs = table.children("input");
-    for (int column = 0; column < inputs.size(); column++) {
-      Element input = inputs.get(column);
-      String named = DmnConversion.take(input, "inputVariable");
-      String variable = named.isEmpty() ? "cellInput" : named;
-      for (Element expression : input.children("inputExpression")) convertInput(expression, named);
-      for (Element rule : table.children("rule")) {
-        List<Element> entries = rule.children("inputEntry");
-        if (column < entries.size()) convertTest(entries.get(column), variable);
-      }
-    }
+    for (int column = 0; column < inputs.size(); column++)
+      convertColumn(inputs.get(column), Columns.cells(table, "inputEntry", column));
     for (Element rule : table.children("rule"))
       rule.children("outputEntry").forEach(this::convertValue);
     Columns.convert(table, report);
@@ -85,48 +74,88 @@ final class Cells {
     else if (!language.isEmpty() && !language.equals("feel"))
       text.setText(script(expression, language, source));
     else if (!required(expression).isEmpty())
-      text.setText(replaceNames(source, required(expression)));
+      text.setText(FeelNames.replace(source, required(expression)));
   }
 
-  private void convertInput(Element expression, String inputVariable) {
+  private void convertColumn(Element input, List<Element> entries) {
+    String named = DmnConversion.take(input, "inputVariable");
+    String name = named.isEmpty() ? InputVariable.DEFAULT_NAME : named;
+    Element expression = input.child("inputExpression");
+    if (expression == null) expression = input.add("inputExpression");
+    Element text = Columns.textOf(expression);
+    boolean isEmpty = text.text().isEmpty();
     convertValue(expression);
-    Element text = expression.child("text");
-    if (text == null) text = expression.add("text");
-    if (text.text().isEmpty()) {
-      // Tables that test other variables in their entries need no input.
-      text.setText("null");
-      expression.take("typeRef");
-      if (inputVariable.isEmpty()) return;
+    if (isEmpty) text.setText(variableAsInput(expression, name, entries));
+    String type = expression.get("typeRef");
+    // The entries can still read the variable itself, unless it is a date, which is a text now.
+    boolean isVariable = isEmpty && !type.equals("date");
+    var variable = new InputVariable(name, type.equalsIgnoreCase("boolean"));
+    for (Element entry : entries) convertTest(entry, variable, isVariable);
+  }
+
+  /// The expression for an input that has none. Camunda 7 then tests the variable that has the name
+  /// of the input variable, and does not convert its value to the type of the column.
+  private String variableAsInput(Element expression, String name, List<Element> entries) {
+    if (expression.take("typeRef").equals("date")
+        || entries.stream().anyMatch(entry -> COMPARES_DATE.matcher(textOf(entry)).lookingAt()))
+      expression.set("typeRef", "date");
+    Feel output = required(expression).get(name);
+    if (output == null && name.contains("`"))
+      return translations.failing(expression, name, "FEEL cannot name it").feel().text();
+    String feel = output == null ? Feel.name(name) : output.text();
+    String message =
+        "The input has no expression, so Camunda 7 tests the variable '%s'. Its expression is %s now."
+            .formatted(name, Report.quote(feel));
+    if (name.contains("."))
       report.review(
           expression,
-          "The input has no expression, so its value is null; '%s' only named it for the entries."
-              .formatted(inputVariable),
-          "If the variable of that name is meant, write it as the expression.");
-    }
+          message,
+          "Up to Camunda 7.12 the name was read as a path. If that is meant, remove the backticks.");
+    else if (!name.equals(InputVariable.DEFAULT_NAME))
+      report.note(expression, message, "Keep passing that variable to the decision.");
+    return feel;
   }
 
-  private void convertTest(Element entry, String variable) {
+  /// @param isVariable whether the input is the variable of that name, unchanged
+  private void convertTest(Element entry, InputVariable variable, boolean isVariable) {
     String language = takeLanguage(entry);
     Element text = entry.child("text");
     if (text == null || text.text().isEmpty() || text.text().equals("-")) return;
     String source = text.text();
     var names = required(entry);
-    names.put(variable, INPUT);
+    if (!variable.name().equals(InputVariable.DEFAULT_NAME)
+        && FeelNames.mentions(source, InputVariable.DEFAULT_NAME)) {
+      // Here that name would be the input, whatever the column calls it.
+      names.put(InputVariable.DEFAULT_NAME, Feel.NULL);
+      report.review(
+          entry,
+          "The column calls its input '%s', so cellInput was an ordinary variable in Camunda 7. It is null now."
+              .formatted(variable.name()),
+          "Write ? if the input is meant. Rename the variable if there is one of that name.");
+    }
     if (language.equals("juel")) {
+      names.put(variable.name(), InputVariable.INPUT);
       var translation = translations.translate(entry, source, () -> parse(source), names);
       // Without a ? the value would be compared with the input.
       String test = translation.feel().text();
-      if (!translation.variables().contains(variable))
+      if (!translation.variables().contains(variable.name()))
         test = "? = ? and " + translation.feel().within(Feel.Binding.AND);
       text.setText(test);
     } else if (!language.isEmpty() && !language.equals("feel")) {
       text.setText(script(entry, language, source));
     } else {
       // The FEEL of Camunda 7.12 and before took single quotes.
-      String quoted = source.contains("\"") ? source : source.replaceAll("'([^']*)'", "\"$1\"");
-      String test = replaceNames(quoted, names);
+      String test = source.contains("\"") ? source : source.replaceAll("'([^']*)'", "\"$1\"");
+      if (!isVariable) names.remove(variable.name());
+      test = FeelNames.replace(test, names);
+      if (!isVariable) test = variable.bindIn(test);
       if (!test.equals(source)) text.setText(test);
     }
+  }
+
+  private static String textOf(Element entry) {
+    Element text = entry.child("text");
+    return text == null ? "" : text.text();
   }
 
   /// Camunda 7 gives a decision the outputs of those that it requires as variables. Here it gets
@@ -145,24 +174,12 @@ final class Cells {
     return names;
   }
 
-  /// Replaces whole names in FEEL, outside of its strings.
-  private static String replaceNames(String feel, Map<String, Feel> names) {
-    return TOKEN
-        .matcher(feel)
-        .replaceAll(
-            token -> {
-              Feel replacement = names.get(token.group());
-              return Matcher.quoteReplacement(
-                  replacement == null ? token.group() : replacement.within(Feel.Binding.ATOM));
-            });
-  }
-
   private String script(Element at, String language, String source) {
     return translations.failing(at, source, "it is a script in " + language).feel().text();
   }
 
   private static boolean looksLikeJuel(String source) {
-    if (!ONLY_JUEL.matcher(STRING.matcher(source).replaceAll("\"\"")).find()) return false;
+    if (!ONLY_JUEL.matcher(FeelNames.STRING.matcher(source).replaceAll("\"\"")).find()) return false;
     try {
       parse(source);
       return true;

@@ -89,13 +89,13 @@ final class Columns {
     if (!form.equals("#")) text.setText(form.replace("#", text.text()));
   }
 
-  private static List<Element> cells(Element table, String kind, int column) {
+  static List<Element> cells(Element table, String kind, int column) {
     return table.children("rule").stream()
         .flatMap(rule -> rule.children(kind).stream().skip(column).limit(1))
         .toList();
   }
 
-  private static Element textOf(Element expression) {
+  static Element textOf(Element expression) {
     Element text = expression.child("text");
     return text == null ? expression.add("text") : text;
   }
