@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 /// A job that has not ended.
 ///
 /// @param kind as the instance format has it
+/// @param type empty if the source does not have it
 /// @param priority a missing node if the source has none
 /// @param retryAtMs the end of its back-off, in epoch milliseconds; 0 if it has none
 public record Job(

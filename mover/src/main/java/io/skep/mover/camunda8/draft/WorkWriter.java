@@ -31,7 +31,8 @@ final class WorkWriter {
   }
 
   private void job(Job job, ObjectNode json) {
-    json.put("id", Long.toString(job.key())).put("kind", job.kind()).put("type", job.type());
+    json.put("id", Long.toString(job.key())).put("kind", job.kind());
+    if (!job.type().isEmpty()) json.put("type", job.type());
     json.put("retries", job.retries());
     if (job.priority().isInt()) json.set("priority", job.priority());
     if (job.retryAtMs() > 0) json.put("retryAt", job.retryAtMs());

@@ -27,6 +27,7 @@ final class Intake implements Consumer<JsonNode>, AutoCloseable {
   final Sorter instances;
   final Sorter messages;
   final Coverage coverage = new Coverage();
+  final ExportedTypes types = new ExportedTypes();
   final DeployedRecords deployed = new DeployedRecords();
 
   /// The record of an input collection names only its body.
@@ -53,14 +54,16 @@ final class Intake implements Consumer<JsonNode>, AutoCloseable {
     if (++count % STATUS_EVERY == 0) status.accept("Reading records: " + count);
     Event event = Event.of(record);
     coverage.see(event, record.path("sequence").asLong());
-    if (!record.path("recordType").asText().equals("EVENT")
-        || !(event.value() instanceof ObjectNode value)) return;
+    boolean isEvent = record.path("recordType").asText().equals("EVENT");
+    String brokerVersion = record.path("brokerVersion").asText();
+    types.see(event, isEvent, brokerVersion);
+    if (!isEvent || !(event.value() instanceof ObjectNode value)) return;
     lastTimeMs = Math.max(lastTimeMs, event.timeMs());
     value.remove(UNUSED);
     long instanceKey = event.number("processInstanceKey");
     if (instanceKey > 0) coverage.named(Event.partitionOf(instanceKey));
     switch (event.type()) {
-      case "PROCESS_INSTANCE" -> step(event, value, record.path("brokerVersion").asText());
+      case "PROCESS_INSTANCE" -> step(event, value, brokerVersion);
       case "JOB", "PROCESS_INSTANCE_CREATION" -> {
         value.remove("variables");
         add(instances, instanceKey, event);

@@ -76,6 +76,10 @@ final class KeptMessages {
     return told > 0 ? told : published.timeMs() + published.number("timeToLive");
   }
 
+  boolean isEmpty() {
+    return stream().findAny().isEmpty();
+  }
+
   Stream<BufferedMessage> stream() {
     var entries = Spliterators.spliteratorUnknownSize(spool.read(span), Spliterator.ORDERED);
     return StreamSupport.stream(entries, false)

@@ -74,7 +74,7 @@ public enum RecordKinds implements SourceKind {
           "FILE[@VERSION]",
           "A BPMN file for the versions of its processes whose records are gone. May be repeated.");
   static final Option ALLOW_GAPS =
-      new Option("--allow-gaps", "", "Moves instances although records of their time are missing.");
+      new Option("--allow-gaps", "", "Moves instances although some of their records are missing.");
   static final Option TEMP_DIRECTORY =
       new Option(
           "--temp-directory", "DIRECTORY", "Where records are sorted. Default: that of the system");

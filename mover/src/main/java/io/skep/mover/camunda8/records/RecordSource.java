@@ -29,6 +29,8 @@ final class RecordSource implements Source {
   private final boolean allowsGaps;
   private final Spool spool;
   private final Coverage coverage;
+  private final ExportedTypes types;
+  private final TypeWarnings typeWarnings;
   private final RunningInstances running;
   private final KeptMessages messages;
   private final Library library;
@@ -49,6 +51,8 @@ final class RecordSource implements Source {
     spool = new Spool(directory);
     try (var intake = new Intake(directory, runBytes, settings.status())) {
       coverage = intake.coverage;
+      types = intake.types;
+      typeWarnings = new TypeWarnings(types);
       feed.read(intake, coverage);
       if (coverage.isEmpty())
         throw new MoveException("Expected %s, but there are none".formatted(feed.name()));
@@ -87,6 +91,16 @@ final class RecordSource implements Source {
   }
 
   private Reading read(long key) {
+    try {
+      return readTree(key);
+    } catch (MoveException.Unavailable | TypeCheck.MissingRecordsException e) {
+      throw e;
+    } catch (MoveException e) {
+      throw new MoveException(e.getMessage() + typeWarnings.hint(), e);
+    }
+  }
+
+  private Reading readTree(long key) {
     var notes = new Notes();
     long parentKey = instance(key).parentKey();
     if (parentKey > 0)
@@ -109,7 +123,9 @@ final class RecordSource implements Source {
     // The message that has started it, and its variables, may be told before its beginning.
     var early = new ArrayList<Event>();
     Replay replay = null;
+    var check = new TypeCheck(types, notes);
     for (Event event : running.events(instance)) {
+      check.see(event);
       if (replay != null) {
         replay.apply(event);
       } else if (!event.type().equals("PROCESS_INSTANCE")) {
@@ -122,7 +138,11 @@ final class RecordSource implements Source {
         break;
       }
     }
-    if (replay != null) return replay.finish();
+    if (replay != null) {
+      check.check(replay.draft(), allowsGaps);
+      typeWarnings.add(check.reported());
+      return replay.finish();
+    }
     throw new MoveException(
         "Expected the records of instance %d from its beginning, but its first ones are missing. A retention rule may have deleted them"
             .formatted(key));
@@ -155,6 +175,7 @@ final class RecordSource implements Source {
     losses.addAll(lostFiles);
     losses.addAll(library.losses());
     losses.addAll(messages.losses());
+    losses.addAll(typeWarnings.sentences(!messages.isEmpty(), !library.losses().isEmpty()));
     return losses;
   }
 

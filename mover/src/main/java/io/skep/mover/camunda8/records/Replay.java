@@ -225,6 +225,11 @@ final class Replay {
     parts.migrate(ids, event.sourcePosition());
   }
 
+  /// The state so far, which may be in the middle of a step.
+  Draft draft() {
+    return draft;
+  }
+
   /// @throws MoveException if the records end in the middle of a step
   Draft finish() {
     for (Visit visit : draft.visits()) {
