@@ -48,6 +48,7 @@ public final class Export {
   private final ExportWriter out;
   private final Set<Version> used = new HashSet<>();
   private final Set<String> documentIds = new HashSet<>();
+  private final Set<Documents.Use> missingDocuments = new HashSet<>();
   private final List<String> ended = new ArrayList<>();
   private final List<String> refused = new ArrayList<>();
   private final List<String> losses = new ArrayList<>();
@@ -109,12 +110,17 @@ public final class Export {
   private void writeDocuments(ObjectNode instance) {
     for (ObjectNode reference : DocumentReferences.within(instance)) {
       String id = reference.path("documentId").asText();
-      if (documentIds.contains(id)) continue;
-      byte[] content = Documents.content(source, reference);
+      var use = new Documents.Use(InstanceTree.tenantOf(instance), id);
+      if (documentIds.contains(id) || missingDocuments.contains(use)) continue;
+      byte[] content = Documents.content(source, reference, use.tenantId());
+      if (content == null) {
+        missingDocuments.add(use);
+        losses.add("A variable refers to document '%s', which is not there".formatted(id));
+        continue;
+      }
       documentIds.add(id);
       try {
-        if (content != null) out.document(id, content);
-        else losses.add("A variable refers to document '%s', which is not there".formatted(id));
+        out.document(id, content);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

@@ -7,6 +7,7 @@ import io.skep.mover.MoveOptions.Flag;
 import io.skep.mover.Outcome.Fault;
 import io.skep.mover.http.Endpoint;
 import io.skep.mover.http.Refusal;
+import io.skep.mover.source.InstanceTree;
 import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Notes;
 import java.io.ByteArrayOutputStream;
@@ -40,8 +41,9 @@ final class Installer {
 
   /// Of an instance that is read.
   void prepare(Passage passage) {
+    String tenantId = InstanceTree.tenantOf(passage.instance);
     passage.attempt(() -> renaming.apply(passage));
-    passage.attempt(() -> documents.bring(passage));
+    passage.attempt(() -> documents.bring(passage.instance, tenantId, passage.notes));
     boolean isLossy = !passage.notes.of(Notes.Kind.LOST).isEmpty();
     if (passage.isOpen() && isLossy && options.has(Flag.STRICT))
       passage.refuse("Expected nothing to be lost, as --strict says, but something would be");

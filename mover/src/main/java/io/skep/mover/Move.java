@@ -17,6 +17,7 @@ import io.skep.mover.source.Candidate;
 import io.skep.mover.source.Control;
 import io.skep.mover.source.Deployment;
 import io.skep.mover.source.MoveException;
+import io.skep.mover.source.Notes;
 import io.skep.mover.source.Scope;
 import io.skep.mover.source.Source;
 import java.util.ArrayList;
@@ -112,14 +113,16 @@ public final class Move {
     if (options.has(Flag.MODELS_ONLY)) return;
     long changed = summary.files(Placement.State.DEPLOYED) + summary.files(Placement.State.REFUSED);
     if (checksFirst && changed > 0 && !passes(renaming)) return;
-    bringMessages();
-    Installer installer = installer(renaming, isDryRun);
+    var documents = new Documents(source, target, isDryRun);
+    bringMessages(documents);
+    var installer = new Installer(target.api(), renaming, documents, options, isDryRun);
     if (control == null || isDryRun) copy(installer, table);
     else
       handOver(
           new Handover(control, new SkepApi(target.api()), installer, journal, table, options),
           journal);
     summary.losses.addAll(source.losses());
+    summary.losses.addAll(documents.warnings());
   }
 
   private List<Deployment> needed() {
@@ -170,20 +173,16 @@ public final class Move {
     return renaming;
   }
 
-  private Installer installer(Renaming renaming, boolean isTrial) {
-    var documents = new Documents(source, target.api(), isTrial);
-    return new Installer(target.api(), renaming, documents, options, isTrial);
-  }
-
   /// A dry run of which only the refusals are told.
   private boolean passes(Renaming renaming) {
+    var documents = new Documents(source, target, true);
     try (Stream<Candidate> candidates = candidates()) {
       each(
           "Checking instances",
           candidates,
           source.count(),
           IN_BATCHES,
-          installer(renaming, true)::move,
+          new Installer(target.api(), renaming, documents, options, true)::move,
           passage -> {
             if (!passage.faults.isEmpty()) tell(passage);
           });
@@ -195,23 +194,33 @@ public final class Move {
     return false;
   }
 
-  private void bringMessages() {
+  private void bringMessages(Documents documents) {
     long refused = 0;
+    long withoutDocuments = 0;
     try (Stream<BufferedMessage> messages = source.messages()) {
       for (var rest = messages.iterator(); rest.hasNext(); ) {
         BufferedMessage message = rest.next();
         if (!options.scope().includesTenant(message.tenantId())) continue;
         try {
+          var notes = new Notes();
+          documents.bring(message.variables(), message.tenantId(), notes);
+          if (!notes.of(Notes.Kind.LOST).isEmpty()) withoutDocuments++;
           if (!isDryRun) Messages.bring(message, target);
           observer.progress("Moving messages", ++summary.messages, -1);
-        } catch (Refusal e) {
+        } catch (MoveException.Unavailable e) {
+          throw e;
+        } catch (MoveException e) {
+          String reason = e instanceof Refusal refusal ? refusal.detail() : e.getMessage();
           if (++refused <= MAX_TOLD_MESSAGES)
             summary.problems.add(
-                "Message %s, '%s', is refused: %s"
-                    .formatted(message.id(), message.name(), e.detail()));
+                "Message %s, '%s', is refused: %s".formatted(message.id(), message.name(), reason));
         }
       }
     }
+    if (withoutDocuments > 0)
+      summary.losses.add(
+          "Buffered messages that refer to documents which the source does not give: %d"
+              .formatted(withoutDocuments));
     if (refused > MAX_TOLD_MESSAGES)
       summary.problems.add("%d more messages are refused".formatted(refused - MAX_TOLD_MESSAGES));
   }

@@ -2720,6 +2720,7 @@ paths:
       summary: The content of a document, checked by its hash
       parameters:
         - {name: contentHash, in: query, schema: {type: string}, description: "Refused if the content has another"}
+        - {name: tenantId, in: query, schema: {type: string}, description: "Finds the document only if this tenant can read it"}
       responses:
         '200': {description: The file., content: {'*/*': {schema: {type: string, format: binary}}}}
         '404': {$ref: '#/components/responses/Unknown'}
@@ -4331,6 +4332,7 @@ components:
         processDefinitionId: {type: [string, 'null']}
         processInstanceKey: {type: [string, 'null']}
         customProperties: {type: object, additionalProperties: true}
+        tenantId: {type: string, writeOnly: true, description: "The one tenant that gets the document. Default: all tenants of the caller, or the tenant of the task"}
     DocumentReference:
       type: object
       required: [camunda.document.type, storeId, documentId, contentHash, metadata]

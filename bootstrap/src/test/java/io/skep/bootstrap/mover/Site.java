@@ -19,6 +19,13 @@ final class Site implements AutoCloseable {
   private final EmbeddedBroker broker;
 
   Site(Path directory, int partitions) {
+    broker = EmbeddedBroker.start(directory, settings(partitions));
+    address = "http://127.0.0.1:" + broker.restPort();
+    api = Endpoint.ofSource(address + "/v2", Map.of());
+  }
+
+  /// The caller may add to them.
+  static Map<String, String> settings(int partitions) {
     var settings = new HashMap<String, String>();
     settings.put("zeebe.broker.network.host", "127.0.0.1");
     for (String name : List.of("commandApi", "internalApi", "monitoringApi"))
@@ -27,9 +34,7 @@ final class Site implements AutoCloseable {
     settings.put("skep.broker.data.inMemory", "true");
     settings.put("zeebe.broker.cluster.partitionsCount", Integer.toString(partitions));
     settings.put("zeebe.broker.gateway.cluster.requestTimeout", "120s");
-    broker = EmbeddedBroker.start(directory, settings);
-    address = "http://127.0.0.1:" + broker.restPort();
-    api = Endpoint.ofSource(address + "/v2", Map.of());
+    return settings;
   }
 
   /// A process that begins with the element `a`.

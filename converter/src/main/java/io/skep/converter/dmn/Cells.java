@@ -179,7 +179,8 @@ final class Cells {
   }
 
   private static boolean looksLikeJuel(String source) {
-    if (!ONLY_JUEL.matcher(FeelNames.STRING.matcher(source).replaceAll("\"\"")).find()) return false;
+    if (!ONLY_JUEL.matcher(FeelNames.STRING.matcher(source).replaceAll("\"\"")).find())
+      return false;
     try {
       parse(source);
       return true;

@@ -20,8 +20,7 @@ final class FeelNames {
 
   private static final Pattern TOKEN =
       Pattern.compile(
-          String.join(
-              "|", STRING.pattern(), "\\.\\.", CALL, "\\.?`[^`]*+`", "\\.?" + NAME));
+          String.join("|", STRING.pattern(), "\\.\\.", CALL, "\\.?`[^`]*+`", "\\.?" + NAME));
 
   private FeelNames() {}
 

@@ -186,10 +186,10 @@ final class InboxUseCase implements Inbox {
   }
 
   @Override
-  public CompletionStage<Void> checkUpload(TenantScope scope, long taskKey) {
+  public CompletionStage<String> checkUpload(TenantScope scope, long taskKey) {
     return queries
         .one(Widening.toFindTarget(scope), Entity.TASK, taskKey)
-        .thenAccept(
+        .thenApply(
             task -> {
               List<Action> actions = actions(scope.grants(), task);
               boolean mayClaimFirst =
@@ -198,7 +198,8 @@ final class InboxUseCase implements Inbox {
                 throw new ReadForbiddenException(
                     TaskAction.COMPLETE.permits(), "task with key '%d'".formatted(taskKey));
               }
-              if (TaskFields.COMPLETION_DATE.of(task) == null) return;
+              if (TaskFields.COMPLETION_DATE.of(task) == null)
+                return requireNonNull(TaskFields.TENANT_ID.of(task));
               throw new QueryRejectedException(
                   Rejection.Reason.INVALID_STATE,
                   "Expected an open task to upload a file for, but task '%d' has ended"

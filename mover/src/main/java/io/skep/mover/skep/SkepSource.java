@@ -104,10 +104,25 @@ public final class SkepSource implements Source {
   }
 
   @Override
+  public @Nullable InputStream document(JsonNode reference, String tenantId) {
+    try {
+      return download(reference, "?tenantId=" + Endpoint.encoded(tenantId));
+    } catch (Refusal e) {
+      // Multi-tenancy was switched off after the instance began.
+      if (e.status() == 400) return document(reference);
+      throw e;
+    }
+  }
+
+  @Override
   public @Nullable InputStream document(JsonNode reference) {
+    return download(reference, "");
+  }
+
+  private @Nullable InputStream download(JsonNode reference, String query) {
     String id = Endpoint.encoded(reference.path("documentId").asText());
     try {
-      return new ByteArrayInputStream(api.bytes("/documents/" + id));
+      return new ByteArrayInputStream(api.bytes("/documents/" + id + query));
     } catch (Refusal e) {
       if (e.status() == 404) return null;
       throw e;

@@ -34,13 +34,20 @@ public interface Source extends AutoCloseable {
     return Stream.empty();
   }
 
-  /// The bytes of a document that a variable refers to. They are stored under the same id, and the
-  /// reference is brought up to date.
+  /// The bytes of a document that a variable refers to. They are stored under the same id if no
+  /// other tenant has it, and the reference is brought up to date.
   ///
   /// @param reference as the variable has it; see [DocumentReferences]
   /// @return `null` if the source does not have them, which is reported as lost
   default @Nullable InputStream document(JsonNode reference) {
     return null;
+  }
+
+  /// As [#document(JsonNode)], but `null` also if the source keeps the document from that tenant.
+  ///
+  /// @param tenantId of the instance or message that has the reference, at the source
+  default @Nullable InputStream document(JsonNode reference, String tenantId) {
+    return document(reference);
   }
 
   /// What is lost beside single instances, a sentence each: "Buffered messages are not told by

@@ -13,6 +13,7 @@ import io.skep.http.Client;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
+import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.document.DocumentException;
 import io.skep.port.in.document.DocumentException.Reason;
@@ -97,7 +98,8 @@ public final class DocumentRoutes implements RouteTable.Source {
 
   private void content(Request request, Client client) {
     String id = request.parameter("documentId");
-    send(store.open(id, query(request, "contentHash"), request.tenants().tenantIds()), client);
+    TenantScope scope = DocumentTenants.named(request.tenants(), query(request, "tenantId"));
+    send(store.open(id, query(request, "contentHash"), scope.tenantIds()), client);
   }
 
   /// Without an id of the caller's choice, whose refusal would tell which documents there are.
@@ -105,8 +107,8 @@ public final class DocumentRoutes implements RouteTable.Source {
     if (!query(request, "documentId").isEmpty())
       throw Problem.invalid(
           "Expected no documentId for the file of a task, but there is one: leave it out");
-    ReadCall.await(inbox.checkUpload(request.tenants(), request.key("key")));
-    return uploads.create(request);
+    String tenantId = ReadCall.await(inbox.checkUpload(request.tenants(), request.key("key")));
+    return uploads.create(request, DocumentTenants.only(request.tenants(), tenantId));
   }
 
   private void contentForTask(Request request, Client client) {

@@ -11,6 +11,7 @@ import io.skep.domain.engine.document.Document;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
+import io.skep.port.in.TenantScope;
 import io.skep.port.in.document.DocumentException;
 import io.skep.port.in.document.DocumentStore;
 import io.skep.port.in.document.DocumentStore.Upload;
@@ -39,6 +40,11 @@ final class DocumentUploads {
   }
 
   Response create(Request request) {
+    return create(request, request.tenants());
+  }
+
+  /// @param owners the tenants that get the document, unless its metadata name one of them
+  Response create(Request request, TenantScope owners) {
     String id = Objects.requireNonNullElse(request.query("documentId"), "");
     var form = new FormStream(request);
     JsonBody metadata = null;
@@ -57,7 +63,7 @@ final class DocumentUploads {
       }
       if (upload == null || file == null)
         throw Problem.invalid("Expected a file, but there is none");
-      Document document = keep(request, upload, file, metadata == null ? own(file) : metadata);
+      Document document = keep(owners, upload, file, metadata == null ? own(file) : metadata);
       return json(201, DocumentJson.reference(document, new JsonWriter()));
     } finally {
       if (upload != null) upload.close();
@@ -69,8 +75,9 @@ final class DocumentUploads {
     return part.fileName() != null || part.name().equals("file") || part.name().equals("files");
   }
 
-  private static Document keep(Request request, Upload upload, Item file, JsonBody metadata) {
-    return upload.keep(DocumentJson.read(file, metadata), request.tenants());
+  private static Document keep(TenantScope owners, Upload upload, Item file, JsonBody metadata) {
+    TenantScope named = DocumentTenants.named(owners, metadata.text("tenantId", ""));
+    return upload.keep(DocumentJson.read(file, metadata), named);
   }
 
   /// Some clients have the metadata among the headers of each file.
@@ -134,7 +141,8 @@ final class DocumentUploads {
       try {
         if (sent.failure() != null) throw sent.failure();
         Upload upload = requireNonNull(sent.upload());
-        DocumentJson.reference(keep(request, upload, sent.file(), metadata.get(i)), created);
+        DocumentJson.reference(
+            keep(request.tenants(), upload, sent.file(), metadata.get(i)), created);
       } catch (Problem | DocumentException e) {
         Problem problem =
             e instanceof DocumentException own ? DocumentProblems.of(own) : (Problem) e;

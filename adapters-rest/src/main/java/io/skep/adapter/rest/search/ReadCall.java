@@ -80,9 +80,9 @@ public final class ReadCall {
   /// Waits for the answer of a query, on a thread that may.
   ///
   /// @throws Problem if it fails
-  public static void await(CompletionStage<?> query) {
+  public static <T> T await(CompletionStage<T> query) {
     try {
-      query.toCompletableFuture().join();
+      return query.toCompletableFuture().join();
     } catch (CompletionException e) {
       throw problem(e);
     }

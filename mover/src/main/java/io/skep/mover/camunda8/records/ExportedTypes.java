@@ -69,7 +69,8 @@ final class ExportedTypes {
   }
 
   private boolean hasHoles() {
-    return hasTooManyRuns || runs.values().stream().anyMatch(known -> known.size() > 1 || known.firstKey() > 1);
+    return hasTooManyRuns
+        || runs.values().stream().anyMatch(known -> known.size() > 1 || known.firstKey() > 1);
   }
 
   /// Whether there is no event of a type, and the exporter may have left it out.

@@ -91,7 +91,8 @@ final class TypeCheck {
     if (!allowsGaps)
       throw new MissingRecordsException(
           "Expected all types of records of the instance, but: %s. %s. From 8.8 on, --from camunda8 needs no records. --allow-gaps moves the instance without them"
-              .formatted(String.join("; ", proofs.values()), ExportedTypes.remedy(proofs.keySet())));
+              .formatted(
+                  String.join("; ", proofs.values()), ExportedTypes.remedy(proofs.keySet())));
     proofs.values().forEach(proof -> notes.lost("", proof));
   }
 
@@ -115,8 +116,7 @@ final class TypeCheck {
     if (visit.state == State.ACTIVE && !haveWork.contains(visit.key) && !isHeldBeforeWork) {
       if (isNative)
         prove(USER_TASK, visit, "its assignee, candidates and dates would come from the model");
-      if (hasJob)
-        prove(JOB, visit, "its job would lose its retries, back-off and priority");
+      if (hasJob) prove(JOB, visit, "its job would lose its retries, back-off and priority");
     }
     if (visit.job != null) doubt(JOB, node, "the job may have failed or changed since");
     if (visit.task != null) doubt(USER_TASK, node, "the task may have changed since");
@@ -125,7 +125,9 @@ final class TypeCheck {
   }
 
   private void checkIncidents(Visit visit) {
-    if (expectIncident.contains(visit.key) && visit.state == State.ACTIVE && types.mayLack(INCIDENT))
+    if (expectIncident.contains(visit.key)
+        && visit.state == State.ACTIVE
+        && types.mayLack(INCIDENT))
       prove(INCIDENT, visit, "its job has failed or thrown an error, and would have no incident");
     if (visit.job != null || !types.mayLack(JOB)) return;
     for (Incident incident : visit.incidents.values()) {
@@ -197,7 +199,8 @@ final class TypeCheck {
 
   private void prove(RecordType type, Visit visit, String consequence) {
     proofs.putIfAbsent(
-        type, "The %s records of '%s' are missing: %s".formatted(type, visit.elementId, consequence));
+        type,
+        "The %s records of '%s' are missing: %s".formatted(type, visit.elementId, consequence));
   }
 
   private void doubt(RecordType type, Node node, String consequence) {

@@ -45,7 +45,8 @@ final class TypeWarnings {
       String consequence = consequence(type, keepsMessages, lacksFiles);
       if (consequence == null) continue;
       named.add(type);
-      sentences.add("%s. If its exporter leaves them out, %s".formatted(types.absence(type), consequence));
+      sentences.add(
+          "%s. If its exporter leaves them out, %s".formatted(types.absence(type), consequence));
     }
     if (!named.isEmpty()) sentences.add(ExportedTypes.remedy(named));
     return sentences;

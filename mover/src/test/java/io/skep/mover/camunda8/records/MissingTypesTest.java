@@ -111,7 +111,8 @@ class MissingTypesTest {
   }
 
   private static void assertReported(String report, String kind, String part) {
-    assertTrue(report.lines().anyMatch(line -> line.startsWith(kind) && line.contains(part)), report);
+    assertTrue(
+        report.lines().anyMatch(line -> line.startsWith(kind) && line.contains(part)), report);
   }
 
   @ParameterizedTest

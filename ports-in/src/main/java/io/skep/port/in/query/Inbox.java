@@ -56,5 +56,7 @@ public interface Inbox {
 
   /// Completes if the caller may upload a document for a task: it is open, and the caller may
   /// complete it, now or after claiming it.
-  CompletionStage<Void> checkUpload(TenantScope scope, long taskKey);
+  ///
+  /// @return the tenant of the task, which owns the document
+  CompletionStage<String> checkUpload(TenantScope scope, long taskKey);
 }
