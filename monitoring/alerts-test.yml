@@ -106,6 +106,40 @@ tests:
             exp_annotations:
               summary: "45 more incidents than a quarter of an hour ago"
 
+  - name: a clock is wrong for four minutes, and the time of a partition is ahead
+    interval: 1m
+    input_series:
+      - series: 'skep_clock_wrong{instance="a"}'
+        values: "0 1 1 1 1 0x20"
+      - series: 'skep_clock_wrong{instance="b"}'
+        values: "0x25"
+      - series: 'skep_partition_time_ahead_seconds{instance="a",partition="1"}'
+        values: "86400x25"
+      - series: 'skep_partition_time_ahead_seconds{instance="b",partition="2"}'
+        values: "4x25"
+    alert_rule_test:
+      - {eval_time: 2m, alertname: SkepClockWrong, exp_alerts: []}
+      - eval_time: 4m
+        alertname: SkepClockWrong
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The clock of a differs from the cluster's time: /health says by how much"
+      - {eval_time: 4m, alertname: SkepClockJumped, exp_alerts: []}
+      - eval_time: 6m
+        alertname: SkepClockJumped
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The clock of a was wrong within the last ten minutes"
+      - {eval_time: 20m, alertname: SkepClockJumped, exp_alerts: []}
+      - eval_time: 6m
+        alertname: SkepPartitionTimeAhead
+        exp_alerts:
+          - exp_labels: {severity: warning, partition: "1"}
+            exp_annotations:
+              summary: "The time of partition 1 is 1d 0h 0m 0s ahead of the clock"
+
   - name: no backup for days
     # Prometheus forgets a series after five minutes without a sample.
     interval: 1m

@@ -137,6 +137,26 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot send its spans: /health says why"
 
+      - alert: SkepClockWrong
+        expr: skep_clock_wrong > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The clock of {{ $labels.instance }} differs from the cluster's time: /health says by how much"
+
+      - alert: SkepClockJumped
+        expr: max_over_time(skep_clock_wrong[10m]) > 0 unless skep_clock_wrong > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "The clock of {{ $labels.instance }} was wrong within the last ten minutes"
+
+      - alert: SkepPartitionTimeAhead
+        expr: max by (job, namespace, cluster, partition) (skep_partition_time_ahead_seconds) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The time of partition {{ $labels.partition }} is {{ $value | humanizeDuration }} ahead of the clock"
+
       - alert: SkepBackupOld
         expr: time() - max by (job, namespace, cluster) (skep_backup_last_completed_timestamp_seconds) > 2 * 86400
         for: 15m

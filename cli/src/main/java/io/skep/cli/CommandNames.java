@@ -67,6 +67,7 @@ public final class CommandNames {
           "backups",
           "backup",
           "scale",
+          "reset-time",
           "login",
           "logout",
           "completion");

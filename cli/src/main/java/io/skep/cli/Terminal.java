@@ -166,6 +166,7 @@ public final class Terminal {
       case "backups" -> ShowBackups.class;
       case "backup" -> TakeBackup.class;
       case "scale" -> Scale.class;
+      case "reset-time" -> ResetTime.class;
       case "login" -> Login.class;
       case "logout" -> Logout.class;
       case "completion" -> Completion.class;

@@ -401,4 +401,20 @@ class TerminalTest {
     assertEquals(0, result.code(), result.err());
     assertEquals(1, api.requests.getFirst().json().path("variables").path("a").asInt());
   }
+
+  @Test
+  void shouldResetTheTimeOfAPartition() {
+    // given
+    api.answers(
+        "POST /actuator/cluster/reset-time?partitionId=2",
+        """
+        {"partitions": [{"partitionId": 2, "previousTime": "2027-02-05T00:00:00Z", "time": "2026-12-27T00:00:00Z"}]}""");
+
+    // when
+    Result result = api.type("reset-time", "--partition", "2");
+
+    // then
+    String row = result.out().lines().toList().getLast();
+    assertTrue(row.matches("2 +2027-02-0.* 2026-12-2.*"), row);
+  }
 }

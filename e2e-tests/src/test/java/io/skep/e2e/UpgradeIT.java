@@ -107,17 +107,25 @@ class UpgradeIT {
       identities(skep).keep("early");
       jobs(skep).keep("early");
       controls(skep).keep("early");
+      resetTime(skep);
       if (kept != null) awaitSnapshot(home);
       work.goOn();
       upload(skep, "late");
       identities(skep).keep("late");
       jobs(skep).keep("late");
       controls(skep).keep("late");
+      resetTime(skep);
       assertEquals(0, skep.terminate(), skep::log);
     }
 
     // then
     if (kept == null) expectAll(home);
+  }
+
+  private static void resetTime(SkepProcess skep) {
+    var response =
+        new RestApi(skep.ports.monitoring()).send("POST", "/actuator/cluster/reset-time", "");
+    assertEquals(200, response.status(), response::body);
   }
 
   private static void expectAll(Path home) {

@@ -1,6 +1,8 @@
 package io.skep.partition;
 
 import io.skep.partition.resources.DiskWatch;
+import io.skep.partition.time.ClockChecks;
+import io.skep.port.in.ClockReport;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.PartitionStatuses;
 import io.skep.port.in.StartProgress;
@@ -58,7 +60,7 @@ final class BrokerStatusUseCase implements NodeStatus {
     return new Report(
             Stream.concat(
                     Stream.of(ready(), start.check("brokerStartup"), threads.check()),
-                    Stream.of(well(), documentTrouble(), pendingErasures())
+                    Stream.of(well(), ClockChecks.of(clock()), documentTrouble(), pendingErasures())
                         .flatMap(checks -> checks))
                 .toList())
         .and(directory.health());
@@ -84,6 +86,11 @@ final class BrokerStatusUseCase implements NodeStatus {
   @Override
   public DocumentReport documents() {
     return partitions.documents();
+  }
+
+  @Override
+  public ClockReport clock() {
+    return partitions.clock();
   }
 
   /// A missing copy is a detail: the broker serves the document from another replica, and no

@@ -19,6 +19,9 @@ import io.skep.partition.replica.PartitionEnvironment;
 import io.skep.partition.replica.PartitionReplica;
 import io.skep.partition.resources.DiskWatch;
 import io.skep.partition.resources.HeapRoom;
+import io.skep.partition.time.ClockWatch;
+import io.skep.partition.time.GuardedClock;
+import io.skep.port.in.ClockReport;
 import io.skep.port.in.Node;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.in.PartitionCommands;
@@ -39,6 +42,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 
 /// A broker: the partitions it holds, from start to stop.
 @Singleton
@@ -48,6 +52,8 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
   private final Membership membership;
   private final DiskWatch disk;
   private final HeapRoom heap;
+  private final GuardedClock clock;
+  private final ClockWatch clockWatch;
   private final Optional<DocumentCopies> documentCopies;
 
   /// `null` where the cluster cannot be changed, as the follower is.
@@ -74,6 +80,16 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
     this.disk = environment.disk();
     this.heap = environment.heap();
     this.documentCopies = environment.documents();
+    this.clock = environment.clock();
+    clockWatch =
+        new ClockWatch(
+            self,
+            environment.settings().clusterSize(),
+            clock,
+            environment.scheduler(),
+            membership,
+            environment.brokers(),
+            environment.log());
     pollers = new PollerReports(environment.clock());
     layouts = logs.layouts().orElse(null);
     replicas =
@@ -113,6 +129,7 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
     disk.onChange(() -> replicas.all().forEach(PartitionReplica::roomChanged));
     disk.start();
     heap.start();
+    clockWatch.start(() -> replicas.all().forEach(PartitionReplica::clockChecked));
     if (layouts != null) first = layouts.await(first);
     replicas.open(first);
     isStarted = true;
@@ -128,6 +145,7 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
   public void stop() {
     if (follower != null) follower.stop();
     replicas.close();
+    clockWatch.stop();
     documentCopies.ifPresent(copies -> copies.files().close());
     disk.stop();
     heap.stop();
@@ -142,6 +160,10 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
       Reply.Listener listener) {
     if (command instanceof DocumentRequest request && documentCopies.isPresent()) {
       documentCopies.get().answer(request, listener);
+      return;
+    }
+    if (command instanceof PartitionQuery.ReadBrokerTime) {
+      listener.onReply(new Reply.Answered(clock.read()));
       return;
     }
     if (command instanceof ReadBrokerReport) {
@@ -210,6 +232,16 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
   @Override
   public DocumentReport documents() {
     return documentCopies.map(DocumentCopies::report).orElse(DocumentReport.NONE);
+  }
+
+  @Override
+  public ClockReport clock() {
+    var aheadMs = new TreeMap<Integer, Long>();
+    for (int partitionId : replicas.ids()) {
+      PartitionReplica replica = replicas.get(partitionId);
+      if (replica != null && replica.isLeading()) aheadMs.put(partitionId, replica.timeAheadMs());
+    }
+    return new ClockReport(clock.offsetMs(), clock.problem(), aheadMs);
   }
 
   @Override

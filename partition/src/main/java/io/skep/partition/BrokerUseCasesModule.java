@@ -10,6 +10,7 @@ import io.skep.partition.document.DocumentCopies;
 import io.skep.partition.replica.PartitionEnvironment;
 import io.skep.partition.resources.DiskWatch;
 import io.skep.partition.resources.HeapRoom;
+import io.skep.partition.time.GuardedClock;
 import io.skep.port.in.DiskSettings;
 import io.skep.port.in.LeaderCalls;
 import io.skep.port.in.Node;
@@ -30,6 +31,7 @@ import io.skep.port.out.PartitionMetrics;
 import io.skep.port.out.RecordSink;
 import io.skep.port.out.Scheduler;
 import io.skep.port.out.SpanSink;
+import io.skep.port.out.TrustedClock;
 import io.skep.port.out.backup.BackupAddition;
 import io.skep.port.out.backup.BackupStore;
 import io.skep.port.out.history.History;
@@ -89,13 +91,22 @@ public interface BrokerUseCasesModule {
   @Multibinds
   Set<BackupAddition> backupAdditions();
 
+  @Binds
+  TrustedClock trustedClock(GuardedClock clock);
+
+  @Provides
+  @Singleton
+  static GuardedClock guardedClock(Clock machine, PartitionSettings settings) {
+    return new GuardedClock(machine, settings.clusterSize() == 1);
+  }
+
   @Provides
   @Singleton
   static PartitionEnvironment environment(
       PartitionSettings settings,
       ProcessReader reader,
       LogCodec codec,
-      Clock clock,
+      GuardedClock clock,
       Scheduler scheduler,
       Membership membership,
       Provider<LeaderCalls> leaders,

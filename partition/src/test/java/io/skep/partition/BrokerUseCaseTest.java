@@ -14,6 +14,7 @@ import io.skep.partition.log.SimulatedLog;
 import io.skep.partition.replica.BrokerWorld;
 import io.skep.partition.replica.PartitionEnvironment;
 import io.skep.partition.replica.SimulatedPartition;
+import io.skep.partition.time.GuardedClock;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.in.PartitionSettings;
 import io.skep.port.out.Clock;
@@ -45,7 +46,7 @@ class BrokerUseCaseTest {
             new PartitionSettings(0, 3, 3, 2, 100, drainTimeout),
             shared.reader(),
             shared.codec(),
-            new RealClock(),
+            new GuardedClock(new RealClock(), true),
             shared.scheduler(),
             shared.membership(),
             shared.leaders(),

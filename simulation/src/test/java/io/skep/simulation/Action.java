@@ -35,6 +35,7 @@ record Action(int number, long atMs, Kind kind, long seed) {
     PAUSE(6, true),
     SLOW_DOWN(5, true),
     SET_CLOCK(2, true),
+    JUMP_CLOCK(4, true),
     CUT(3, true),
     SPLIT(2, true),
     DISTURB(3, true),

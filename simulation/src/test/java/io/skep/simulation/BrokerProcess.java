@@ -38,6 +38,7 @@ import io.skep.port.out.Replica;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
 import io.skep.port.out.history.HistoryFeed;
+import io.skep.port.out.history.HistoryRetention;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Map;
@@ -88,6 +89,7 @@ final class BrokerProcess {
       Set<RecordSink> records,
       HistoryFeed feed,
       io.skep.port.out.history.History history,
+      HistoryRetention retention,
       OperatorLog log,
       PartitionMetrics metrics,
       DataDisk disk,
@@ -107,7 +109,7 @@ final class BrokerProcess {
     records = new RecordStreams(this, cluster);
     var ports =
         new Ports(
-            machine,
+            cluster.clockJumps().clockOf(machine),
             Plants.scheduler(machine, cluster),
             member,
             client,
@@ -117,6 +119,7 @@ final class BrokerProcess {
             Set.of(records),
             store,
             store,
+            cluster.clockJumps(),
             new Operator(),
             NoMetrics.create(),
             new WatchedDisk(),

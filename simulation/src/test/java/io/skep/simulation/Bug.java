@@ -15,6 +15,10 @@ enum Bug {
   OUTBOX_WITHOUT_DEDUPLICATION,
   /// An alarm that never rings.
   LOST_TIMER,
+  /// A broker measures spans with a clock that jumps with the system clock.
+  SPANS_BY_WALL_CLOCK,
+  /// A broker takes its own time for the answer of another broker.
+  CLOCK_COMPARED_WITH_ITSELF,
   /// A member that does not outbid what others say of it.
   INCARNATION_NOT_RAISED,
   /// A gateway that never learns of another leader.

@@ -38,6 +38,7 @@ final class Cluster {
   private final SplittableRandom random;
   private final Tally tally = new Tally();
   private final Timeline timeline = new Timeline();
+  private final ClockJumps clockJumps = new ClockJumps(this);
   private final Network network;
   private final ObjectCodec codec = new ObjectCodec();
   private final Models models;
@@ -109,6 +110,10 @@ final class Cluster {
 
   Tally tally() {
     return tally;
+  }
+
+  ClockJumps clockJumps() {
+    return clockJumps;
   }
 
   Timeline timeline() {
@@ -266,7 +271,8 @@ final class Cluster {
   }
 
   private Machine machine(String name) {
-    return new Machine(name, timeline, hasRightClocks ? 0 : random.nextInt(-500, 500));
+    long wrongByMs = hasRightClocks ? 0 : random.nextInt(-500, 500);
+    return new Machine(name, timeline, wrongByMs + clockJumps.startsWrongByMs());
   }
 
   private Member member(String id, Address address, BrokerProfile profile, Machine machine) {

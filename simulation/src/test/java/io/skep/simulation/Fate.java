@@ -69,6 +69,7 @@ final class Fate {
           case PAUSE -> pause(machine(random), 300 + random.nextInt(5_000));
           case SLOW_DOWN -> slowDown(machine(random), random);
           case SET_CLOCK -> setClock(machine(random), random.nextInt(-4_000, 4_001));
+          case JUMP_CLOCK -> cluster.clockJumps().jump(random);
           case CUT -> cut(random);
           case SPLIT -> split(random);
           case DISTURB -> disturb(random);

@@ -8,7 +8,7 @@ import java.util.Queue;
 /// What a process runs on: may die, stop for a while, be slow, and show a wrong time.
 final class Machine implements Clock, Scheduler {
   /// Epoch milliseconds at the beginning.
-  private static final long EPOCH_MS = 1_700_000_000_000L;
+  static final long EPOCH_MS = 1_700_000_000_000L;
 
   final String name;
   private final Timeline timeline;

@@ -41,6 +41,7 @@ final class RecordStreams implements RecordSink {
 
   @Override
   public void accept(int partitionId, List<Record> records) {
+    cluster.clockJumps().check(partitionId, records);
     cluster.history().accept(broker.nodeId, partitionId, records);
     streams.get(partitionId - 1).accept(records);
   }

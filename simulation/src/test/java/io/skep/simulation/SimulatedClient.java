@@ -44,7 +44,7 @@ final class SimulatedClient implements BrokerClient {
       PartitionRequest command,
       long timeoutMs,
       Reply.Listener told) {
-    var once = new Once(requests++, told);
+    var once = new Once(requests++, cluster.clockJumps().listenerOf(machine, command, told));
     machine.schedule(
         timeoutMs, () -> once.onReply(new Reply.Refused(Reason.TIMEOUT, "no answer", -1)));
     BrokerProcess process = cluster.broker(broker.nodeId());

@@ -7,6 +7,7 @@ import io.skep.adapter.backup.PartitionManifest.StoredFile;
 import io.skep.disk.Checksums;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.encoding.CorruptStateException;
+import io.skep.port.out.TrustedClock;
 import io.skep.port.out.backup.BackupSource;
 import io.skep.port.out.backup.BackupStore;
 import io.skep.port.out.backup.PartitionCopy;
@@ -63,11 +64,20 @@ public final class StoredBackups implements BackupStore, BackupSource {
   private final Lock transfer = new ReentrantLock(true);
 
   @Inject
-  @SuppressWarnings("NullAway") // The kind says which of the settings is there.
+  StoredBackups(BackupSettings settings, TrustedClock clock) {
+    this(settings, () -> Instant.ofEpochMilli(clock.nowMs()));
+  }
+
+  /// Uses the system clock, for a process that is no broker.
   public StoredBackups(BackupSettings settings) {
+    this(settings, InstantSource.system());
+  }
+
+  @SuppressWarnings("NullAway") // The kind says which of the settings is there.
+  private StoredBackups(BackupSettings settings, InstantSource clock) {
     this(
         settings,
-        InstantSource.system(),
+        clock,
         switch (settings.kind()) {
           case NONE -> null;
           case FILESYSTEM -> new DirectoryStore(settings.directory());

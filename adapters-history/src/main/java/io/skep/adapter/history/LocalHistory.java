@@ -12,6 +12,7 @@ import io.skep.domain.search.Hits;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.port.in.query.HistoryMoves;
+import io.skep.port.out.TrustedClock;
 import io.skep.port.out.history.Cancellation;
 import io.skep.port.out.history.History;
 import io.skep.port.out.history.HistoryException;
@@ -53,9 +54,9 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   private @Nullable Path temporary;
 
   @Inject
-  LocalHistory(HistorySettings settings) {
+  LocalHistory(HistorySettings settings, TrustedClock clock) {
     this.settings = settings;
-    postgres = settings.postgres() == null ? null : new PostgresHistory(settings.postgres());
+    postgres = settings.postgres() == null ? null : new PostgresHistory(settings.postgres(), clock);
   }
 
   private PartitionFiles of(int partitionId) {

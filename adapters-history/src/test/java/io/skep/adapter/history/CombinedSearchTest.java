@@ -19,6 +19,7 @@ import io.skep.domain.search.Tally;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Hit;
+import io.skep.port.out.SystemTime;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -63,7 +64,7 @@ class CombinedSearchTest {
   private void run(SplittableRandom random) {
     var database = new Database(directory.resolve(++files + ".db"));
     try (var server = new PostgresServer();
-        var history = new PostgresHistory(server.settings(null));
+        var history = new PostgresHistory(server.settings(null), new SystemTime());
         Connection connection = database.openForWriting();
         Connection reading = database.openForReading()) {
       Schema.prepare(connection);

@@ -10,6 +10,7 @@ import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
+import io.skep.port.out.SystemTime;
 import io.skep.port.out.history.HistoryException;
 import io.skep.port.out.history.HistoryRetention;
 import java.io.IOException;
@@ -47,13 +48,13 @@ final class HistoryFixture implements AutoCloseable {
 
   /// Another replica's history of the partition.
   static LocalHistory open(HistorySettings settings) {
-    var other = new LocalHistory(settings);
+    var other = new LocalHistory(settings, new SystemTime());
     other.resume(PARTITION, 0, _ -> {});
     return other;
   }
 
   private void open() {
-    history = new LocalHistory(settings);
+    history = new LocalHistory(settings, new SystemTime());
     history.resume(PARTITION, 0, failures::add);
     retention = new LocalRetention(settings, history);
     look = null;

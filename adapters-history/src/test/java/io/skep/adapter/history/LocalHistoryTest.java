@@ -14,6 +14,7 @@ import io.skep.domain.engine.purge.PurgeCommand.PurgePartition;
 import io.skep.domain.search.Search;
 import io.skep.domain.view.ElementInstanceFields;
 import io.skep.domain.view.Entity;
+import io.skep.port.out.SystemTime;
 import io.skep.port.out.history.HistoryException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -261,7 +262,9 @@ class LocalHistoryTest {
   void shouldSayHowToSwitchItOn() {
     // given
     var none =
-        new LocalHistory(new HistorySettings(false, directory.resolve("none"), Duration.ZERO, 0));
+        new LocalHistory(
+            new HistorySettings(false, directory.resolve("none"), Duration.ZERO, 0),
+            new SystemTime());
 
     // when
     var search = none.search(1, 0, Search.one(Entity.JOB, 1L)).toCompletableFuture();

@@ -21,6 +21,7 @@ import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.port.out.Reply;
+import io.skep.port.out.SystemTime;
 import io.skep.port.out.history.HistoryException;
 import io.skep.port.out.history.HistoryFeed;
 import io.skep.port.out.history.HistoryFeed.Stored;
@@ -82,7 +83,7 @@ class PartitionFilesTest {
   }
 
   private LocalHistory other(String name) {
-    others.add(new LocalHistory(settings(name)));
+    others.add(new LocalHistory(settings(name), new SystemTime()));
     return others.getLast();
   }
 

@@ -29,6 +29,7 @@ final class Endpoints {
   private final Exposure exposure;
   private final ClusterPages cluster;
   private final TestPages tests;
+  private final TimePages times;
   private final ExporterPages exporters;
   private final BackupPages backups;
 
@@ -43,16 +44,20 @@ final class Endpoints {
       HistoryMeters history,
       ErasureMeters erasures,
       SpanMeters spans,
+      TimePages times,
+      ClockMeters clock,
       MonitoringSettings settings) {
     this.exposure = settings.exposure();
     this.cluster = cluster;
     this.tests = tests;
+    this.times = times;
     this.exporters = exporters;
     this.backups = backups;
     at(
         () -> {
           history.refresh();
           erasures.refresh();
+          clock.refresh();
           return metrics.page();
         },
         "/metrics",
@@ -74,6 +79,7 @@ final class Endpoints {
     List<String> paths = new ArrayList<>(pages.keySet());
     paths.add(ClusterPages.CLUSTER);
     paths.addAll(actions.keySet());
+    paths.addAll(times.paths());
     paths.addAll(tests.paths());
     paths.addAll(exporters.paths());
     paths.addAll(backups.paths());
@@ -97,6 +103,7 @@ final class Endpoints {
               "Expected an endpoint that management.endpoints.web.exposure.* has, but this is none"));
     }
     CompletionStage<Response> later = tests.answer(method, path, body);
+    if (later == null) later = times.answer(method, path, target.query(), body);
     if (later == null) later = exporters.answer(method, path, target.query());
     if (later == null) later = backups.answer(method, path, body);
     if (later == null) later = cluster.answer(method, path, path + "?" + target.query(), body);

@@ -11,6 +11,7 @@ import io.skep.port.in.admin.ClusterClock;
 import io.skep.port.in.admin.ClusterPlan;
 import io.skep.port.in.admin.ClusterPurge;
 import io.skep.port.in.admin.Exporting;
+import io.skep.port.in.admin.PartitionTimes;
 import io.skep.port.in.backup.Backups;
 import io.skep.port.in.backup.ScheduledBackups;
 import io.skep.port.in.query.HistoryMoves;
@@ -54,6 +55,9 @@ public interface HttpModule {
 
   @BindsOptionalOf
   ClusterClock clusterClock();
+
+  @BindsOptionalOf
+  PartitionTimes partitionTimes();
 
   @BindsOptionalOf
   ClusterPurge clusterPurge();

@@ -8,9 +8,11 @@ import io.skep.domain.cluster.layout.ChangeRequest;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.protocol.QueryResult.LayoutRead;
 import io.skep.port.in.Access;
+import io.skep.port.in.ClockReport;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.admin.ClusterChanges;
 import io.skep.port.in.admin.ClusterPlan;
+import io.skep.port.in.admin.PartitionTimes;
 import io.skep.port.in.query.HistoryMoves.MoveReport;
 import io.skep.port.out.security.Credentials;
 import java.io.ByteArrayOutputStream;
@@ -45,6 +47,7 @@ final class MonitoringFixture implements AutoCloseable {
   final FakePurge purge = new FakePurge();
   final FakeExporting exporting = new FakeExporting();
   List<MoveReport> moves = List.of(new MoveReport(1, 0, ""));
+  PartitionTimes times = _ -> CompletableFuture.completedStage(List.of());
   Topology topology = Topology.unknown();
   final FakeBackups backups = new FakeBackups();
   final FakeSchedule scheduled = new FakeSchedule();
@@ -100,6 +103,8 @@ final class MonitoringFixture implements AutoCloseable {
             new HistoryMeters(registry, Optional.of(() -> moves), status),
             new ErasureMeters(registry, status),
             new SpanMeters(registry, Optional.empty()),
+            new TimePages(Optional.of(partitionId -> times.reset(partitionId))),
+            new ClockMeters(registry, status),
             settings);
     server = new MonitoringServer(settings, endpoints, process, Access.OPEN, idle, request);
     server.start();
@@ -190,6 +195,12 @@ final class MonitoringFixture implements AutoCloseable {
     Report liveness = new Report(List.of(new Check("brokerLive", true, "")));
     List<PartitionReport> partitions = List.of();
     List<DiskReport> disks = List.of();
+    ClockReport clock = new ClockReport(0, "", Map.of(1, 0L));
+
+    @Override
+    public ClockReport clock() {
+      return clock;
+    }
 
     @Override
     public Report startup() {

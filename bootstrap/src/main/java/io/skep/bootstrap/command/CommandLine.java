@@ -84,6 +84,7 @@ public record CommandLine(Task task, Role role, Path configFile, List<String> se
         backup [ID]       Takes a backup, over the Monitoring API of a broker (--monitoring URL, else
                           http://127.0.0.1:9600); backups lists them
         scale             Adds and removes brokers, replicas and partitions, likewise
+        reset-time        Sets the time of partitions back after a wrong clock, likewise
         login, logout     Sign in at the identity provider, and out again
         completion        Writes a script for the shell, to complete these names
       Each of these tells more with --help.

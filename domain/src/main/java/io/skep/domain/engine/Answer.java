@@ -39,6 +39,7 @@ public sealed interface Answer extends PartitionResponse
         Answer.MessagesReceivedSince,
         Answer.BackupMarked,
         Answer.ClockRead,
+        Answer.TimeReset,
         Answer.Purged,
         Answer.UploadOpened,
         Answer.InstanceImported,
@@ -172,6 +173,9 @@ public sealed interface Answer extends PartitionResponse
 
   /// @param nowMs the time of processes, epoch milliseconds
   record ClockRead(ClockSetting setting, long nowMs) implements Answer {}
+
+  /// The time of a partition before and after a reset, epoch milliseconds.
+  record TimeReset(long beforeMs, long nowMs) implements Answer {}
 
   /// @param name see [io.skep.domain.engine.document.Content#name]
   /// @param roomBytes how much the limit on all documents has left

@@ -114,7 +114,7 @@ import java.util.List;
 public final class Engine {
   /// The newest behaviour that this program knows. Commands in a log of before run as they ran
   /// then: where that differs, deciders ask [Turn#has].
-  public static final int LOGIC_VERSION = 8;
+  public static final int LOGIC_VERSION = 9;
 
   /// How many follow-ups one turn may do. What exceeds them goes on in a later log entry. In the
   /// worst case each third of them reads an instance from the disk, which takes 0.06 ms there, and
@@ -180,7 +180,8 @@ public final class Engine {
     return position;
   }
 
-  /// The time of the last turn by the leaders' clocks, epoch milliseconds. Never goes back.
+  /// The time of the last turn by the leaders' clocks, epoch milliseconds. Goes back only by
+  /// [ClockCommand.ResetTime].
   public long nowMs() {
     return nowMs;
   }
@@ -281,9 +282,17 @@ public final class Engine {
         turn.sender().restrictTo(tenantIds);
         runOfClient(restricted, seed, request);
       }
+      case ClockCommand.ResetTime reset -> resetTime(reset, timeMs, seed, request);
       default -> runOfClient(asked, seed, request);
     }
     return outcome;
+  }
+
+  private void resetTime(Command reset, long timeMs, long seed, long request) {
+    long beforeMs = nowMs;
+    nowMs = timeMs;
+    if (run(reset, seed, request, -1)) outcome.answer = new Answer.TimeReset(beforeMs, timeMs);
+    else nowMs = beforeMs;
   }
 
   private void runOfClient(Command command, long seed, long request) {

@@ -268,6 +268,11 @@ public enum Feature {
 
   /// An erasure deletes documents, and has the files from before it dropped.
   ERASURES(8),
+
+  // Logic version 9.
+
+  /// The time of a partition can be set back.
+  TIME_RESET(9),
   ;
 
   private final int sinceLogic;

@@ -118,4 +118,13 @@ public sealed interface PartitionQuery extends PartitionRequest {
       return Routing.ofKey(processInstanceKey);
     }
   }
+
+  /// Asks a broker for its time. The caller chooses the broker. Answered with
+  /// [QueryResult.BrokerTime]. A broker that is too old for it refuses it as malformed.
+  record ReadBrokerTime() implements PartitionQuery {
+    @Override
+    public int partitionId() {
+      return Routing.DEPLOYMENT_PARTITION;
+    }
+  }
 }

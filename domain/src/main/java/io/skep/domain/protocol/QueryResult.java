@@ -134,4 +134,10 @@ public sealed interface QueryResult extends PartitionResponse {
 
   /// The outcome of an export.
   record InstanceExported(Export export) implements QueryResult {}
+
+  /// A broker's clocks, epoch milliseconds.
+  ///
+  /// @param trustedMs the time that it uses
+  /// @param isConfirmed whether a majority of the brokers has confirmed that time since it started
+  record BrokerTime(long systemMs, long trustedMs, boolean isConfirmed) implements QueryResult {}
 }

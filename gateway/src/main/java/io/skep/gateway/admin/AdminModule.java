@@ -8,10 +8,14 @@ import io.skep.port.in.admin.ClusterClock;
 import io.skep.port.in.admin.ClusterExporting;
 import io.skep.port.in.admin.ClusterOverview;
 import io.skep.port.in.admin.ClusterPurge;
+import io.skep.port.in.admin.PartitionTimes;
 
 /// Binds the ports for operators, except backups.
 @Module
 public interface AdminModule {
+  @Binds
+  PartitionTimes partitionTimes(PartitionTimesUseCase useCase);
+
   @Binds
   ClusterClock clusterClock(ClusterClockUseCase useCase);
 

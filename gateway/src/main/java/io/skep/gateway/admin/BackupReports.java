@@ -14,12 +14,21 @@ final class BackupReports {
   /// So long after a backup was begun, parts of which there is nothing may still come.
   private static final long PATIENCE_MS = 60_000;
 
+  /// Clocks of brokers differ by much less.
+  private static final long FUTURE_MS = 60_000;
+
   private BackupReports() {}
+
+  /// Whether a wrong clock has dated the backup, so that its age is unknown.
+  static boolean isFromFuture(Backup backup, long nowMs) {
+    return backup.createdAt().toEpochMilli() - nowMs > FUTURE_MS;
+  }
 
   static BackupReport of(Backup backup, long nowMs) {
     var stored = new TreeMap<Integer, Part>();
     for (Part part : backup.parts()) stored.put(part.partitionId(), part);
-    boolean isYoung = nowMs - backup.createdAt().toEpochMilli() < PATIENCE_MS;
+    boolean isYoung =
+        nowMs - backup.createdAt().toEpochMilli() < PATIENCE_MS && !isFromFuture(backup, nowMs);
     var partitions = new ArrayList<PartitionReport>();
     for (int id = 1; id <= backup.partitionCount(); id++)
       partitions.add(report(id, stored.remove(id), isYoung));

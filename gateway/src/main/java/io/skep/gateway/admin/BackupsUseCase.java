@@ -7,9 +7,9 @@ import io.skep.domain.engine.backup.BackupCommand.MarkBackup;
 import io.skep.gateway.commands.PartitionBroadcast;
 import io.skep.port.in.admin.ClusterClock.UnreachableException;
 import io.skep.port.in.backup.Backups;
-import io.skep.port.out.Clock;
 import io.skep.port.out.Membership;
 import io.skep.port.out.Scheduler;
+import io.skep.port.out.TrustedClock;
 import io.skep.port.out.backup.BackupStore;
 import io.skep.port.out.backup.BackupStore.Backup;
 import jakarta.inject.Inject;
@@ -34,7 +34,7 @@ final class BackupsUseCase implements Backups {
   private final PartitionBroadcast partitions;
   private final Membership membership;
   private final BackupStore store;
-  private final Clock clock;
+  private final TrustedClock clock;
   private final Scheduler scheduler;
 
   @Inject
@@ -42,7 +42,7 @@ final class BackupsUseCase implements Backups {
       PartitionBroadcast partitions,
       Membership membership,
       BackupStore store,
-      Clock clock,
+      TrustedClock clock,
       Scheduler scheduler) {
     this.partitions = partitions;
     this.membership = membership;
@@ -191,8 +191,8 @@ final class BackupsUseCase implements Backups {
         () -> {
           for (long id : store.ids().reversed()) {
             Backup backup = store.find(id);
-            if (backup != null && report(backup).state() == State.COMPLETED)
-              return backup.createdAt().toEpochMilli();
+            if (backup == null || BackupReports.isFromFuture(backup, clock.nowMs())) continue;
+            if (report(backup).state() == State.COMPLETED) return backup.createdAt().toEpochMilli();
           }
           return 0L;
         });

@@ -7,16 +7,17 @@ import io.skep.port.in.backup.BackupPlan;
 import io.skep.port.in.backup.Backups.BackupReport;
 import io.skep.port.in.backup.Backups.State;
 import io.skep.port.in.backup.ScheduledBackups;
-import io.skep.port.out.Clock;
 import io.skep.port.out.Membership;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.Scheduler;
+import io.skep.port.out.TrustedClock;
 import io.skep.port.out.backup.BackupStore;
 import io.skep.port.out.backup.BackupStore.Backup;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /// Takes scheduled backups. What is due follows from the backups in the store alone, so that it
 /// makes no difference who leads and since when.
@@ -30,11 +31,14 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
   /// Backups may also get too old where none is taken.
   private static final long DELETE_EACH_MS = 3_600_000;
 
+  /// Retention is applied this often while the time of the broker has not settled.
+  private static final long UNSETTLED_MS = 60_000;
+
   private final BackupPlan plan;
   private final BackupStore store;
   private final BackupsUseCase backups;
   private final Membership membership;
-  private final Clock clock;
+  private final TrustedClock clock;
   private final Scheduler scheduler;
   private final OperatorLog log;
 
@@ -50,6 +54,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
   private long dueAtMs;
 
   private long deleteAtMs;
+  private long lookedAtMs;
 
   /// The id of the backup that is being taken, 0 if none is.
   private long underWay;
@@ -60,7 +65,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
       BackupStore store,
       BackupsUseCase backups,
       Membership membership,
-      Clock clock,
+      TrustedClock clock,
       Scheduler scheduler,
       OperatorLog log) {
     this.plan = plan;
@@ -130,6 +135,12 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
       refusedDeletion = "";
       return;
     }
+    // What was planned by a later time would come too late.
+    if (clock.nowMs() < lookedAtMs) {
+      dueAtMs = 0;
+      deleteAtMs = 0;
+    }
+    lookedAtMs = clock.nowMs();
     try {
       if (underWay != 0 || clock.nowMs() >= dueAtMs) goOn();
       if (underWay == 0 && clock.nowMs() >= deleteAtMs) deleteOld();
@@ -155,13 +166,22 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
   // ---- taking
 
   private void goOn() throws IOException {
-    var ids = store.ids();
-    Backup last = ids.isEmpty() ? null : store.find(ids.getLast());
+    Backup last = last();
+    if (last == null) underWay = 0;
     dueAtMs = last == null ? after(0) : dueAfter(last);
     if (underWay == 0 && clock.nowMs() >= dueAtMs) {
       underWay = backups.takeNext(clock.nowMs() / 1_000);
       log.info("Backup %d was due and has begun".formatted(underWay));
     }
+  }
+
+  /// The newest backup that is not dated in the future, `null` if there is none.
+  private @Nullable Backup last() throws IOException {
+    for (long id : store.ids().reversed()) {
+      Backup backup = store.find(id);
+      if (backup == null || !BackupReports.isFromFuture(backup, clock.nowMs())) return backup;
+    }
+    return null;
   }
 
   /// Also takes notice of what has become of it.
@@ -200,22 +220,28 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
 
   private void deleteOld() throws IOException {
     long nowMs = clock.nowMs();
-    deleteAtMs = nowMs + DELETE_EACH_MS;
+    long settledMs = clock.settledMs();
+    deleteAtMs = nowMs + (nowMs - settledMs > UNSETTLED_MS ? UNSETTLED_MS : DELETE_EACH_MS);
     if (!plan.forgets()) return;
     int kept = 0;
     String refusal = "";
     boolean isLast = true;
+    boolean isBeyondRetention = false;
     for (long id : store.ids().reversed()) {
       Backup backup = store.find(id);
       if (backup == null) continue;
+      State state = BackupReports.of(backup, nowMs).state();
+      boolean isMisdated = BackupReports.isFromFuture(backup, nowMs);
       boolean isOld =
-          switch (BackupReports.of(backup, nowMs).state()) {
+          switch (state) {
             case IN_PROGRESS -> false;
-            case COMPLETED -> isOld(backup, kept++, nowMs);
+            // Ids show the order: a misdated backup is old once one that was taken after it is.
+            case COMPLETED -> isMisdated ? isBeyondRetention : isOld(backup, kept++, settledMs);
             // Somebody may want to know why the last one has failed.
             case FAILED, INCOMPLETE, DOES_NOT_EXIST -> !isLast;
           };
       isLast = false;
+      isBeyondRetention |= isOld && state == State.COMPLETED;
       if (!isOld) continue;
       try {
         store.delete(id);

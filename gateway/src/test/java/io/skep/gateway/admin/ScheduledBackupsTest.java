@@ -254,4 +254,57 @@ class ScheduledBackupsTest {
     assertEquals(1, store.ids().size());
     assertEquals("", schedule.problem());
   }
+
+  @Test
+  void shouldNotCountABackupThatIsDatedInTheFuture() throws Exception {
+    // given
+    var schedule = schedule(0, HOURLY, 2, null);
+    long aheadMs = Duration.ofDays(40).toMillis();
+    fixture.time.setClock(aheadMs);
+    run(schedule, 2, Progress.COMPLETED);
+    long misdated = store.ids().getFirst();
+    fixture.time.setClock(-aheadMs);
+    var backups = new BackupsUseCase(null, membership, store, fixture.time, fixture.time);
+
+    // then
+    assertEquals(0, backups.lastCompletedMs().toCompletableFuture().join());
+
+    // when
+    run(schedule, 65, Progress.COMPLETED);
+
+    // then: it takes the place of none that is kept
+    assertEquals(List.of(misdated, misdated + 1, misdated + 2), store.ids());
+    assertEquals(
+        fixture.time.nowMs() - 5 * MINUTE_MS,
+        backups.lastCompletedMs().toCompletableFuture().join());
+
+    // when
+    run(schedule, 60, Progress.COMPLETED);
+
+    // then: it goes with the one that was taken after it
+    assertEquals(List.of(misdated + 2, misdated + 3), store.ids());
+  }
+
+  @Test
+  void shouldDeleteByAgeOnlyOnceTheTimeHasSettled() throws Exception {
+    // given
+    var schedule = schedule(0, HOURLY, 0, Duration.ofDays(1));
+    run(schedule, 125, Progress.COMPLETED);
+    long aheadMs = Duration.ofDays(40).toMillis();
+
+    // when
+    fixture.time.setClock(aheadMs);
+    fixture.time.setUnsettled(aheadMs);
+    run(schedule, 5, Progress.COMPLETED);
+
+    // then
+    assertEquals(4, store.ids().size());
+
+    // when
+    fixture.time.setUnsettled(0);
+    run(schedule, 2, Progress.COMPLETED);
+
+    // then
+    assertEquals(1, store.ids().size());
+  }
 }

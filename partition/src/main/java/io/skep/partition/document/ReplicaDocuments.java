@@ -2,6 +2,7 @@ package io.skep.partition.document;
 
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.document.Document;
@@ -20,11 +21,11 @@ import io.skep.partition.log.Sequencer;
 import io.skep.partition.log.Withheld;
 import io.skep.partition.state.EngineTurns;
 import io.skep.port.out.BrokerClient;
-import io.skep.port.out.Clock;
 import io.skep.port.out.Membership;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
+import io.skep.port.out.TrustedClock;
 import io.skep.port.out.backup.BackupAddition;
 import jakarta.inject.Provider;
 import java.io.IOException;
@@ -41,8 +42,11 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaDocuments implements DocumentReconciler.Partition {
   private static final long ANSWER_MS = 10_000;
 
+  /// Documents are not deleted while the partition's time is further ahead of the settled time.
+  private static final long MAX_AHEAD_MS = 60_000;
+
   private final int self;
-  private final Clock clock;
+  private final TrustedClock clock;
   private final Membership membership;
   private final Provider<BrokerClient> brokers;
   private final OperatorLog operatorLog;
@@ -64,7 +68,7 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
   public ReplicaDocuments(
       DocumentCopies copies,
       int self,
-      Clock clock,
+      TrustedClock clock,
       Scheduler scheduler,
       Membership membership,
       Provider<BrokerClient> brokers,
@@ -153,6 +157,8 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
     if (atMs == DocumentMetadata.NEVER) return Long.MAX_VALUE;
     long nowMs = clock.nowMs();
     if (atMs > nowMs) return atMs - nowMs;
+    // The command deletes by the partition's time.
+    if (Math.max(nowMs, turns.read(Engine::nowMs)) - clock.settledMs() > MAX_AHEAD_MS) return 0;
     if (sequencer.isLeading() && isExpiring.compareAndSet(false, true))
       ownCommands.propose(new ExpireDocuments(), _ -> isExpiring.set(false));
     return 0;

@@ -5,7 +5,6 @@ import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.history.HistoryCommand;
 import io.skep.partition.leader.DueTrigger;
 import io.skep.partition.leader.LeaderDuty;
-import io.skep.port.out.Clock;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
@@ -39,13 +38,13 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
   /// Whether the history follows the log. One that does not may still have what was deleted.
   private final BooleanSupplier isReady;
 
-  private final Clock clock;
+  private final LongSupplier nowMs;
 
   /// `null` while another broker leads.
   private volatile @Nullable Lead lead;
 
   /// @param position of the last record that was applied
-  /// @param clock of the partition
+  /// @param nowMs the time by which history expires, epoch milliseconds
   public HistoryExpiryTrigger(
       int partitionId,
       Scheduler scheduler,
@@ -53,7 +52,7 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
       Optional<HistoryRetention> retention,
       DueTrigger.Proposer proposer,
       LongSupplier position,
-      Clock clock,
+      LongSupplier nowMs,
       BooleanSupplier isReady) {
     this.isReady = isReady;
     this.partitionId = partitionId;
@@ -62,7 +61,7 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
     this.retention = retention;
     this.proposer = proposer;
     this.position = position;
-    this.clock = clock;
+    this.nowMs = nowMs;
   }
 
   @Override
@@ -109,7 +108,7 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
         pause(LOOK_MS);
         return;
       }
-      var _ = retention.due(partitionId, expiredAt, clock.nowMs()).whenComplete(this::found);
+      var _ = retention.due(partitionId, expiredAt, nowMs.getAsLong()).whenComplete(this::found);
     }
 
     private void found(HistoryRetention.Due due, Throwable failure) {

@@ -2,9 +2,9 @@ package io.skep.partition.log;
 
 import io.skep.port.out.Clock;
 
-/// The time of a partition, which never goes back. Where this machine's clock is behind it, because
-/// it was set back or because the last leader's was ahead, time goes on by what has passed: a
-/// little slower, so that the two meet again.
+/// The time of a partition, which goes back only by a reset. Where this machine's clock is behind
+/// it, because it was set back or because the last leader's was ahead, time goes on by what has
+/// passed: a little slower, so that the two meet again.
 public final class PartitionClock implements Clock {
   /// An hour is made up for in two and a half days, and a span of an hour takes a minute longer
   /// meanwhile.
@@ -27,6 +27,13 @@ public final class PartitionClock implements Clock {
   /// @param timeMs of the partition's last turn, epoch milliseconds
   public synchronized void goOnFrom(long timeMs) {
     if (timeMs > lastMs) startFrom(timeMs, machine.nanoTime());
+  }
+
+  /// Forgets the times that were read so far, which may have been later.
+  ///
+  /// @param timeMs the earliest time from now on, epoch milliseconds
+  public synchronized void restartFrom(long timeMs) {
+    startFrom(timeMs, machine.nanoTime());
   }
 
   @Override

@@ -3,10 +3,10 @@ package io.skep.partition.log;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.clock.ClockCommand.ResetTime;
 import io.skep.domain.engine.envelope.AttributedCommand;
 import io.skep.domain.engine.envelope.TracedCommand;
 import io.skep.port.in.threads.Arrivals;
-import io.skep.port.out.Clock;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.PartitionLog;
 import io.skep.port.out.Reply;
@@ -51,7 +51,7 @@ public final class Sequencer {
 
   private final int partitionId;
   private final LogCodec codec;
-  private final Clock clock;
+  private final PartitionClock clock;
   private final InFlight inFlight;
   private final BooleanSupplier hasRoom;
   private final LongSupplier outcomes;
@@ -122,14 +122,14 @@ public final class Sequencer {
     }
   }
 
-  /// @param hasRoom whether the disk has room for more; see [#roomChanged]
+  /// @param hasRoom whether the disk has room for more, and the time is known; see [#roomChanged]
   /// @param outcomes see [OutcomeChecks#take]
   /// @param heapBytes what the limits of this partition follow: this broker's heap, or a share of
   ///   it
   public Sequencer(
       int partitionId,
       LogCodec codec,
-      Clock clock,
+      PartitionClock clock,
       InFlightLimit limit,
       BooleanSupplier hasRoom,
       LongSupplier outcomes,
@@ -363,6 +363,10 @@ public final class Sequencer {
   }
 
   private void propose(Lead now, List<Pending> commands) {
+    if (resetsTime(commands)) {
+      clock.restartFrom(0);
+      now.lastTimeMs = 0;
+    }
     now.lastTimeMs = Math.max(now.lastTimeMs, clock.nowMs());
     var stamp =
         new LogCodec.Batch(
@@ -386,6 +390,12 @@ public final class Sequencer {
           "Expected the log of partition %d to take an entry, but: %s".formatted(partitionId, bug);
       for (Pending command : commands) command.refuse(Reply.Reason.INTERNAL, message, -1);
     }
+  }
+
+  private static boolean resetsTime(List<Pending> commands) {
+    for (int i = 0; i < commands.size(); i++)
+      if (commands.get(i).command() instanceof ResetTime) return true;
+    return false;
   }
 
   private void failed(Batch batch, PartitionLog.Failure failure) {

@@ -236,7 +236,11 @@ final class Intake {
                           .formatted(partitionId))));
       }
       // The broker gives entries to the log and documents to its store, and reports by itself.
-      case Command _, AppendEntries _, DocumentRequest _, ReadBrokerReport _ ->
+      case Command _,
+          AppendEntries _,
+          DocumentRequest _,
+          ReadBrokerReport _,
+          PartitionQuery.ReadBrokerTime _ ->
           listener.onReply(
               new Reply.Answered(
                   new Rejection(

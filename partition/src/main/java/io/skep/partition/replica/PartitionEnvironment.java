@@ -4,11 +4,11 @@ import io.skep.domain.expression.ProcessReader;
 import io.skep.partition.document.DocumentCopies;
 import io.skep.partition.resources.DiskWatch;
 import io.skep.partition.resources.HeapRoom;
+import io.skep.partition.time.GuardedClock;
 import io.skep.port.in.LeaderCalls;
 import io.skep.port.in.PartitionSettings;
 import io.skep.port.in.backup.Backups;
 import io.skep.port.out.BrokerClient;
-import io.skep.port.out.Clock;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.Membership;
 import io.skep.port.out.OperatorLog;
@@ -39,7 +39,7 @@ public record PartitionEnvironment(
     PartitionSettings settings,
     ProcessReader reader,
     LogCodec codec,
-    Clock clock,
+    GuardedClock clock,
     Scheduler scheduler,
     Membership membership,
     Provider<LeaderCalls> leaders,

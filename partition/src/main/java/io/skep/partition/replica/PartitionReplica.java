@@ -43,6 +43,7 @@ import io.skep.partition.log.Withheld;
 import io.skep.partition.state.EngineObserver;
 import io.skep.partition.state.EngineTurns;
 import io.skep.partition.state.PartitionOrigin;
+import io.skep.partition.time.PartitionTimeGuard;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.out.BrokerClient.JobsAvailable;
 import io.skep.port.out.Checkpoint;
@@ -75,6 +76,8 @@ public final class PartitionReplica implements Replica {
   private final Sequencer sequencer;
 
   private final DueTrigger dueTrigger;
+  private final PartitionTimeGuard time;
+  private final LeaderCommands ownCommands;
   private final MailSender mailSender;
   private final BackupWriter backups;
 
@@ -124,6 +127,9 @@ public final class PartitionReplica implements Replica {
     this.operatorLog = environment.log();
     this.limit = new InFlightLimit(environment.settings().limit());
     var partitionClock = new PartitionClock(environment.clock());
+    this.time =
+        new PartitionTimeGuard(
+            environment.clock(), partitionClock, environment.scheduler(), this::hasTestClock);
     this.logic = new ClusterLogicVersion(environment.membership(), environment.codec());
     this.sequencer =
         new Sequencer(
@@ -131,11 +137,11 @@ public final class PartitionReplica implements Replica {
             environment.codec(),
             partitionClock,
             limit,
-            environment.disk()::isEnoughToProcess,
+            () -> environment.disk().isEnoughToProcess() && time.allowsEntries(),
             () -> outcomes.take(),
             logic,
             environment.heap().partitionBytes());
-    var ownCommands =
+    this.ownCommands =
         new LeaderCommands(
             partitionId,
             environment.settings(),
@@ -154,7 +160,9 @@ public final class PartitionReplica implements Replica {
             sequencer::submit,
             jobWaiters::jobsAvailable,
             type -> environment.metrics().job(partitionId, JobRequests.SKIPPED, type));
-    this.dueTrigger = new DueTrigger(partitionClock, environment.scheduler(), ownCommands::propose);
+    this.dueTrigger =
+        new DueTrigger(
+            partitionClock, environment.scheduler(), time.delaying(ownCommands::propose));
     this.mailSender =
         new MailSender(
             partitionId,
@@ -199,6 +207,7 @@ public final class PartitionReplica implements Replica {
             environment.membership(),
             environment.metrics(),
             environment.disk(),
+            environment.clock(),
             replicaHistory::state);
     this.history =
         new HistoryPublisher(
@@ -211,7 +220,7 @@ public final class PartitionReplica implements Replica {
             environment.retention(),
             ownCommands::propose,
             () -> position,
-            partitionClock,
+            time::retentionMs,
             () -> replicaHistory.isReady() || !environment.feed().isOpen());
     this.offers =
         new HistoryCopyServer(environment.clock(), environment.feed(), sequencer, replicaHistory);
@@ -273,7 +282,7 @@ public final class PartitionReplica implements Replica {
             ownCommands,
             scale,
             mailSender,
-            List.of(spans, backups, padding, dueTrigger, expiries, deferred, jobs, changes));
+            List.of(time, spans, backups, padding, dueTrigger, expiries, deferred, jobs, changes));
     this.directory = new DirectoryServer(sequencer);
     this.inbound = new InboundServer(partitionId, sequencer, turns);
     this.intake =
@@ -553,6 +562,22 @@ public final class PartitionReplica implements Replica {
   public void roomChanged() {
     publishAgain();
     sequencer.roomChanged();
+  }
+
+  /// The broker has checked its clock, which it does once a second.
+  public void clockChecked() {
+    if (time.endWait()) sequencer.roomChanged();
+    time.undoRetractedTime(ownCommands::propose);
+    standing.followClock(log);
+  }
+
+  private boolean hasTestClock() {
+    return turns.read(engine -> engine.state().time().setting().isMoved());
+  }
+
+  /// See [PartitionTimeGuard#aheadMs].
+  public long timeAheadMs() {
+    return time.aheadMs();
   }
 
   private void publishAgain() {

@@ -7,23 +7,31 @@ import io.skep.domain.engine.Feature;
 import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.domain.search.HistoryState;
 import io.skep.partition.resources.DiskWatch;
+import io.skep.partition.time.GuardedClock;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.out.Membership;
 import io.skep.port.out.PartitionLog;
 import io.skep.port.out.PartitionMetrics;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// A replica's role and health, as gossip, metrics and monitoring pages are told.
 final class ReplicaStatus {
+  /// Commands wait during each attempt to hand leadership over.
+  private static final long HANDOVER_PAUSE_NANOS = 10_000_000_000L;
+
   private final int partitionId;
   private final int self;
   private final Membership membership;
   private final PartitionMetrics metrics;
   private final DiskWatch disk;
+  private final GuardedClock clock;
   private final Supplier<HistoryState> history;
   private volatile PartitionRole role = PartitionRole.INACTIVE;
   private volatile boolean broken;
   private long term;
+  private boolean wasOutlier;
+  private long handOverAtNanos;
 
   ReplicaStatus(
       int partitionId,
@@ -31,12 +39,15 @@ final class ReplicaStatus {
       Membership membership,
       PartitionMetrics metrics,
       DiskWatch disk,
+      GuardedClock clock,
       Supplier<HistoryState> history) {
     this.partitionId = partitionId;
     this.self = self;
     this.membership = membership;
     this.metrics = metrics;
     this.disk = disk;
+    this.clock = clock;
+    this.handOverAtNanos = clock.nanoTime();
     this.history = history;
   }
 
@@ -44,7 +55,8 @@ final class ReplicaStatus {
     this.role = role;
     this.term = term;
     // A leader without its history still runs commands, which is what clients look for.
-    boolean isFit = role == PartitionRole.LEADER || !history.get().isUnavailable();
+    boolean isFit =
+        role == PartitionRole.LEADER || !(history.get().isUnavailable() || clock.isOutlier());
     membership.publish(new PartitionState(partitionId, role, term, isWell() && isFit));
     metrics.role(
         partitionId, role == PartitionRole.LEADER ? 3 : role == PartitionRole.FOLLOWER ? 1 : 0);
@@ -60,6 +72,20 @@ final class ReplicaStatus {
     if (role != PartitionRole.INACTIVE) become(role);
   }
 
+  /// Reports a change of the clock's state, and gives up leadership while the clock is wrong.
+  ///
+  /// @param log `null` until it is open
+  synchronized void followClock(@Nullable PartitionLog log) {
+    boolean isOutlier = clock.isOutlier();
+    if (isOutlier != wasOutlier) publishAgain();
+    wasOutlier = isOutlier;
+    if (!isOutlier || role != PartitionRole.LEADER || log == null) return;
+    long nanos = clock.nanoTime();
+    if (nanos - handOverAtNanos < 0) return;
+    handOverAtNanos = nanos + HANDOVER_PAUSE_NANOS;
+    log.rebalance();
+  }
+
   /// The log cannot go on.
   void breakDown() {
     broken = true;
@@ -73,7 +99,7 @@ final class ReplicaStatus {
   boolean isFitToLead(int nodeId) {
     // Brokers of former versions would hand the lead back again and again.
     if (nodeId == self)
-      return !history.get().isUnavailable()
+      return !(history.get().isUnavailable() || clock.isOutlier())
           || !Feature.HISTORY_BY_LOG.isIn(membership.commonLogicVersion(1));
     Broker broker = membership.topology().broker(nodeId);
     return broker == null

@@ -64,11 +64,14 @@ class PartitionClockTest {
   void shouldLetJobsTimeOutAfterOneCommandAtATimeThatWasAhead() {
     // given
     var world = new BrokerWorld(1, 1);
+    world.time.setClock(HOUR_MS);
     var partition = SimulatedPartition.alone(world);
     partition.deploy(SimulatedPartition.oneTask());
-    world.time.setClock(HOUR_MS);
     partition.run(SimulatedPartition.create("order"));
+    partition.crash(0, 0);
     world.time.setClock(-HOUR_MS);
+    partition.start(0, null, 0);
+    partition.elect(0);
 
     // when
     assertEquals(1, partition.jobs("work").size());

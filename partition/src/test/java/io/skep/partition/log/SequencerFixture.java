@@ -30,7 +30,7 @@ final class SequencerFixture {
       new Sequencer(
           1,
           codec,
-          time,
+          new PartitionClock(time),
           new InFlightLimit(LimitSettings.fixed(MAX_IN_FLIGHT)),
           () -> hasRoom,
           () -> 0,

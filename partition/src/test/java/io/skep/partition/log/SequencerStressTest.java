@@ -28,7 +28,7 @@ class SequencerStressTest {
       new Sequencer(
           1,
           codec,
-          new StillClock(),
+          new PartitionClock(new StillClock()),
           new InFlightLimit(LimitSettings.fixed(100_000)),
           () -> true,
           () -> 0,

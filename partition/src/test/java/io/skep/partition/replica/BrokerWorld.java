@@ -9,6 +9,7 @@ import io.skep.partition.log.FakeCodec;
 import io.skep.partition.resources.FakeDisk;
 import io.skep.partition.resources.FakeHeap;
 import io.skep.partition.state.PartitionOrigin;
+import io.skep.partition.time.GuardedClock;
 import io.skep.port.in.LeaderCalls;
 import io.skep.port.in.LimitSettings;
 import io.skep.port.in.PartitionSettings;
@@ -77,6 +78,12 @@ public final class BrokerWorld {
   /// By node id.
   public final Map<Integer, FakeHeap> heaps = new TreeMap<>();
 
+  /// Of the replica that each broker has started last, by node id.
+  public final Map<Integer, GuardedClock> clocks = new TreeMap<>();
+
+  /// Whether leaders wait for a comparison of clocks; to be set before they start.
+  public boolean comparesClocks;
+
   private final int brokers;
   private final int partitions;
   private int maxInFlight = 1_000;
@@ -115,6 +122,8 @@ public final class BrokerWorld {
   }
 
   public PartitionEnvironment environment(int nodeId, Scheduler scheduler) {
+    var clock = new GuardedClock(time, !comparesClocks);
+    clocks.put(nodeId, clock);
     return new PartitionEnvironment(
         new PartitionSettings(
             nodeId,
@@ -130,7 +139,7 @@ public final class BrokerWorld {
             withUniqueIds.contains(nodeId)),
         resources,
         codec,
-        time,
+        clock,
         scheduler,
         membership,
         this::leaders,

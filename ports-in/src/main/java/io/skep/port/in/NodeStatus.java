@@ -32,6 +32,11 @@ public interface NodeStatus {
     return DocumentReport.NONE;
   }
 
+  /// This broker's clock; a gateway reports no problem.
+  default ClockReport clock() {
+    return ClockReport.NONE;
+  }
+
   /// @param checks in a fixed order; the report is good if all of them are
   record Report(List<Check> checks) {
     public boolean isUp() {

@@ -16,6 +16,11 @@ public interface PartitionStatuses {
     return DocumentReport.NONE;
   }
 
+  /// Cheap, as above.
+  default ClockReport clock() {
+    return ClockReport.NONE;
+  }
+
   /// Whether the broker has started and the cluster has no partition for it.
   default boolean isSpare() {
     return false;

@@ -5,12 +5,13 @@ import java.util.PriorityQueue;
 
 /// Time that passes only when a test lets it, and runs what falls due in it on the test's own
 /// thread.
-public final class SimulatedTime implements Clock, Scheduler {
+public final class SimulatedTime implements TrustedClock, Scheduler {
   private final PriorityQueue<Task> tasks =
       new PriorityQueue<>(Comparator.comparingLong(Task::atMs).thenComparingLong(Task::number));
   private long nowMs = 1_000;
   private long number;
   private long looks;
+  private long unsettledMs;
 
   /// What the clock on the wall is ahead of that.
   private long aheadMs;
@@ -23,6 +24,16 @@ public final class SimulatedTime implements Clock, Scheduler {
   @Override
   public long nowMs() {
     return nowMs + aheadMs;
+  }
+
+  /// Keeps the settled time behind the clock, as after a jump.
+  public void setUnsettled(long ms) {
+    unsettledMs = ms;
+  }
+
+  @Override
+  public long settledMs() {
+    return nowMs() - unsettledMs;
   }
 
   /// Later each time, as on a real machine.

@@ -6,6 +6,7 @@ import io.skep.adapter.history.store.ArchiveBatch;
 import io.skep.adapter.history.store.Removal;
 import io.skep.domain.view.Entity;
 import io.skep.port.in.query.HistoryMoves.MoveReport;
+import io.skep.port.out.TrustedClock;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -27,9 +28,13 @@ final class ArchiveWriter {
 
   private static final int REMOVED_AT_ONCE = 1_000;
 
+  /// The pause until the broker has checked its clock after a start.
+  private static final long UNSETTLED_MS = 1_000;
+
   private final int partitionId;
   private final PostgresConnections connections;
   private final ScheduledExecutorService threads;
+  private final TrustedClock clock;
   private final RetryStatus moves;
   private final RetryStatus keys;
   private final RetryStatus upkeep;
@@ -44,10 +49,12 @@ final class ArchiveWriter {
       int partitionId,
       PostgresConnections connections,
       ScheduledExecutorService threads,
+      TrustedClock clock,
       @Nullable Duration keepFor) {
     this.partitionId = partitionId;
     this.connections = connections;
     this.threads = threads;
+    this.clock = clock;
     this.keepFor = keepFor;
     moves = new RetryStatus(partitionId, "move ended instances to PostgreSQL");
     keys = new RetryStatus(partitionId, "add primary keys to the tables in PostgreSQL");
@@ -66,8 +73,7 @@ final class ArchiveWriter {
         TIMEOUT_MS,
         connection -> {
           // First: what leaves may have ended right after a purge, at the same time.
-          new PostgresDeletions(connection, partitionId)
-              .delete(removals, System.currentTimeMillis());
+          new PostgresDeletions(connection, partitionId).delete(removals, clock.nowMs());
           new PostgresWriter(connection, partitionId, local).add(leaving);
         });
   }
@@ -130,7 +136,9 @@ final class ArchiveWriter {
       // Connects, checks the database and prepares the tables.
       connections.write(TIMEOUT_MS, _ -> null);
       againMs = addKeys(primaryKeys);
-      if (keepFor != null) removeOld(System.currentTimeMillis() - keepFor.toMillis());
+      long settledMs = clock.settledMs();
+      if (keepFor != null && settledMs == 0) againMs = Math.min(againMs, UNSETTLED_MS);
+      else if (keepFor != null) removeOld(settledMs - keepFor.toMillis());
       upkeep.succeeded();
     } catch (SQLException | RuntimeException e) {
       if (!isOver()) againMs = upkeep.failed(e);

@@ -7,6 +7,7 @@ import io.skep.adapter.history.store.ArchiveBatch;
 import io.skep.adapter.history.store.Removal;
 import io.skep.domain.view.Entity;
 import io.skep.port.in.query.HistoryMoves.MoveReport;
+import io.skep.port.out.TrustedClock;
 import io.skep.port.out.history.Cancellation;
 import io.skep.port.out.history.HistoryException;
 import java.sql.SQLException;
@@ -28,6 +29,7 @@ public final class PostgresHistory implements AutoCloseable {
   private static final int SCAN_THREADS = 4;
 
   private final PostgresSettings settings;
+  private final TrustedClock clock;
   private final PostgresConnections connections;
   private final PrimaryKeys primaryKeys;
   private final ScheduledThreadPoolExecutor moving;
@@ -41,7 +43,8 @@ public final class PostgresHistory implements AutoCloseable {
     T read(PostgresSearcher searcher) throws SQLException;
   }
 
-  public PostgresHistory(PostgresSettings settings) {
+  public PostgresHistory(PostgresSettings settings, TrustedClock clock) {
+    this.clock = clock;
     this.settings = settings;
     connections = new PostgresConnections(settings);
     primaryKeys = new PrimaryKeys(connections);
@@ -72,7 +75,7 @@ public final class PostgresHistory implements AutoCloseable {
 
   private ArchiveWriter mover(int partitionId) {
     return movers.computeIfAbsent(
-        partitionId, id -> new ArchiveWriter(id, connections, moving, settings.keepFor()));
+        partitionId, id -> new ArchiveWriter(id, connections, moving, clock, settings.keepFor()));
   }
 
   /// Takes what leaves the files of a partition, and deletes what was deleted there. Tries until

@@ -12,6 +12,7 @@ import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.port.in.query.HistoryMoves.MoveReport;
+import io.skep.port.out.SystemTime;
 import io.skep.port.out.history.Cancellation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ final class Archive implements AutoCloseable {
     database = new Database(file);
     files = database.openForWriting();
     Schema.prepare(files);
-    postgres = new PostgresHistory(settings);
+    postgres = new PostgresHistory(settings, new SystemTime());
   }
 
   /// Waits until something holds; the test's time-out ends this.

@@ -5,6 +5,8 @@ import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.clock.ClockCommand.MoveClock;
 import io.skep.domain.engine.clock.ClockCommand.ReadClock;
 import io.skep.domain.engine.clock.ClockEvent.ClockMoved;
+import io.skep.domain.engine.quota.Quotas;
+import io.skep.domain.engine.timer.StartTimers;
 
 /// Handles the commands that control the engine's clock. What is due by then happens in the turns
 /// that follow.
@@ -14,6 +16,11 @@ public final class Clocks {
   public static void process(ClockCommand command, Turn turn) {
     switch (command) {
       case ReadClock _ -> {}
+      // The engine has set the time before the turn began.
+      case ClockCommand.ResetTime _ -> {
+        Quotas.timeWasReset(turn);
+        StartTimers.timeWasReset(turn);
+      }
       case MoveClock(ClockSetting setting) -> {
         if (!setting.equals(turn.state().time().setting()))
           turn.append(new ClockMoved(-1, setting));

@@ -90,6 +90,16 @@ public final class Quotas {
     if (isNewEpoch) Surveys.begin(quota, turn);
   }
 
+  /// The partition's time was set back. Shares lapse, so that no lease or rate waits for a time
+  /// that is now far away.
+  public static void timeWasReset(Turn turn) {
+    for (Quota quota : turn.state().quotas().all()) {
+      var shares = new Shares(quota, turn);
+      shares.beginAnew();
+      shares.finish();
+    }
+  }
+
   /// Partitions above a count were removed.
   public static void shrink(int partitionCount, Turn turn) {
     if (turn.state().partitionId() != Routing.DEPLOYMENT_PARTITION) return;

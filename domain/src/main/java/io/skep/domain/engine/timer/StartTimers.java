@@ -35,6 +35,23 @@ public final class StartTimers {
     }
   }
 
+  /// The partition's time was set back. A cycle that has run ahead with it continues from now.
+  public static void timeWasReset(Turn turn) {
+    for (StartTimer timer : turn.state().startTimers().all()) {
+      Timer.Start old = timer.start();
+      // A date that an operator has set stays.
+      if (old.interval().isEmpty() || old.regularAtMs() != 0) continue;
+      var event = (TimerStartEvent) timer.definition().model().element(old.element());
+      Timer.Start next = set(event, turn);
+      if (next != null && next.dueAtMs() < turn.nowMs())
+        next = Timers.after(next, old.repetitions(), turn.nowMs());
+      if (next == null || next.dueAtMs() >= old.dueAtMs()) continue;
+      turn.append(new StartTimerCanceled(timer));
+      var start = new Timer.Start(old.element(), next.dueAtMs(), old.repetitions(), old.interval());
+      create(timer.definition(), start, turn);
+    }
+  }
+
   /// A time that cannot be found out was refused when the model was read; what gives one then and
   /// none now has no time.
   private static Timer.Start set(TimerStartEvent event, Turn turn) {

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.clock.ClockCommand.ResetTime;
 import io.skep.domain.engine.instance.ModificationCommand.Mapping;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.instance.SuspensionCommand.ResumeProcessInstance;
@@ -104,6 +105,23 @@ class JobLimitsTest {
     assertEquals(1, cluster.take(3).size());
     cluster.pass(5_999);
     assertEquals(0, cluster.take(3).size());
+  }
+
+  @Test
+  void shouldFreeARateWithinItsPeriodAfterTheTimeWasReset() {
+    cluster.limit(new JobLimit(0, 3, 10_000, "", 0, 0));
+    cluster.pass(Duration.ofDays(40).toMillis());
+    cluster.create(2, 6, "{}");
+    assertEquals(3, cluster.take(2).size());
+
+    for (int id = 1; id <= 3; id++) {
+      cluster.get(id).setClock(EngineFixture.START_MS);
+      cluster.get(id).process(new ResetTime());
+    }
+
+    assertEquals(0, cluster.take(2).size());
+    cluster.pass(10_000);
+    assertEquals(3, cluster.take(2).size());
   }
 
   @Test

@@ -1,0 +1,11 @@
+package io.skep.port.out;
+
+/// A broker's time. [#nowMs] is the system clock's, except while that has just jumped or differs
+/// from the other brokers' clocks.
+public interface TrustedClock extends Clock {
+  /// The time to use for deleting what is too old. It is never later than [#nowMs], and follows a
+  /// jump or a long downtime only minutes later.
+  ///
+  /// @return epoch milliseconds; 0 after a start, until the clock has been checked
+  long settledMs();
+}
