@@ -1,5 +1,7 @@
 package io.skep.adapter.connector.http;
 
+import org.apache.hc.client5.http.impl.ChainElement;
+import org.apache.hc.client5.http.impl.io.DefaultHttpResponseParserFactory;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.http.HttpSettings.Proxy;
@@ -46,6 +48,9 @@ public final class GuardedHttp implements AutoCloseable {
   /// connection. Models know it from Camunda's REST connector.
   public static final String NO_ANSWER = "408";
 
+  /// The code of the error for a response whose status has arrived, but whose body cannot be used.
+  public static final String UNREADABLE = "UNREADABLE_RESPONSE";
+
   /// The code of the error for a body over the limit.
   public static final String TOO_LARGE = "BODY_TOO_LARGE";
 
@@ -65,6 +70,14 @@ public final class GuardedHttp implements AutoCloseable {
   @FunctionalInterface
   public interface Reader<T> {
     T read(ClassicHttpResponse response) throws IOException;
+  }
+
+  /// Is told of each response of a call, including redirects, before its body is read.
+  @FunctionalInterface
+  public interface Observer {
+    /// @param isForwarded whether it is a redirect that passes the same request on to another
+    ///   address, so that no server has processed the request yet
+    void onResponse(ClassicHttpResponse response, boolean isForwarded);
   }
 
   public GuardedHttp(HttpSettings settings, MemberPorts members, Resolver resolver) {
@@ -112,30 +125,42 @@ public final class GuardedHttp implements AutoCloseable {
 
   /// Makes a call, and sends nothing a second time by itself.
   ///
-  /// @throws ConnectorException with [HostGuard#REFUSED] or [#NO_ANSWER], or from the reader; its
+  /// @throws ConnectorException with [HostGuard#REFUSED], [#NO_ANSWER] or [#UNREADABLE], or from the reader; its
   ///   message has the host, and no other part of the address
   public <T> T send(Call first, Reader<T> reader) {
+    return send(first, (_, _) -> {}, reader);
+  }
+
+  /// The same, and reports each response as soon as its status has arrived.
+  public <T> T send(Call first, Observer observer, Reader<T> reader) {
     long endNanos = System.nanoTime() + settings.maxDuration().toNanos();
     Call call = first;
-    for (int redirects = 0; redirects <= Redirects.MOST; redirects++) {
+    for (int redirects = 0; ; redirects++) {
       HttpHost target = hostOf(call.uri());
       var request = request(call);
       CloseableHttpClient own = call.tls() == null ? null : client(call.tls());
       ScheduledFuture<?> deadline =
           deadlines.schedule(request::cancel, endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      ClassicHttpResponse response = null;
       try {
-        var response = (own == null ? shared : own).executeOpen(target, request, context(target));
-        Call next = call.followsRedirects() ? Redirects.next(call, response) : null;
+        response = execute(own == null ? shared : own, target, request);
+        Call next = null;
+        try {
+          next = call.followsRedirects() ? Redirects.next(call, response, redirects) : null;
+        } finally {
+          observer.onResponse(response, next != null && next.method().equals(call.method()));
+        }
         if (next == null) return reader.read(response);
+        Redirects.awaitRetryAfter(response);
         call = next;
       } catch (IOException e) {
-        throw failure(target, e, endNanos);
+        throw failure(target, response != null, e, endNanos);
       } catch (UncheckedIOException e) {
-        throw failure(target, e.getCause(), endNanos);
+        throw failure(target, response != null, e.getCause(), endNanos);
       } catch (IllegalStateException e) {
         // How the library tells of some calls that were cancelled.
         if (!request.isCancelled()) throw e;
-        throw failure(target, e, endNanos);
+        throw failure(target, response != null, e, endNanos);
       } finally {
         deadline.cancel(false);
         // A connection whose response was read to its end is back in the pool by now.
@@ -143,8 +168,16 @@ public final class GuardedHttp implements AutoCloseable {
         if (own != null) own.close(CloseMode.IMMEDIATE);
       }
     }
-    throw new ConnectorException(
-        Redirects.FAILED, "Expected at most %d redirects, but got more".formatted(Redirects.MOST));
+  }
+
+  private ClassicHttpResponse execute(
+      CloseableHttpClient client, HttpHost target, HttpUriRequestBase request) throws IOException {
+    HttpClientContext context = context(target);
+    try {
+      return client.executeOpen(target, request, context);
+    } catch (IOException e) {
+      return ResponseHeads.recover(context, e);
+    }
   }
 
   /// The scheme, host and port of an address, the last also if it is the default.
@@ -196,11 +229,12 @@ public final class GuardedHttp implements AutoCloseable {
     return context;
   }
 
-  private ConnectorException failure(HttpHost target, @Nullable Exception e, long endNanos) {
+  private ConnectorException failure(HttpHost target, boolean hasStatus, @Nullable Exception e, long endNanos) {
+    String code = hasStatus ? UNREADABLE : NO_ANSWER;
     String host = target.toHostString();
     if (System.nanoTime() - endNanos >= 0) {
       return new ConnectorException(
-          NO_ANSWER,
+          code,
           "Expected the call to '%s' to end within %d ms (%s), but it did not"
               .formatted(host, settings.maxDuration().toMillis(), HttpSettings.MAX_DURATION_KEY));
     }
@@ -209,7 +243,7 @@ public final class GuardedHttp implements AutoCloseable {
             ? "its name has no address"
             : e == null || e.getMessage() == null ? "the connection broke" : e.getMessage();
     return new ConnectorException(
-        NO_ANSWER, "Expected an answer from '%s', but: %s".formatted(host, reason));
+        code, "Expected %s from '%s', but: %s".formatted(hasStatus ? "a complete, readable response" : "an answer", host, reason));
   }
 
   private CloseableHttpClient client(@Nullable SSLContext tls) {
@@ -222,7 +256,7 @@ public final class GuardedHttp implements AutoCloseable {
         PoolingHttpClientConnectionManagerBuilder.create()
             .setDnsResolver(new CheckedAddresses())
             .setConnectionFactory(
-                ManagedHttpClientConnectionFactory.builder().http1Config(limits).build())
+                ManagedHttpClientConnectionFactory.builder().http1Config(limits).responseParserFactory(new DefaultHttpResponseParserFactory(limits, null, new ResponseHeads())).build())
             .setTlsSocketStrategy(
                 tls == null
                     ? DefaultClientTlsStrategy.createSystemDefault()
@@ -239,6 +273,7 @@ public final class GuardedHttp implements AutoCloseable {
         HttpClients.custom()
             .setConnectionManager(connections)
             .setRoutePlanner((target, _) -> route(target))
+            .addExecInterceptorBefore(ChainElement.MAIN_TRANSPORT.name(), "heads", ResponseHeads::watch)
             .setUserAgent("Skep")
             .disableRedirectHandling()
             .disableAutomaticRetries()

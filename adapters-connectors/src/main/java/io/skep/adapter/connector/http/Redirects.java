@@ -1,5 +1,7 @@
 package io.skep.adapter.connector.http;
 
+import java.time.Duration;
+import java.time.Instant;
 import io.skep.adapter.connector.core.ConnectorException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -26,7 +28,9 @@ final class Redirects {
 
   /// `null` if the response is no redirect, or one that would take the body to another origin:
   /// bodies have credentials too.
-  static @Nullable Call next(Call call, HttpResponse response) {
+  ///
+  /// @param followed how many redirects have led to this call
+  static @Nullable Call next(Call call, HttpResponse response, int followed) {
     Header location = response.getFirstHeader("Location");
     int status = response.getCode();
     if (!STATUSES.contains(status) || location == null) return null;
@@ -37,6 +41,9 @@ final class Redirects {
             ? !call.method().equals("HEAD")
             : status < 303 && call.method().equals("POST");
     if (!isSameOrigin && !becomesGet && call.body() != null) return null;
+    if (followed == MOST)
+      throw new ConnectorException(
+          FAILED, "Expected at most %d redirects, but got more".formatted(MOST));
     List<Header> headers =
         call.headers().stream()
             .filter(
@@ -56,6 +63,21 @@ final class Redirects {
         call.readTimeout(),
         true,
         isSameOrigin ? call.tls() : null);
+  }
+
+  /// Waits for as long as a redirect asks before it is followed.
+  ///
+  /// @throws ConnectorException if that is too long to wait within a call
+  static void awaitRetryAfter(HttpResponse redirect) {
+    Duration pause = RetryAfter.of(redirect, Instant.now());
+    if (pause == null) return;
+    if (pause.compareTo(RetryAfter.LONG_PAUSE) >= 0) {
+      throw new ConnectorException(
+          FAILED,
+          "Expected a redirect that can be followed now, but its Retry-After is %d seconds"
+              .formatted(pause.toSeconds()));
+    }
+    RetryAfter.sleep(pause);
   }
 
   private static URI target(URI from, String location) {

@@ -32,7 +32,8 @@ public final class ConnectorWorker {
     long largeBytes = (long) COPIES * core.settings().http().maxBodyBytes();
     var large =
         new Semaphore(Math.clamp(Runtime.getRuntime().maxMemory() / largeBytes, 1, 1_000), true);
-    var shared = new JobRun.Shared(core, new Models(core.cluster()), large, scheduler, metrics);
+    var undelivered = new UndeliveredOutcomes(Runtime.getRuntime().maxMemory() / 32);
+    var shared = new JobRun.Shared(core, new Models(core.cluster()), large, undelivered, scheduler, metrics);
     tenants =
         new JobTenants(
             served.stream().map(Outbound::type).toList(), core.cluster(), topology, scheduler);

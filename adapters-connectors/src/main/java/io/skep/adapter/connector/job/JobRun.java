@@ -45,6 +45,7 @@ final class JobRun {
       ConnectorCore core,
       Models models,
       Semaphore large,
+      UndeliveredOutcomes undelivered,
       Scheduler scheduler,
       ConnectorMetrics metrics) {}
 
@@ -53,6 +54,10 @@ final class JobRun {
   private final Shared shared;
   private final Cluster cluster;
   private final Redaction redaction = new Redaction();
+  private final CallProgress progress;
+
+  /// What an earlier activation of this job could not deliver.
+  private final UndeliveredOutcomes.@Nullable Outcome earlier;
 
   private volatile long holdMs = HOLD_MS;
   private volatile boolean isOver;
@@ -63,6 +68,8 @@ final class JobRun {
     this.connector = connector;
     this.shared = shared;
     this.cluster = shared.core().cluster();
+    earlier = shared.undelivered().of(job.key(), job.retries());
+    progress = earlier == null ? new CallProgress() : earlier.progress();
   }
 
   /// Waits until it is done. An interrupt gives the job back, unless its call has succeeded.
@@ -75,7 +82,7 @@ final class JobRun {
       ConnectorCore core = shared.core();
       var functions = new ConnectorFunctions(core.documents(), job.tenantId());
       var outcomes =
-          new Outcomes(job, core.feel(), functions, redaction, core.settings().maxMessageBytes());
+          new Outcomes(job, core.feel(), functions, redaction, progress, core.settings().maxMessageBytes());
       outcome = tell(decide(outcomes, room), outcomes);
     } finally {
       isOver = true;
@@ -89,11 +96,16 @@ final class JobRun {
   private record Decision(JobCommand command, boolean isGivenBack) {}
 
   private Decision decide(Outcomes outcomes, Room room) {
+    if (earlier != null) return new Decision(earlier.command(), false);
     try {
       return new Decision(work(outcomes, room), false);
     } catch (StoppedException _) {
+      if (progress.hasSucceeded()) {
+        var stop = new ConnectorException("The gateway stopped before it had read the response");
+        return new Decision(outcomes.failure(stop), false);
+      }
       // With none, a retry policy would count this as a failure and have the job wait.
-      return givenBack(1, "The gateway that worked on the job has stopped");
+      return givenBack(Math.max(1, progress.retryAfterMs()), "The gateway that worked on the job has stopped");
     } catch (Models.UnavailableException e) {
       return givenBack(MODEL_BACKOFF_MS, String.valueOf(e.getMessage()));
     } catch (ConnectorException e) {
@@ -131,7 +143,7 @@ final class JobRun {
           Input input = declared.fill(variables, secrets());
           try {
             return connector.run(
-                new Work(job.key(), job.tenantId(), input, redaction, room, job.customHeaders()));
+                new Work(job.key(), job.tenantId(), input, redaction, room, job.customHeaders(), progress));
           } catch (RuntimeException e) {
             // What a stop has broken is nothing for the model's error expression.
             if (Thread.currentThread().isInterrupted()) throw StoppedException.ofInterrupt();
@@ -167,16 +179,20 @@ final class JobRun {
 
   private ConnectorMetrics.Outcome tell(Decision decision, Outcomes outcomes) {
     JobCommand command = decision.command();
-    Reply reply = send(command);
+    Reply reply = deliver(command);
     if (reply instanceof Reply.Answered(Rejection rejection)
         && rejection.reason() != Rejection.Reason.NOT_FOUND
         && isStillOurs()) {
       // Such as variables that the instance has no room for. Left alone, the job would time out
       // and make its call again for ever.
       command = outcomes.failure(new InputException(rejection.message()));
-      reply = send(command);
+      reply = deliver(command);
     }
-    if (!(reply instanceof Reply.Answered answered) || answered.response() instanceof Rejection) {
+    boolean isGone =
+        reply instanceof Reply.Answered(Rejection rejection)
+            && rejection.reason() == Rejection.Reason.NOT_FOUND;
+    if (isGone || isAccepted(reply)) shared.undelivered().forget(job.key());
+    if (!isAccepted(reply)) {
       LOG.debug("Job {} was not ended: {}", job.key(), redaction.of(Cluster.reasonOf(reply)));
       return ConnectorMetrics.Outcome.DROPPED;
     }
@@ -190,14 +206,30 @@ final class JobRun {
 
   /// Not if the rejection was for the job's state: its instance is suspended, or its time was over.
   private boolean isStillOurs() {
-    return send(new UpdateJobTimeout(job.key(), holdMs)) instanceof Reply.Answered answered
-        && !(answered.response() instanceof Rejection);
+    return isAccepted(send(new UpdateJobTimeout(job.key(), holdMs), () -> {}));
+  }
+
+  private static boolean isAccepted(Reply reply) {
+    return reply instanceof Reply.Answered answered && !(answered.response() instanceof Rejection);
+  }
+
+  /// Keeps the outcome from the first setback on: the job may time out and be activated again while
+  /// this is still trying.
+  private Reply deliver(JobCommand outcome) {
+    return send(
+        outcome,
+        () -> {
+          if (!progress.hasSucceeded() && progress.retryAfterMs() == 0) return;
+          var kept = new UndeliveredOutcomes.Outcome(outcome, progress, job.retries());
+          shared.undelivered().keep(job.key(), kept);
+        });
   }
 
   /// Keeps trying through a change of leaders, since the call would have to be made again.
-  private Reply send(JobCommand command) {
+  private Reply send(JobCommand command, Runnable onSetback) {
     for (int sent = 1; ; sent++) {
       Reply reply = cluster.sendUnnamed(command, 0).join();
+      if (!isAccepted(reply)) onSetback.run();
       if (!(reply instanceof Reply.Refused refused) || sent == MOST_SENDS) return reply;
       // A second failure could hit the next try of the job.
       if (command instanceof FailJob && !refused.reason().isCertainlyNotRun()) return reply;

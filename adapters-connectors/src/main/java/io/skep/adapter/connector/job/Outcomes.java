@@ -35,6 +35,7 @@ final class Outcomes {
   private final JsonFeel feel;
   private final ConnectorFunctions functions;
   private final Redaction redaction;
+  private final CallProgress progress;
   private final int maxBytes;
 
   /// @param maxBytes of a command
@@ -43,12 +44,14 @@ final class Outcomes {
       JsonFeel feel,
       ConnectorFunctions functions,
       Redaction redaction,
+      CallProgress progress,
       int maxBytes) {
     this.job = job;
     this.headers = new Input("", Trees.of(job.customHeaders()));
     this.feel = feel;
     this.functions = functions;
     this.redaction = redaction;
+    this.progress = progress;
     this.maxBytes = maxBytes - ROOM_FOR_THE_REST;
   }
 
@@ -75,14 +78,14 @@ final class Outcomes {
       result = connector.get();
       variables = mapping.variables(result, feel, functions);
     } catch (ConnectorException e) {
-      return decide(Trees.object().set("error", error(e)), () -> failure(e));
+      return decide(Trees.object().set("error", error(e)), true, () -> failure(e));
     }
     ObjectNode seen = Trees.object();
     if (result instanceof ObjectNode members) seen.setAll(members);
-    return decide(seen.setAll(variables), () -> new CompleteJob(job.key(), checked(variables)));
+    return decide(seen.setAll(variables), false, () -> new CompleteJob(job.key(), checked(variables)));
   }
 
-  private JobCommand decide(ObjectNode seen, Supplier<JobCommand> otherwise) {
+  private JobCommand decide(ObjectNode seen, boolean hasFailed, Supplier<JobCommand> otherwise) {
     String expression = headers.text("errorExpression");
     if (expression.isBlank()) return otherwise.get();
     ObjectNode scope = ResultMapping.scopeOf(seen);
@@ -99,7 +102,7 @@ final class Outcomes {
     var decision = new Input("", value instanceof ObjectNode fields ? fields : Trees.object());
     return switch (decision.text("errorType")) {
       case "bpmnError" -> bpmnError(decision);
-      case "jobError" -> jobError(decision);
+      case "jobError" -> jobError(decision, hasFailed);
       case "ignoreError" ->
           new CompleteJob(job.key(), checked(decision.context("variables").fields()));
       default ->
@@ -122,8 +125,11 @@ final class Outcomes {
         checked(redaction.of(decision.context("variables").fields(), 1)));
   }
 
-  private JobCommand jobError(Input decision) {
-    String message = shown(decision.text(either(decision, "errorMessage", "message")));
+  /// An expression that retries every error must not repeat a change that the server has made. One
+  /// that asks for a retry after a result without an error is polling, and is obeyed.
+  private JobCommand jobError(Input decision, boolean hasFailed) {
+    String text = decision.text(either(decision, "errorMessage", "message"));
+    String message = shown(hasFailed ? progress.explain(text) : text);
     JsonNode retries = decision.value("retries");
     if (decision.has("retries")
         && !(retries.canConvertToExactIntegral() && retries.canConvertToInt()))
@@ -131,15 +137,22 @@ final class Outcomes {
     ObjectNode variables = Trees.object().put("error", message);
     return new FailJob(
         job.key(),
-        Math.max(0, retries.asInt()),
-        decision.duration("retryBackoff", Duration.ZERO).toMillis(),
+        hasFailed && progress.hasChangedSomething() ? 0 : Math.max(0, retries.asInt()),
+        backoffMs(decision),
         message,
         checked(variables.setAll(redaction.of(decision.context("variables").fields(), 1))));
   }
 
-  /// Fails the job with one retry less, or with none if another try would end the same way.
+  private long backoffMs(Input source) {
+    long wantedMs = source.duration("retryBackoff", Duration.ZERO).toMillis();
+    return Math.max(wantedMs, progress.retryAfterMs());
+  }
+
+  /// Fails the job with one retry less. It gets none if another try would end the same way, or
+  /// would repeat a call that has succeeded.
   FailJob failure(ConnectorException e) {
-    int retries = e instanceof InputException ? 0 : Math.max(0, job.retries() - 1);
+    boolean isFinal = e instanceof InputException || progress.hasSucceeded();
+    int retries = isFinal ? 0 : Math.max(0, job.retries() - 1);
     ObjectNode error = error(e);
     JsonObject variables;
     try {
@@ -147,7 +160,7 @@ final class Outcomes {
     } catch (ConnectorException _) {
       variables = Trees.variables(Trees.object().set("error", error.without("variables")));
     }
-    long backoffMs = retries == 0 ? 0 : headers.duration("retryBackoff", Duration.ZERO).toMillis();
+    long backoffMs = retries == 0 ? 0 : backoffMs(headers);
     return new FailJob(job.key(), retries, backoffMs, error.path("message").asText(), variables);
   }
 
@@ -157,7 +170,7 @@ final class Outcomes {
     error.put(
         "type",
         TYPES + (e instanceof InputException ? "ConnectorInput" : "Connector") + "Exception");
-    error.put("message", shown(String.valueOf(e.getMessage())));
+    error.put("message", shown(progress.explain(String.valueOf(e.getMessage()))));
     if (e.variables() != null) error.set("variables", redaction.of(e.variables(), 2));
     return error;
   }

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 /// @param input with its secrets filled in
 /// @param redaction is to be told of further credentials
 /// @param headers the job's
+/// @param progress is to be told what the server answers
 public record Work(
-    long jobKey, String tenantId, Input input, Redaction redaction, Room room, JsonObject headers) {
+    long jobKey, String tenantId, Input input, Redaction redaction, Room room, JsonObject headers, CallProgress progress) {
 
   /// A header of the job, `null` if it has none of this name.
   public @Nullable String header(String name) {

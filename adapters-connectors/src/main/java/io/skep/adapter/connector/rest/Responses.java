@@ -32,9 +32,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes the result of a job, or its failure, of a response.
 final class Responses {
-  /// The code of the error for a response that is not what the model asks for.
-  static final String UNREADABLE = "UNREADABLE_RESPONSE";
-
   /// A value takes some hundred bytes as a tree, and again in FEEL.
   private static final long MOST_VALUES = Runtime.getRuntime().maxMemory() / 1_000;
 
@@ -71,9 +68,23 @@ final class Responses {
     failIfError(response);
     ObjectNode result = Trees.object().put("status", response.getCode());
     result.set("headers", headers(response));
-    result.set("body", format == Format.DOCUMENT ? null : body(response, format));
+    boolean isNeeded = BodyUse.isNeeded(work);
+    if (!isNeeded) discard(response);
+    result.set("body", isNeeded && format != Format.DOCUMENT ? body(response, format) : null);
     result.put("reason", reason(response));
-    return result.set("document", format == Format.DOCUMENT ? keep(response) : null);
+    return result.set("document", isNeeded && format == Format.DOCUMENT ? keep(response) : null);
+  }
+
+  /// Reads to the end if that is within the limit, so that the connection can be used again.
+  private void discard(ClassicHttpResponse response) {
+    try {
+      InputStream content = GuardedHttp.content(response);
+      var buffer = new byte[8 << 10];
+      long total = 0;
+      for (int read = 0; read >= 0 && total <= maxBytes; total += read) read = content.read(buffer);
+    } catch (IOException | UncheckedIOException _) {
+      // The model does not use the body, so a broken one changes nothing.
+    }
   }
 
   /// The body of a token endpoint's response.
@@ -82,14 +93,14 @@ final class Responses {
     return body(response, Format.GUESSED);
   }
 
-  private void failIfError(ClassicHttpResponse response) throws IOException {
+  private void failIfError(ClassicHttpResponse response) {
     if (response.getCode() < 400) return;
     ObjectNode variables = Trees.object();
     ObjectNode seen = variables.putObject("response").set("headers", headers(response));
     try {
       seen.set("body", body(response, Format.GUESSED));
-    } catch (ConnectorException _) {
-      // The status says more than that its page is too long.
+    } catch (ConnectorException | IOException _) {
+      // The status says more than that its page is too long or broken.
       seen.putNull("body");
     }
     throw new ConnectorException(String.valueOf(response.getCode()), reason(response), variables);
@@ -128,7 +139,7 @@ final class Responses {
     if (json != null) return json;
     if (as != Format.JSON) return TextNode.valueOf(text);
     throw new ConnectorException(
-        UNREADABLE,
+        GuardedHttp.UNREADABLE,
         "Expected a response in JSON, but it is none: choose the format TEXT or DOCUMENT");
   }
 

@@ -2,10 +2,12 @@ package io.skep.adapter.connector.rest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.time.InstantSource;
+import java.util.Objects;
+import io.skep.adapter.connector.http.RetryAfter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.core.Documents;
-import io.skep.adapter.connector.core.StoppedException;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.Call;
 import io.skep.adapter.connector.http.GuardedHttp;
@@ -17,19 +19,19 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import org.apache.hc.core5.http.ClassicHttpResponse;
-import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
-import org.jspecify.annotations.Nullable;
 
 /// The request of one job. All of its input is read before anything is sent.
 final class RestCall {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Duration USUAL_PAUSE = Duration.ofSeconds(1);
   private static final List<String> WITH_BODY = List.of("POST", "PUT", "PATCH");
+  private static final List<String> READ_ONLY = List.of("GET", "HEAD", "OPTIONS");
 
   private final Work work;
   private final GuardedHttp http;
+  private final InstantSource time;
   private final Responses responses;
   private final Authentication authentication;
   private final ClientTls tls;
@@ -49,7 +51,8 @@ final class RestCall {
 
   private record TokenRefused() implements Attempt {}
 
-  RestCall(Work work, GuardedHttp http, Documents documents) {
+  RestCall(Work work, GuardedHttp http, Documents documents, InstantSource time) {
+    this.time = time;
     this.work = work;
     this.http = http;
     Input input = work.input();
@@ -82,18 +85,24 @@ final class RestCall {
             tls.context(false));
   }
 
-  /// Sends it again once for a server that is busy, and once for a kept token that is refused.
+  /// Sends it again once for a server that is briefly busy, and once for a kept token that is
+  /// refused, but never after it has succeeded.
   ObjectNode run(Tokens tokens) {
     Token token = authentication.isOAuth() ? token(tokens, "") : null;
     boolean mayRenew = token != null && !token.isFresh();
     while (true) {
       if (token != null) headers.set("Authorization", "Bearer " + token.value());
       boolean renews = mayRenew;
-      switch (http.send(call.with(headers.toList()), response -> read(response, renews))) {
+      Call signed = call.with(headers.toList());
+      switch (http.send(signed, this::observe, response -> read(response, renews))) {
         case Done(ObjectNode result) -> {
           return result;
         }
-        case Busy(Duration pause) -> pause(pause);
+        case Busy(Duration pause) -> {
+          hasPaused = true;
+          RetryAfter.sleep(pause);
+          work.progress().retryAfter(Duration.ZERO);
+        }
         case TokenRefused _ -> {
           token = token(tokens, token == null ? "" : token.value());
           mayRenew = false;
@@ -102,36 +111,35 @@ final class RestCall {
     }
   }
 
+  private void observe(ClassicHttpResponse response, boolean isForwarded) {
+    if (response.getCode() < 400 && !isForwarded)
+      work.progress().succeeded(response.getCode(), READ_ONLY.contains(call.method()));
+    work.progress().retryAfter(retryAfter(response, Duration.ZERO));
+  }
+
+  private Duration retryAfter(ClassicHttpResponse response, Duration absent) {
+    return Objects.requireNonNullElse(RetryAfter.of(response, time.instant()), absent);
+  }
+
   private Attempt read(ClassicHttpResponse response, boolean mayRenew) throws IOException {
-    if (response.getCode() == 401 && mayRenew) return new TokenRefused();
-    Duration pause = hasPaused ? null : pauseOf(response);
-    return pause == null ? new Done(responses.result(response)) : new Busy(pause);
-  }
-
-  /// `null` unless the server is busy, for less than 10 seconds: longer pauses are for retries.
-  private static @Nullable Duration pauseOf(ClassicHttpResponse response) {
-    if (response.getCode() != 429 && response.getCode() != 503) return null;
-    Header after = response.getFirstHeader("Retry-After");
-    if (after == null) return USUAL_PAUSE;
-    return after.getValue().matches("\\d")
-        ? Duration.ofSeconds(Long.parseLong(after.getValue()))
-        : null;
-  }
-
-  private void pause(Duration pause) {
-    hasPaused = true;
-    try {
-      Thread.sleep(pause);
-    } catch (InterruptedException _) {
-      throw StoppedException.ofInterrupt();
+    // An error can also follow a success: that of the page to which a POST was redirected.
+    if (!work.progress().hasSucceeded()) {
+      int status = response.getCode();
+      if (status == 401 && mayRenew && retryAfter(response, Duration.ZERO).isZero())
+        return new TokenRefused();
+      if ((status == 429 || status == 503) && !hasPaused) {
+        Duration pause = retryAfter(response, USUAL_PAUSE);
+        if (pause.compareTo(RetryAfter.LONG_PAUSE) < 0) return new Busy(pause);
+      }
     }
+    return new Done(responses.result(response));
   }
 
   private Token token(Tokens tokens, String refused) {
     ObjectNode identity = Trees.object().put("tenant", work.tenantId());
     identity.set("client", authentication.fields().fields());
     identity.set("tls", tls.tls().fields());
-    return tokens.of(Trees.bytes(identity)).token(refused, work.redaction(), this::askForToken);
+    return tokens.of(Trees.bytes(identity)).token(refused, work, this::askForToken);
   }
 
   private JsonNode askForToken(String refreshToken) {
@@ -151,6 +159,7 @@ final class RestCall {
             false,
             // The trusted certificate may be that of the API alone.
             tls.context(true)),
+        (response, _) -> work.progress().retryAfter(response.getCode() < 400 ? Duration.ZERO : retryAfter(response, Duration.ZERO)),
         responses::token);
   }
 }

@@ -15,12 +15,14 @@ import java.util.List;
 public final class RestConnector implements Outbound {
   private final GuardedHttp http;
   private final Documents documents;
+  private final InstantSource time;
   private final Tokens tokens;
 
-  /// @param time by which tokens expire
+  /// @param time by which tokens expire and the dates of `Retry-After` are read
   public RestConnector(GuardedHttp http, Documents documents, InstantSource time) {
     this.http = http;
     this.documents = documents;
+    this.time = time;
     this.tokens = new Tokens(time);
   }
 
@@ -52,7 +54,7 @@ public final class RestConnector implements Outbound {
   @Override
   public JsonNode run(Work work) {
     try {
-      return new RestCall(work, http, documents).run(tokens);
+      return new RestCall(work, http, documents, time).run(tokens);
     } catch (DocumentException e) {
       throw new ConnectorException("DOCUMENT_" + e.reason(), String.valueOf(e.getMessage()));
     }

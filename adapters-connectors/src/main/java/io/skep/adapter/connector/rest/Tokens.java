@@ -1,5 +1,10 @@
 package io.skep.adapter.connector.rest;
 
+import io.skep.adapter.connector.http.GuardedHttp;
+import io.skep.adapter.connector.http.RetryAfter;
+import io.skep.adapter.connector.job.CallProgress;
+import io.skep.adapter.connector.job.Work;
+import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.Redaction;
@@ -54,9 +59,15 @@ final class Tokens {
     private String refreshToken = "";
     private long goodUntilMs;
 
+    /// Until when the endpoint has asked for no requests, and the status with which it did.
+    private long pausedUntilMs;
+
+    private @Nullable String pausedByCode;
+
     /// @param refused a token that is not to be given again; empty for none
     /// @param endpoint is given the refresh token that it sent last, or an empty text
-    Token token(String refused, Redaction redaction, Function<String, JsonNode> endpoint) {
+    Token token(String refused, Work work, Function<String, JsonNode> endpoint) {
+      Redaction redaction = work.redaction();
       try {
         lock.lockInterruptibly();
       } catch (InterruptedException _) {
@@ -65,7 +76,7 @@ final class Tokens {
       try {
         redaction.add(refreshToken);
         boolean isGood = time.millis() < goodUntilMs && !accessToken.equals(refused);
-        if (!isGood) fetch(endpoint);
+        if (!isGood) fetch(endpoint, work.progress());
         redaction.add(accessToken);
         return new Token(accessToken, !isGood);
       } finally {
@@ -73,8 +84,24 @@ final class Tokens {
       }
     }
 
-    private void fetch(Function<String, JsonNode> endpoint) {
+    /// The pause that one job was asked for applies to all jobs of this client.
+    private void awaitEndOfPause(CallProgress progress) {
+      Duration rest = Duration.ofMillis(pausedUntilMs - time.millis());
+      if (!rest.isPositive()) return;
+      progress.retryAfter(rest);
+      if (rest.compareTo(RetryAfter.LONG_PAUSE) >= 0) {
+        throw new ConnectorException(
+            pausedByCode,
+            "Expected a token, but the token endpoint has asked for no requests for another %d seconds"
+                .formatted(rest.toSeconds()));
+      }
+      RetryAfter.sleep(rest);
+      progress.retryAfter(Duration.ZERO);
+    }
+
+    private void fetch(Function<String, JsonNode> endpoint, CallProgress progress) {
       goodUntilMs = 0;
+      awaitEndOfPause(progress);
       long askedAtMs = time.millis();
       JsonNode answer;
       try {
@@ -82,11 +109,15 @@ final class Tokens {
       } catch (ConnectorException e) {
         // The next try begins with the model's, which may have been valid all along.
         if ("400".equals(e.code()) || "401".equals(e.code())) refreshToken = "";
+        // Bounded, since only a restart could otherwise undo an absurd header.
+        long pauseMs = Math.min(progress.retryAfterMs(), 1000 * LONGEST_SECONDS);
+        pausedUntilMs = pauseMs == 0 ? 0 : time.millis() + pauseMs;
+        pausedByCode = e.code();
         throw e;
       }
       if (answer.path("access_token").asText("").isBlank()) {
         throw new ConnectorException(
-            Responses.UNREADABLE, "Expected an access_token from the token endpoint, but got none");
+            GuardedHttp.UNREADABLE, "Expected an access_token from the token endpoint, but got none");
       }
       accessToken = answer.path("access_token").asText();
       refreshToken = answer.path("refresh_token").asText(refreshToken);

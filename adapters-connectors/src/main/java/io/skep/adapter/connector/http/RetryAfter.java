@@ -1,0 +1,85 @@
+package io.skep.adapter.connector.http;
+
+import io.skep.adapter.connector.core.StoppedException;
+import java.time.DateTimeException;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.regex.Pattern;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpResponse;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the header `Retry-After` (RFC 9110, 10.2.3): a number of seconds or an HTTP date.
+public final class RetryAfter {
+  /// A pause below this is spent within the job. A longer one becomes the job's back-off.
+  public static final Duration LONG_PAUSE = Duration.ofSeconds(10);
+
+  private static final Duration LONGEST = Duration.ofDays(36_500);
+  private static final Pattern SECONDS = Pattern.compile("\\d+(\\.\\d+)?");
+
+  /// The three forms of RFC 9110, 5.6.7, without their weekday.
+  private static final List<DateTimeFormatter> DATES =
+      List.of(
+          DateTimeFormatter.RFC_1123_DATE_TIME,
+          inUtc("d MMM yyyy HH:mm:ss 'UTC'"),
+          inUtc("d-MMM-yy HH:mm:ss 'GMT'"),
+          inUtc("MMM d HH:mm:ss yyyy"));
+
+  private RetryAfter() {}
+
+  private static DateTimeFormatter inUtc(String pattern) {
+    return DateTimeFormatter.ofPattern(pattern, Locale.US).withZone(ZoneOffset.UTC);
+  }
+
+  /// The pause that a response asks for, from zero to 100 years; the longest if it names several.
+  ///
+  /// @param now used for a date if the response has no header `Date`. That header is preferred
+  ///   because it comes from the same clock as the date.
+  /// @return `null` if the header is missing or unreadable
+  public static @Nullable Duration of(HttpResponse response, Instant now) {
+    Header sent = response.getFirstHeader("Date");
+    Instant serverNow = sent == null ? null : date(sent.getValue());
+    Duration longest = null;
+    for (Header header : response.getHeaders("Retry-After")) {
+      Duration pause = parse(header.getValue().strip(), serverNow == null ? now : serverNow);
+      if (pause != null && (longest == null || pause.compareTo(longest) > 0)) longest = pause;
+    }
+    return longest;
+  }
+
+  /// @throws StoppedException if the gateway stops meanwhile
+  public static void sleep(Duration pause) {
+    try {
+      Thread.sleep(pause);
+    } catch (InterruptedException _) {
+      throw StoppedException.ofInterrupt();
+    }
+  }
+
+  private static @Nullable Duration parse(String value, Instant now) {
+    if (SECONDS.matcher(value).matches()) return withinRange(Double.parseDouble(value) * 1000);
+    Instant date = date(value);
+    return date == null ? null : withinRange((double) date.toEpochMilli() - (double) now.toEpochMilli());
+  }
+
+  private static @Nullable Instant date(String value) {
+    // The weekday adds nothing, and a wrong one would make the date unreadable.
+    String rest = value.strip().replaceFirst("^\\p{Alpha}+,? +", "").replaceAll(" +", " ");
+    for (DateTimeFormatter format : DATES) {
+      try {
+        return Instant.from(format.parse(rest));
+      } catch (DateTimeException _) {
+        // The next format may fit.
+      }
+    }
+    return null;
+  }
+
+  private static Duration withinRange(double ms) {
+    return Duration.ofMillis(Math.clamp((long) Math.ceil(ms), 0, LONGEST.toMillis()));
+  }
+}
