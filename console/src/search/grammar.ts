@@ -1,4 +1,5 @@
 // What people type to find something: a key, a business id, or a comparison of a variable such as `amount>1000`.
+import { objection } from './unquoted';
 
 /** An entry of a filter's `variables`. A name with dots is a `path`, which also leads into objects. */
 export type VariableFilter = ({ name: string } | { path: string }) & { value: Record<string, unknown> };
@@ -9,17 +10,25 @@ export type Term = { kind: 'id' | 'business' | 'variable'; text: string };
 /** For the end of a refusal, and for hints. */
 export const EXAMPLES = 'city=Bern, zip=80*, amount>=1000, state!=open, customer.name=Ada';
 
-const COMPARISON = /^([^=!<>~"]*)([=!<>~]+)(.*)$/s;
+const COMPARISON = /^("(?:[^"\\]|\\.)*"\p{Z}*|[^=!<>~≠≤≥"]*)([=!<>~≠≤≥]+)(.*)$/su;
+const QUOTED_TEXT = /^(\*?)("(?:[^"\\]|\\.)*")(\*?)$/s;
+const STRING_OR_SPACE = /("(?:[^"\\]|\\.)*")|[ \t\r\n]+/gs;
+const SUSPECT_NAME =
+  /[\p{Cc}\p{Cf}'`´‘’‚“”„«»,;&|*()[\]{}]|(^|\p{Z})(and|or|not|where)\p{Z}|\p{Z}(and|or|not|is|in)$/iu;
+const PATH = /^[^.\\]+(\.[^.\\]+)+$/;
+const NUMBER = /^-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d{1,9})?$/;
 const ORDERS: Record<string, string> = { '>': '$gt', '>=': '$gte', '<': '$lt', '<=': '$lte' };
-const NUMBER = /^-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?$/;
+const QUOTE_IT = ' If it is meant literally, put it in double quotes.';
 
-const refusal = (expected: string, text: string) => new Error(`Expected ${expected}, but got '${text}'.`);
+type Refusal = (expected: string, advice?: string) => Error;
+
+const trim = (text: string) => text.replace(/^[\t-\r\p{Z}]+|[\t-\r\p{Z}]+$/gu, '');
 
 /** What the text of a search field means; null if it is empty. Throws if it is not understood. */
 export function readTerm(typed: string): Term | null {
   const text = typed.trim();
   if (!text) return null;
-  if (!/[=<>~]/.test(text)) return { kind: text.length >= 10 && isKey(text) ? 'id' : 'business', text };
+  if (!/[=<>~≠≤≥]/.test(text)) return { kind: text.length >= 10 && isKey(text) ? 'id' : 'business', text };
   variableFilter(text);
   return { kind: 'variable', text };
 }
@@ -29,42 +38,70 @@ export const isKey = (text: string) => /^\d{1,19}$/.test(text) && BigInt(text) <
 /** The comparison of a business id, in which `*` stands for any text and `?` for any character. */
 export const businessFilter = (text: string) => (/[*?]/.test(text) ? { $like: text.replaceAll('\\', '\\\\') } : text);
 
-/** Reads `NAME OPERATOR VALUE`. Throws if it is not understood. */
-export function variableFilter(text: string): VariableFilter {
-  const [, before = '', operator = '', after = ''] = COMPARISON.exec(text) ?? [];
-  const [name, value] = [before.trim(), after.trim()];
-  if (!name || !['=', '==', '!=', ...Object.keys(ORDERS)].includes(operator))
-    throw refusal(`a variable as name=value, or with != > >= < <= (${EXAMPLES})`, text);
-  if (!value) throw refusal(`a value behind ${operator}, or "" for an empty text`, text);
-  if (!/^["[{]/.test(value) && /\s.*[=<>]/s.test(value))
-    throw refusal('one comparison at a time, or its text in quotes', text);
-  const isPath = /^[^.\\]+(\.[^.\\]+)+$/.test(name);
-  return { ...(isPath ? { path: name } : { name }), value: comparison(operator, value) };
+/**
+ * Reads `NAME OPERATOR VALUE`. Throws if it is not understood, or could mean something else.
+ *
+ * The command line has the same parser in `VariableTerm.java`. The tests of both check every result and error message
+ * against `filter-corpus.jsonl`, so a change has to be made in both.
+ */
+export function variableFilter(term: string): VariableFilter {
+  const refusal: Refusal = (expected, advice = '') => new Error(`Expected ${expected}, but got '${term}'.${advice}`);
+  const [, before = '', sign = '', after = ''] = COMPARISON.exec(trim(term)) ?? [];
+  const [typed, operator] = [trim(before), sign === '==' ? '=' : sign];
+  if (!typed)
+    throw refusal(
+      'a variable as name=value, or with != > >= < <=',
+      ' In a shell, put single quotes around the whole condition.',
+    );
+  if (operator !== '=' && operator !== '!=' && !ORDERS[operator])
+    throw refusal('a variable as name=value, or with != > >= < <=');
+  const name = typed.startsWith('"') ? unquote(typed, refusal) : typed;
+  if (!name || (!typed.startsWith('"') && SUSPECT_NAME.test(name)))
+    throw refusal('the name of one variable before the operator', QUOTE_IT);
+  return { ...(PATH.test(name) ? { path: name } : { name }), value: comparison(operator, trim(after), refusal) };
 }
 
-function comparison(operator: string, value: string): Record<string, unknown> {
-  const isPattern = value.includes('*') && !/^["[{]/.test(value);
+function comparison(operator: string, value: string, refusal: Refusal): Record<string, unknown> {
   const order = ORDERS[operator];
-  if (order) {
-    const [bound = ''] = meanings(value);
-    if (isPattern || !(NUMBER.test(bound) || bound.startsWith('"')))
-      throw refusal(`a number or a text behind ${operator}`, value);
-    return { [order]: bound };
+  /** Takes JSON texts; an order takes the first. */
+  const oneOf = (...meanings: string[]) =>
+    order ? { [order]: meanings[0] } : { [operator === '=' ? '$in' : '$notIn']: meanings };
+  function like(pattern: string) {
+    if (operator !== '=') throw refusal(`a value without * after ${operator}`, QUOTE_IT);
+    return { $like: pattern };
   }
-  if (value === '*') return { $exists: operator !== '!=' };
-  if (!isPattern) return { [operator === '!=' ? '$notIn' : '$in']: meanings(value) };
-  if (operator === '!=') throw refusal('a value without * behind !=, or * alone for “has none”', value);
-  return { $like: value.replace(/[\\?]/g, '\\$&') };
+
+  if (!value) throw refusal('a value after the operator, or "" for an empty text');
+  if (value === '*' && !order) return { $exists: operator === '=' };
+  const [isConstant, isContainer] = [/^(true|false|null)$/.test(value), /^[[{]/.test(value)];
+  if (order && (isConstant || isContainer)) throw refusal(`a number or a text after ${operator}`);
+  // 8001 may mean the number or the text.
+  if (isConstant || NUMBER.test(value)) return oneOf(value, JSON.stringify(value));
+  if (isContainer) return oneOf(compact(value, refusal));
+  const [, start = '', quoted, end = ''] = QUOTED_TEXT.exec(value) ?? [];
+  if (quoted) {
+    const text = unquote(quoted, refusal);
+    return quoted === value ? oneOf(JSON.stringify(text)) : like(start + text.replace(/[\\?*]/g, '\\$&') + end);
+  }
+  const expected = objection(operator, value);
+  if (expected) throw refusal(expected, QUOTE_IT);
+  return value.includes('*') ? like(value.replace(/[\\?]/g, '\\$&')) : oneOf(JSON.stringify(value));
 }
 
-/** The JSON texts that a value may stand for: 8001 is a number, and as often a text. */
-function meanings(value: string) {
-  if (NUMBER.test(value) || /^(true|false|null)$/.test(value)) return [value, JSON.stringify(value)];
-  if (!/^["[{]/.test(value)) return [JSON.stringify(value)];
+/** Without white space, and with its numbers as they were typed. */
+function compact(json: string, refusal: Refusal) {
   try {
-    JSON.parse(value);
+    JSON.parse(json);
   } catch {
-    throw refusal('JSON, or a text in quotes', value);
+    throw refusal('a list or an object in valid JSON', QUOTE_IT);
   }
-  return [value];
+  return json.replace(STRING_OR_SPACE, '$1');
+}
+
+function unquote(quoted: string, refusal: Refusal) {
+  try {
+    return JSON.parse(quoted) as string;
+  } catch {
+    throw refusal('a quoted text as in JSON, with \\\\ for a backslash');
+  }
 }

@@ -135,6 +135,23 @@ test('should not call a cluster healthy while a broker is away', async () => {
   await page.getByText('1 broker, 3 partitions, 1 broker is away').waitFor();
 });
 
+test('should repeat before a batch how the filter was read', async () => {
+  await add('reading');
+  await start('reading', 3, (at) => ({ variables: { amount: 50 * (at + 1) } }));
+  const page = await open('#/instances');
+
+  await forAll(page, 'process=reading&variable=amount%3E50', 'Suspend');
+
+  const conditions = page.getByRole('dialog').getByRole('list', { name: 'Filter conditions' });
+  await conditions.waitFor();
+  assert.deepEqual(await conditions.getByRole('listitem').allInnerTexts(), [
+    'process is "reading"',
+    'variable "amount" is greater than the number 50',
+  ]);
+  await expectAccessible(page);
+  await confirm(page, 'Suspend', 2);
+});
+
 test('should find by key, business id and variable, and say what it does not understand', async () => {
   await add('find', 'Order');
   const cases = [

@@ -34,6 +34,8 @@ test('should search within a time', () => {
 });
 
 test('should say what is wrong with a filter', () => {
+  assert.throws(() => filterOf('incident=true'), /yes or no/);
+  assert.throws(() => filterOf('process=a&process=b'), /one value for 'process'/);
   assert.throws(() => filterOf('version=two'), /whole number as version, but got 'two'/);
   assert.throws(() => filterOf('key=abc'), /number as key/);
   assert.throws(() => filterOf('from=yesterday'), /time such as/);

@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { readTerm, variableFilter } from '../../src/search/grammar.ts';
+import { describeFilter } from '../../src/search/reading.ts';
+import { CORPUS, corpus, randomOf } from '../support/filter-corpus.js';
 
 test('should tell keys, business ids and variables apart', () => {
   const kinds = [' 4711000123 ', '4711', '99999999999999999999', 'ORD-*', 'Hello!', 'amount = 20', ''].map(
@@ -17,7 +20,7 @@ test('should read comparisons', () => {
     ['a="8*"', { $in: ['"8*"'] }],
     ['a == New York', { $in: ['"New York"'] }],
     ['a=x?b=c', { $in: ['"x?b=c"'] }],
-    ['a={"b": 1}', { $in: ['{"b": 1}'] }],
+    ['a={"b": 1}', { $in: ['{"b":1}'] }],
     ['a!=true', { $notIn: ['true', '"true"'] }],
     ['a=8?*', { $like: '8\\?*' }],
     ['a=*', { $exists: true }],
@@ -70,8 +73,52 @@ test('should understand or refuse any text, and find any text in quotes', () => 
     }
     if (!filter) continue;
     const [[operator, operand]] = Object.entries(filter.value);
-    assert.ok(text.trim().startsWith(filter.name ?? filter.path), said);
+    assert.ok(text.includes('"') || text.trim().startsWith(filter.name ?? filter.path), said);
     if (operator !== '$like' && operator !== '$exists')
       for (const json of [operand].flat()) assert.doesNotThrow(() => JSON.parse(json), said);
   }
+});
+
+test('should give the results that the command line is tested against', () => {
+  if (process.env.UPDATE_CORPUS) writeFileSync(CORPUS, corpus());
+
+  assert.deepEqual(
+    corpus().split('\n'),
+    readFileSync(CORPUS, 'utf8').split('\n'),
+    'The grammar has changed. Run this test with UPDATE_CORPUS=1, and make VariableTermTest of the module cli pass.',
+  );
+});
+
+test('should never read two conditions as one', () => {
+  const seed = Number(process.env.SEED ?? Date.now());
+  const below = randomOf(seed);
+  const any = (...some) => some[below(some.length)];
+  const condition = () =>
+    any('state', 'a.b') +
+    any('=', '!=', ' > ', '<=') +
+    any('paid', '5', '"a b"', 'New York', 'true', '2026-03-01', '[1]');
+  for (let round = 0; round < 2000; round++) {
+    const text = condition() + any(' and ', ' OR ', ',', ', ', ';', ' && ', '&', '||', ' ', '\n') + condition();
+
+    assert.throws(() => variableFilter(text), /Expected .*, but got/, `SEED=${seed}: ${text}`);
+  }
+});
+
+test('should describe a filter with the types of its values', () => {
+  const filter = {
+    processDefinitionId: 'order',
+    hasIncident: false,
+    type: undefined,
+    startDate: { $gte: '2026-01-01T00:00:00Z' },
+    variables: ['state!=paid', 'amount>100', 'zip=8001'].map(variableFilter),
+  };
+
+  assert.deepEqual(describeFilter(filter), [
+    'process is "order"',
+    'has no incident',
+    'start time is at or after 2026-01-01T00:00:00Z',
+    'variable "state" exists and is not the text "paid"',
+    'variable "amount" is greater than the number 100',
+    'variable "zip" is the number 8001 or the text "8001"',
+  ]);
 });

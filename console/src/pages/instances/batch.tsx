@@ -7,6 +7,7 @@ import { useLive } from '../../app/live';
 import { READ_BATCH } from '../../app/needs';
 import { store, useStore } from '../../app/store';
 import { may } from '../../app/user';
+import { FilterReading } from '../../search/FilterReading';
 import { BatchLine } from '../../ui/BatchLine';
 import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
@@ -77,6 +78,7 @@ export async function askForMany(
       <p>
         <strong>{page.hasMoreTotalItems ? `More than ${number}` : number}</strong> {text}
       </p>
+      <FilterReading filter={filter} />
     </Dialog>,
   );
 }

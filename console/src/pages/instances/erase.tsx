@@ -2,6 +2,7 @@
 import { post } from '../../api/client';
 import type { Erasure, ErasureExtent } from '../../api/types/erasure';
 import { notify } from '../../app/notice';
+import { FilterReading } from '../../search/FilterReading';
 import { Dialog, show } from '../../ui/Dialog';
 import { counted } from '../../ui/format';
 import { NOTHING_TO_DO, type Selected } from './batch';
@@ -27,6 +28,7 @@ export async function askToErase({ filter, onBegun }: Selected) {
       {extent.sharedDocuments > 0 && (
         <p>Kept, as others refer to them: {counted(extent.sharedDocuments, 'document')}.</p>
       )}
+      <FilterReading filter={filter} />
     </Dialog>,
   );
 }

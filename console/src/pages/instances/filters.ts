@@ -40,6 +40,9 @@ export function filtering(query: URLSearchParams) {
 
 /** The filter of `process-instances/search`. Throws if the address has something that is not understood. */
 export function instanceFilter(query: URLSearchParams): Filter {
+  for (const name of [...Object.keys(NAMES), 'process', 'version', 'state', 'incident'])
+    if (name !== 'variable' && name !== 'tag' && new Set(query.getAll(name)).size > 1)
+      throw new Error(`Expected one value for '${name}' in the address, but there are several. Remove all but one.`);
   const filter: Filter = {};
   function take(name: string, field: string, value: (text: string) => unknown = (text) => text) {
     const text = query.get(name)?.trim();
@@ -49,7 +52,7 @@ export function instanceFilter(query: URLSearchParams): Filter {
   take('version', 'processDefinitionVersion', (text) => whole(text, 'version'));
   take('tenant', 'tenantId');
   take('state', 'state', (text) => STATES[text] ?? text.toUpperCase());
-  take('incident', 'hasIncident', (text) => text === 'yes');
+  take('incident', 'hasIncident', yesOrNo);
   take('error', 'errorMessage', (text) => ({ $like: `*${text.replace(/[\\*?]/g, '\\$&')}*` }));
   take('business', 'businessId', businessFilter);
   take('element', 'elementId');
@@ -82,6 +85,11 @@ export const isOfRunning = ({ state }: Filter) => state === 'ACTIVE' || state ==
 /** Those of a selection for which more holds. Both may name the same property, so the selection stands in `$or`. */
 export function within({ $or = [{}], ...selection }: Filter, more: Filter = {}): Filter {
   return { ...more, $or: $or.map((one) => ({ ...selection, ...one })) };
+}
+
+function yesOrNo(text: string) {
+  if (text !== 'yes' && text !== 'no') throw new Error(`Expected yes or no as incident, but got '${text}'.`);
+  return text === 'yes';
 }
 
 function whole(text: string, name: string) {

@@ -5,6 +5,7 @@ import { go, to } from '../../app/address';
 import { notify } from '../../app/notice';
 import { elementsOf, nameIn } from '../../diagram/model';
 import { modelOf } from '../../diagram/models';
+import { FilterReading } from '../../search/FilterReading';
 import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 import { count, counted } from '../../ui/format';
@@ -95,6 +96,7 @@ export async function askToRestartMany({ filter, onBegun }: Selected) {
         <strong>{number}</strong> that have ended will begin anew from their start, with the variables that they had at
         their end.
       </p>
+      <FilterReading filter={filter} />
       <Choices />
     </Dialog>,
   );

@@ -5,6 +5,7 @@ import type { Batch } from '../../api/types/batches';
 import type { Timer } from '../../api/types/timers';
 import { createBatch, MODIFY_INSTANCE, SUSPEND_INSTANCE } from '../../app/needs';
 import { lacks } from '../../app/user';
+import { FilterReading } from '../../search/FilterReading';
 import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
@@ -34,6 +35,7 @@ function Fire({ target }: { target: Target }) {
       <p>
         The process goes on, or starts, as if the time had come. A cycle uses up one repetition and keeps its next date.
       </p>
+      {'filter' in target && <FilterReading filter={target.filter} />}
     </Dialog>
   );
 }
@@ -56,6 +58,7 @@ function Reschedule({ target }: { target: Target }) {
       onConfirm={change}
     >
       <p>A date that is past fires at once. A cycle keeps its later dates.</p>
+      {'filter' in target && <FilterReading filter={target.filter} />}
       <Field label="Due">
         <select value={how} onChange={(event) => setHow(event.currentTarget.value)}>
           <option value="date">At a new date</option>

@@ -53,7 +53,9 @@ final class Batch {
 
   /// Whether conditions narrow nothing down, such as "$PREFIX*" with a variable that is not set.
   static boolean isOpen(ObjectNode conditions) {
-    return conditions.valueStream().allMatch(each -> each.path("$like").asText().matches("\\*+"));
+    return conditions
+        .valueStream()
+        .allMatch(each -> each.path("$like").asText().matches("\\*+\\??\\**|\\?\\*+"));
   }
 
   /// Whether nobody can be asked, and `--yes` has not answered.
@@ -82,15 +84,19 @@ final class Batch {
     if (count == 0) {
       if (!output.tookJson(body.objectNode().put("operationsTotalCount", 0)))
         output.say("Nothing to do: the filter finds no instances %s", action.which());
+      FilterReading.print(body.path("filter"), output);
       return null;
     }
     confirm(
-        "%s %s%s%s"
-            .formatted(
-                action.verb(),
-                page.path("hasMoreTotalItems").asBoolean() ? "more than " : "",
-                Operation.counted(count, "instance"),
-                how));
+        () ->
+            "%s %s%s%s"
+                .formatted(
+                    action.verb(),
+                    page.path("hasMoreTotalItems").asBoolean() ? "more than " : "",
+                    Operation.counted(count, "instance"),
+                    how),
+        body.path("filter"),
+        output);
     JsonNode begun = server.post("/process-instances/" + action.call(), body);
     return follow(begun, detach, server, output);
   }
@@ -111,24 +117,26 @@ final class Batch {
     return key;
   }
 
-  private void confirm(String what) {
-    confirm(() -> what);
-  }
-
-  /// Asks, unless `--yes` has answered.
+  /// Repeats how the filter was read, and asks unless `--yes` has answered.
   ///
   /// @param question without its mark; worked out only if it is needed
+  /// @param conditions empty if the instances are named by their keys
   /// @throws Problem if it is not confirmed
-  void confirm(Supplier<String> question) {
-    if (!yes) confirm(question.get(), keyboard);
+  void confirm(Supplier<String> question, JsonNode conditions, Output output) {
+    if (yes) FilterReading.print(conditions, output);
+    else confirm(question.get(), conditions, keyboard, output);
   }
 
-  /// @throws Problem unless somebody says yes
-  static void confirm(String what, Keyboard keyboard) {
+  /// Repeats how the filter was read, and asks.
+  ///
+  /// @throws Problem unless the user answers yes
+  static void confirm(String what, JsonNode conditions, Keyboard keyboard, Output output) {
     if (!keyboard.isAttended())
       throw new Problem.Misuse(
-          "%s? Expected --yes, as there is no terminal to ask at. Nothing was changed"
-              .formatted(what));
+          "%s? Expected --yes, as there is no terminal to ask at. Nothing was changed\n%s"
+              .formatted(what, FilterReading.of(conditions))
+              .strip());
+    FilterReading.print(conditions, output);
     String answer = keyboard.ask(Controls.shown(what) + "? [y/N] ");
     if (!answer.strip().matches("(?i)y|yes")) throw new Problem("Nothing was changed");
   }

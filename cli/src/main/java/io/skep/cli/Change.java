@@ -73,6 +73,7 @@ final class Change {
       batch.run(action, body, how, server, output);
       return;
     }
+    if (isBatch()) FilterReading.print(body.path("filter"), output);
     String path = "/process-instances/" + (isBatch() ? "" : key + "/") + action.call();
     JsonNode answer = server.post(isDryRun ? path + "/dry-run" : path, body);
     if (!output.tookJson(answer)) {

@@ -45,6 +45,7 @@ final class Erase implements Runnable {
       if (dryRun) {
         JsonNode extent = server.post(CALL + "/dry-run", body);
         if (!output.tookJson(extent)) tell("Would erase " + instances(extent), extent);
+        FilterReading.print(conditions(body), output);
         return;
       }
       result.setAll(erase(body));
@@ -67,9 +68,16 @@ final class Erase implements Runnable {
     return filter;
   }
 
+  /// Keys need no explanation.
+  private JsonNode conditions(ObjectNode body) {
+    return keys.isEmpty() ? body.path("filter") : body.objectNode();
+  }
+
   private ObjectNode erase(ObjectNode body) {
     batch.confirm(
-        () -> "Erase %s for good".formatted(instances(server.post(CALL + "/dry-run", body))));
+        () -> "Erase %s for good".formatted(instances(server.post(CALL + "/dry-run", body))),
+        conditions(body),
+        output);
     JsonNode begun = server.post(CALL, body);
     if (!output.isJson()) {
       tell(

@@ -4,9 +4,15 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Stack;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /// Options that select process instances, the same for listing them and for changing them.
 final class InstanceFilter {
@@ -16,6 +22,18 @@ final class InstanceFilter {
     TERMINATED,
     SUSPENDED,
     ALL
+  }
+
+  /// The library would read an empty value, as from an unset shell variable, as false.
+  static final class NotEmpty implements IParameterPreprocessor {
+    @Override
+    public boolean preprocess(
+        Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> parsing) {
+      if ("=".equals(parsing.get("separator")) && words.peek().isBlank())
+        throw new ParameterException(
+            command.commandLine(), "Expected true or false after --incidents=, but it is empty");
+      return false;
+    }
   }
 
   @Option(names = "--process", paramLabel = "ID", description = "Of this process; * is any text")
@@ -30,8 +48,11 @@ final class InstanceFilter {
   @Option(names = "--state", paramLabel = "STATE", description = "${COMPLETION-CANDIDATES}")
   private @Nullable State state;
 
-  @Option(names = "--incidents", description = "With incidents")
-  private boolean incidents;
+  @Option(
+      names = "--incidents",
+      preprocessor = NotEmpty.class,
+      description = "With incidents; --incidents=false: without")
+  private @Nullable Boolean incidents;
 
   @Option(
       names = "--error",
@@ -94,7 +115,7 @@ final class InstanceFilter {
     if (tenant != null) filter.put("tenantId", filled("--tenant", tenant));
     if (version != null) filter.put("processDefinitionVersion", version);
     if (state != null && state != State.ALL) filter.put("state", state.name());
-    if (incidents) filter.put("hasIncident", true);
+    if (incidents != null) filter.put("hasIncident", incidents);
     if (error != null) {
       String literal = filled("--error", error).replaceAll("[\\\\*?]", "\\\\$0");
       filter.putObject("errorMessage").put("$like", "*" + literal + "*");
@@ -129,7 +150,7 @@ final class InstanceFilter {
     return tenant;
   }
 
-  private static String filled(String option, String value) {
+  static String filled(String option, String value) {
     if (!value.isBlank()) return value;
     throw new Problem.Misuse("Expected a value for %s, but it is empty".formatted(option));
   }

@@ -58,6 +58,7 @@ final class Output {
   /// For people, beside a result that a program may read.
   void warn(String line) {
     command.commandLine().getErr().println(Controls.shown(line));
+    command.commandLine().getErr().flush();
   }
 
   boolean isJson() {

@@ -85,16 +85,19 @@ final class Restart implements Runnable {
 
   /// Lists them first: a new instance may end at once, and must not be found in its turn.
   private void restartFound(ObjectNode plan, ArrayNode results) {
-    ObjectNode filter = batch.filter().read();
+    ObjectNode conditions = batch.filter().read();
+    ObjectNode filter = conditions.deepCopy();
     filter.putObject("parentProcessInstanceKey").put("$exists", false);
     filter.withObjectProperty("endDate").put("$exists", true);
     List<String> found = keysOf(new Search("process-instances").matching(filter).all(server));
     if (found.isEmpty()) {
       if (!output.isJson())
         output.say("Nothing to do: the filter finds no root instances that have ended");
+      FilterReading.print(conditions, output);
       return;
     }
-    batch.confirm(() -> "Restart " + Operation.counted(found.size(), "instance"));
+    batch.confirm(
+        () -> "Restart " + Operation.counted(found.size(), "instance"), conditions, output);
     for (int from = 0; from < found.size(); from += AT_ONCE) {
       ObjectNode body = plan.deepCopy();
       ArrayNode some = body.putObject("filter").putObject("processInstanceKey").putArray("$in");

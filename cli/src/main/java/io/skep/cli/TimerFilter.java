@@ -31,19 +31,24 @@ final class TimerFilter {
   /// The filter as the API has it.
   ///
   /// @param process `null` for all
+  /// @throws Problem.Misuse if a value is empty or not understood
   ObjectNode read(@Nullable String process) {
     ObjectNode filter =
         new Search("timers")
-            .where("processDefinitionId", process)
-            .where("processInstanceKey", instance)
+            .where("processDefinitionId", filled("--process", process))
+            .where("processInstanceKey", filled("--instance", instance))
             .where("type", type == null ? null : type.name())
-            .where("elementId", element)
-            .where("tenantId", tenant)
+            .where("elementId", filled("--element", element))
+            .where("tenantId", filled("--tenant", tenant))
             .filter();
     if (from != null) filter.withObjectProperty("dueDate").put("$gte", time("--due-from", from));
     if (before != null)
       filter.withObjectProperty("dueDate").put("$lt", time("--due-before", before));
     return filter;
+  }
+
+  private static @Nullable String filled(String option, @Nullable String value) {
+    return value == null ? null : InstanceFilter.filled(option, value);
   }
 
   static String time(String option, String text) {

@@ -65,11 +65,13 @@ final class TimerSelection {
     if (count == 0) {
       if (!output.tookJson(body.objectNode().put("operationsTotalCount", 0)))
         output.say("Nothing to do: the filter finds no timers");
+      FilterReading.print(conditions, output);
       return null;
     }
     String more = page.path("hasMoreTotalItems").asBoolean() ? "more than " : "";
-    if (!yes)
-      Batch.confirm("%s %s%s".formatted(verb, more, Operation.counted(count, "timer")), keyboard);
+    String question = "%s %s%s".formatted(verb, more, Operation.counted(count, "timer"));
+    if (yes) FilterReading.print(conditions, output);
+    else Batch.confirm(question, conditions, keyboard, output);
     JsonNode begun = server.post("/timers/" + call, body.set("filter", conditions));
     Batch.follow(begun, detach, server, output);
     return null;

@@ -60,7 +60,11 @@ class BatchTest {
             running: 1 of 3 done
             Operation 7, cancel process instance, is completed: 3 of 3 done
             """,
-            ""),
+            """
+            Filter (all conditions must hold):
+              process is "order"
+              variable "amount" is greater than the number 5
+            """),
         result);
     String filter =
         """
@@ -102,7 +106,9 @@ class BatchTest {
   @Test
   void shouldLetScriptsModifyAWholeProcessWithoutYesButAskAtATerminal() {
     String[] words = {"modify", "--process", "order", "--version", "1", "--move", "a=b"};
-    assertEquals(new Result(0, "Began batch 7\n", ""), api.type(words));
+    Result result = api.type(words);
+    assertEquals("Began batch 7\n", result.out());
+    assertTrue(result.err().contains("version is 1"), result::err);
 
     api.reply = "n";
     assertEquals(1, api.type(words).code());
@@ -124,6 +130,11 @@ class BatchTest {
         "suspend -y -w ",
         "cancel 5 --process order",
         "cancel 5 --all",
+        "cancel -y -b ?*",
+        "cancel -y -w state!=paid,amount>100",
+        "fire -y --process ",
+        "fire -y --tenant ",
+        "reschedule --by 1d -y --element ",
         "delete -y --ended-before yesterday",
         "retry --all --retries 2",
         "operations --stop",
@@ -136,6 +147,48 @@ class BatchTest {
     assertEquals(Terminal.MISUSED, result.code());
     assertTrue(result.err().startsWith("Expected"), result::err);
     assertEquals(List.of(), api.requests);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cancel",
+        "suspend",
+        "resume",
+        "delete",
+        "retry",
+        "erase",
+        "restart",
+        "modify --move a=b",
+        "fire",
+        "reschedule --by 1d"
+      })
+  void shouldRepeatHowTheFilterWasReadHoweverItIsConfirmed(String command) {
+    String found = "{\"items\":[{\"processInstanceKey\":\"5\"}],\"page\":{\"totalItems\":1}}";
+    api.answers(COUNT, found);
+    api.answers("POST /v2/timers/search", found);
+    for (String call :
+        List.of("POST /v2/process-instances/erasure", "GET /v2/personal-data/erasure"))
+      api.answers(call, "{}");
+    String words = command + " --element pay --detach";
+
+    String unattended = api.type(words.split(" ")).err();
+    String withYes = api.type((words + " --yes").split(" ")).err();
+    api.reply = "n";
+    String asked = api.type(words.split(" ")).err();
+
+    for (String err : List.of(unattended, withYes, asked))
+      assertTrue(err.contains("element is \"pay\""), err);
+  }
+
+  @Test
+  void shouldNotIgnoreTheValueOfIncidents() throws IOException {
+    assertEquals(Terminal.MISUSED, api.type("cancel", "-y", "--tag", "a", "--incidents=").code());
+    api.type("cancel", "-y", "--tag", "a", "--incidents=false");
+    api.type("cancel", "-y", "--incidents", "--tag", "a");
+
+    assertEquals("false", api.sent(CANCEL).get(0).json().at("/filter/hasIncident").toString());
+    assertEquals("true", api.sent(CANCEL).get(1).json().at("/filter/hasIncident").toString());
   }
 
   @Test

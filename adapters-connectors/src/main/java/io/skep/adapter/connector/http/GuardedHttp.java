@@ -1,7 +1,5 @@
 package io.skep.adapter.connector.http;
 
-import org.apache.hc.client5.http.impl.ChainElement;
-import org.apache.hc.client5.http.impl.io.DefaultHttpResponseParserFactory;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.http.HttpSettings.Proxy;
@@ -25,8 +23,10 @@ import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.impl.ChainElement;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.DefaultHttpResponseParserFactory;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.protocol.HttpClientContext;
@@ -125,8 +125,8 @@ public final class GuardedHttp implements AutoCloseable {
 
   /// Makes a call, and sends nothing a second time by itself.
   ///
-  /// @throws ConnectorException with [HostGuard#REFUSED], [#NO_ANSWER] or [#UNREADABLE], or from the reader; its
-  ///   message has the host, and no other part of the address
+  /// @throws ConnectorException with [HostGuard#REFUSED], [#NO_ANSWER] or [#UNREADABLE], or from
+  ///   the reader; its message has the host, and no other part of the address
   public <T> T send(Call first, Reader<T> reader) {
     return send(first, (_, _) -> {}, reader);
   }
@@ -229,7 +229,8 @@ public final class GuardedHttp implements AutoCloseable {
     return context;
   }
 
-  private ConnectorException failure(HttpHost target, boolean hasStatus, @Nullable Exception e, long endNanos) {
+  private ConnectorException failure(
+      HttpHost target, boolean hasStatus, @Nullable Exception e, long endNanos) {
     String code = hasStatus ? UNREADABLE : NO_ANSWER;
     String host = target.toHostString();
     if (System.nanoTime() - endNanos >= 0) {
@@ -243,7 +244,9 @@ public final class GuardedHttp implements AutoCloseable {
             ? "its name has no address"
             : e == null || e.getMessage() == null ? "the connection broke" : e.getMessage();
     return new ConnectorException(
-        code, "Expected %s from '%s', but: %s".formatted(hasStatus ? "a complete, readable response" : "an answer", host, reason));
+        code,
+        "Expected %s from '%s', but: %s"
+            .formatted(hasStatus ? "a complete, readable response" : "an answer", host, reason));
   }
 
   private CloseableHttpClient client(@Nullable SSLContext tls) {
@@ -256,7 +259,11 @@ public final class GuardedHttp implements AutoCloseable {
         PoolingHttpClientConnectionManagerBuilder.create()
             .setDnsResolver(new CheckedAddresses())
             .setConnectionFactory(
-                ManagedHttpClientConnectionFactory.builder().http1Config(limits).responseParserFactory(new DefaultHttpResponseParserFactory(limits, null, new ResponseHeads())).build())
+                ManagedHttpClientConnectionFactory.builder()
+                    .http1Config(limits)
+                    .responseParserFactory(
+                        new DefaultHttpResponseParserFactory(limits, null, new ResponseHeads()))
+                    .build())
             .setTlsSocketStrategy(
                 tls == null
                     ? DefaultClientTlsStrategy.createSystemDefault()
@@ -273,7 +280,8 @@ public final class GuardedHttp implements AutoCloseable {
         HttpClients.custom()
             .setConnectionManager(connections)
             .setRoutePlanner((target, _) -> route(target))
-            .addExecInterceptorBefore(ChainElement.MAIN_TRANSPORT.name(), "heads", ResponseHeads::watch)
+            .addExecInterceptorBefore(
+                ChainElement.MAIN_TRANSPORT.name(), "heads", ResponseHeads::watch)
             .setUserAgent("Skep")
             .disableRedirectHandling()
             .disableAutomaticRetries()

@@ -1,10 +1,10 @@
 package io.skep.adapter.connector.http;
 
-import java.time.Duration;
-import java.time.Instant;
 import io.skep.adapter.connector.core.ConnectorException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

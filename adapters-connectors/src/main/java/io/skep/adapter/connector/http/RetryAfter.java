@@ -2,12 +2,12 @@ package io.skep.adapter.connector.http;
 
 import io.skep.adapter.connector.core.StoppedException;
 import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.regex.Pattern;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpResponse;
@@ -63,7 +63,9 @@ public final class RetryAfter {
   private static @Nullable Duration parse(String value, Instant now) {
     if (SECONDS.matcher(value).matches()) return withinRange(Double.parseDouble(value) * 1000);
     Instant date = date(value);
-    return date == null ? null : withinRange((double) date.toEpochMilli() - (double) now.toEpochMilli());
+    return date == null
+        ? null
+        : withinRange((double) date.toEpochMilli() - (double) now.toEpochMilli());
   }
 
   private static @Nullable Instant date(String value) {

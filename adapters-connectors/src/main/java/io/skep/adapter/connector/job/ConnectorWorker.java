@@ -33,7 +33,8 @@ public final class ConnectorWorker {
     var large =
         new Semaphore(Math.clamp(Runtime.getRuntime().maxMemory() / largeBytes, 1, 1_000), true);
     var undelivered = new UndeliveredOutcomes(Runtime.getRuntime().maxMemory() / 32);
-    var shared = new JobRun.Shared(core, new Models(core.cluster()), large, undelivered, scheduler, metrics);
+    var shared =
+        new JobRun.Shared(core, new Models(core.cluster()), large, undelivered, scheduler, metrics);
     tenants =
         new JobTenants(
             served.stream().map(Outbound::type).toList(), core.cluster(), topology, scheduler);

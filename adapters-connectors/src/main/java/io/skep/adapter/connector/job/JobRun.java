@@ -82,7 +82,8 @@ final class JobRun {
       ConnectorCore core = shared.core();
       var functions = new ConnectorFunctions(core.documents(), job.tenantId());
       var outcomes =
-          new Outcomes(job, core.feel(), functions, redaction, progress, core.settings().maxMessageBytes());
+          new Outcomes(
+              job, core.feel(), functions, redaction, progress, core.settings().maxMessageBytes());
       outcome = tell(decide(outcomes, room), outcomes);
     } finally {
       isOver = true;
@@ -105,7 +106,8 @@ final class JobRun {
         return new Decision(outcomes.failure(stop), false);
       }
       // With none, a retry policy would count this as a failure and have the job wait.
-      return givenBack(Math.max(1, progress.retryAfterMs()), "The gateway that worked on the job has stopped");
+      return givenBack(
+          Math.max(1, progress.retryAfterMs()), "The gateway that worked on the job has stopped");
     } catch (Models.UnavailableException e) {
       return givenBack(MODEL_BACKOFF_MS, String.valueOf(e.getMessage()));
     } catch (ConnectorException e) {
@@ -143,7 +145,14 @@ final class JobRun {
           Input input = declared.fill(variables, secrets());
           try {
             return connector.run(
-                new Work(job.key(), job.tenantId(), input, redaction, room, job.customHeaders(), progress));
+                new Work(
+                    job.key(),
+                    job.tenantId(),
+                    input,
+                    redaction,
+                    room,
+                    job.customHeaders(),
+                    progress));
           } catch (RuntimeException e) {
             // What a stop has broken is nothing for the model's error expression.
             if (Thread.currentThread().isInterrupted()) throw StoppedException.ofInterrupt();

@@ -82,7 +82,8 @@ final class Outcomes {
     }
     ObjectNode seen = Trees.object();
     if (result instanceof ObjectNode members) seen.setAll(members);
-    return decide(seen.setAll(variables), false, () -> new CompleteJob(job.key(), checked(variables)));
+    return decide(
+        seen.setAll(variables), false, () -> new CompleteJob(job.key(), checked(variables)));
   }
 
   private JobCommand decide(ObjectNode seen, boolean hasFailed, Supplier<JobCommand> otherwise) {

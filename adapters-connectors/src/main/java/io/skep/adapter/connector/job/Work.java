@@ -12,7 +12,13 @@ import org.jspecify.annotations.Nullable;
 /// @param headers the job's
 /// @param progress is to be told what the server answers
 public record Work(
-    long jobKey, String tenantId, Input input, Redaction redaction, Room room, JsonObject headers, CallProgress progress) {
+    long jobKey,
+    String tenantId,
+    Input input,
+    Redaction redaction,
+    Room room,
+    JsonObject headers,
+    CallProgress progress) {
 
   /// A header of the job, `null` if it has none of this name.
   public @Nullable String header(String name) {

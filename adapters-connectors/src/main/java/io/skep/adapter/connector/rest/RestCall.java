@@ -2,22 +2,22 @@ package io.skep.adapter.connector.rest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.time.InstantSource;
-import java.util.Objects;
-import io.skep.adapter.connector.http.RetryAfter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.core.Documents;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.Call;
 import io.skep.adapter.connector.http.GuardedHttp;
+import io.skep.adapter.connector.http.RetryAfter;
 import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.Work;
 import io.skep.adapter.connector.rest.Tokens.Token;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
@@ -159,7 +159,10 @@ final class RestCall {
             false,
             // The trusted certificate may be that of the API alone.
             tls.context(true)),
-        (response, _) -> work.progress().retryAfter(response.getCode() < 400 ? Duration.ZERO : retryAfter(response, Duration.ZERO)),
+        (response, _) ->
+            work.progress()
+                .retryAfter(
+                    response.getCode() < 400 ? Duration.ZERO : retryAfter(response, Duration.ZERO)),
         responses::token);
   }
 }

@@ -1,14 +1,13 @@
 package io.skep.adapter.connector.rest;
 
-import io.skep.adapter.connector.http.GuardedHttp;
-import io.skep.adapter.connector.http.RetryAfter;
-import io.skep.adapter.connector.job.CallProgress;
-import io.skep.adapter.connector.job.Work;
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.Redaction;
 import io.skep.adapter.connector.core.StoppedException;
+import io.skep.adapter.connector.http.GuardedHttp;
+import io.skep.adapter.connector.http.RetryAfter;
+import io.skep.adapter.connector.job.CallProgress;
+import io.skep.adapter.connector.job.Work;
 import io.skep.port.out.document.ContentDigest;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -16,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Access tokens of OAuth, in memory until shortly before they expire. Thread-safe.
 final class Tokens {
@@ -117,7 +117,8 @@ final class Tokens {
       }
       if (answer.path("access_token").asText("").isBlank()) {
         throw new ConnectorException(
-            GuardedHttp.UNREADABLE, "Expected an access_token from the token endpoint, but got none");
+            GuardedHttp.UNREADABLE,
+            "Expected an access_token from the token endpoint, but got none");
       }
       accessToken = answer.path("access_token").asText();
       refreshToken = answer.path("refresh_token").asText(refreshToken);

@@ -44,7 +44,8 @@ class RetryAfterTest {
 
   @Test
   void shouldGiveNoNegativePauseWhateverTheHeaderSays() {
-    List<String> pieces = List.of("Sun, ", "06 ", "Nov ", "1994 ", "08:49:37 ", "GMT", "-", "9", ".");
+    List<String> pieces =
+        List.of("Sun, ", "06 ", "Nov ", "1994 ", "08:49:37 ", "GMT", "-", "9", ".");
     Seeds.of(
         300,
         random -> {

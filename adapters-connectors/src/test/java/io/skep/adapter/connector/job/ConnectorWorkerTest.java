@@ -242,7 +242,9 @@ class ConnectorWorkerTest {
     var failure = assertInstanceOf(FailJob.class, rig.run(job("{}")));
 
     assertEquals(0, failure.retries());
-    assertEquals("The call was made and returned status 200. Retrying the job sends it again. no room", failure.errorMessage());
+    assertEquals(
+        "The call was made and returned status 200. Retrying the job sends it again. no room",
+        failure.errorMessage());
   }
 
   @Test

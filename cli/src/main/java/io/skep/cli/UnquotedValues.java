@@ -1,0 +1,74 @@
+package io.skep.cli;
+
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Finds unquoted values in a [VariableTerm] that were probably not meant as literal text.
+///
+/// A misread value matches nothing with `=`, but everything with `!=` and an arbitrary part with
+/// `<` or `>`. So the rules are stricter for those operators.
+final class UnquotedValues {
+  private static final Set<String> ANY = Set.of("=", "!=", ">", ">=", "<", "<=");
+  private static final Set<String> WIDE = Set.of("!=", ">", ">=", "<", "<=");
+  private static final Set<String> ORDER = Set.of(">", ">=", "<", "<=");
+  private static final Set<String> UNEQUAL = Set.of("!=");
+  private static final String ONE_CONDITION =
+      "one condition with one value; enter further conditions separately, and all must hold";
+
+  private record Rule(Set<String> operators, Pattern suspect, String expected) {
+    Rule(Set<String> operators, String suspect, String expected) {
+      this(operators, Pattern.compile(suspect, Pattern.CASE_INSENSITIVE), expected);
+    }
+  }
+
+  private static final List<Rule> RULES =
+      List.of(
+          new Rule(
+              ANY,
+              "[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]",
+              "a value without line breaks or invisible characters"),
+          new Rule(
+              ANY,
+              "^[-+]?[1-9]\\d{0,2}([,'’_\\p{Z}]\\d{3})+(\\.\\d+)?$|^[-+]?[\\d.]+,\\d+$",
+              "a number without separators and with a decimal point, such as 1000 or 2.5"),
+          new Rule(
+              ANY,
+              "[\"“”„«»]|(^|\\p{Z})['`´‘’‚‹›]|['`´‘’‚‹›]$",
+              "straight double quotes around the whole value, or no quotes"),
+          new Rule(ANY, "^[=!~]", "one of the operators = != > >= < <="),
+          new Rule(
+              ANY,
+              "[\\p{Z})](and|or|xor)([\\p{Z}(]|$)|^(and|or)\\p{Z}|[,;|，；<>≠≤≥]|!=|&&|&\\p{Z}|\\p{Z}&",
+              ONE_CONDITION),
+          new Rule(ANY, "^(?![a-z][a-z\\d+.-]*://\\P{Z}*$)(?=.*=[^=]).*[\\p{Z}&+]", ONE_CONDITION),
+          new Rule(WIDE, "^(?![a-z][a-z\\d+.-]*://).*=[^=]", ONE_CONDITION),
+          new Rule(
+              ANY,
+              "^\\([^()]*\\)$|^[^(]*\\)|\\([^)]*$",
+              "a value without enclosing or unbalanced parentheses"),
+          new Rule(
+              WIDE,
+              "^\\$[{(a-z_]|^%\\w+%$|^\\\\",
+              "a value, not a placeholder or an escape that the shell has left as it is"),
+          new Rule(UNEQUAL, "^(true|false|null)$", "true, false or null in lower case"),
+          new Rule(
+              UNEQUAL,
+              "^([+−]\\d+(\\.\\d+)?|-?\\.\\d+|-?\\d+\\.|[1-9]\\d{0,2}(\\.\\d{3}){2})$",
+              "a number such as 1000, -5 or 0.5"),
+          new Rule(
+              ORDER,
+              "^(?!\\p{L}|\\d{4}-[\\dWQ]|\\d\\d:\\d\\d)",
+              "a number such as 1000 or 2.5, a date such as 2026-03-01, or a word"));
+
+  private UnquotedValues() {}
+
+  /// What was expected instead of a value that is no JSON; `null` if it is plainly a text.
+  static @Nullable String objection(String operator, String value) {
+    for (Rule rule : RULES)
+      if (rule.operators().contains(operator) && rule.suspect().matcher(value).find())
+        return rule.expected();
+    return null;
+  }
+}
