@@ -73,10 +73,11 @@ class UpgradeIT {
     }
   }
 
-  @Test
-  void shouldKeepTheImportsLimitsAndTracesOfAFormerVersion() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"e4e8ed16", "7e0a703a"})
+  void shouldKeepTheImportsLimitsAndTracesOfAFormerVersion(String commit) throws IOException {
     // given
-    PackedData.resource("/data-of-e4e8ed16.zip", directory.resolve("data"));
+    PackedData.resource("/data-of-" + commit + ".zip", directory.resolve("data"));
 
     // then
     expectAll(directory);
