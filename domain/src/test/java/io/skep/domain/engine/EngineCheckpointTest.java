@@ -122,10 +122,11 @@ class EngineCheckpointTest {
       assertEquals(1, read.processes().size());
       assertEquals(version, read.logicVersion());
     }
-    parts.getFirst()[1] = new StateWriter().writeInt(9).toBytes()[0];
+    parts.getFirst()[1] = new StateWriter().writeInt(Engine.LOGIC_VERSION + 1).toBytes()[0];
     var e = assertThrows(CorruptStateException.class, () -> read(parts, 1, reader));
     assertEquals(
-        "Expected logic version 1 to 8, but it is 9: it was written by a newer version",
+        "Expected logic version 1 to %d, but it is %d: it was written by a newer version"
+            .formatted(Engine.LOGIC_VERSION, Engine.LOGIC_VERSION + 1),
         e.getMessage());
   }
 
