@@ -138,7 +138,9 @@ public final class Partitions {
           // An incident may hold up an element that ends. It refuses messages, and after the first
           // the other partition forgets it.
           boolean isKnown = there.messageSubscriptions().get(subscriptionKey) != null;
-          if (!isKnown && instance.state() == ElementState.COMPLETING) continue;
+          boolean isHeldUp =
+              instance.state() == ElementState.COMPLETING && instance.part(PartKind.INCIDENT) != 0;
+          if (!isKnown && isHeldUp) continue;
           assertNotNull(
               there.messageSubscriptions().get(subscriptionKey),
               "a subscription that the other partition does not know");
