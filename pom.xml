@@ -55,8 +55,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
-    <!-- Tests with this tag; see the profile below. -->
-    <excludedTests/>
+    <!-- Tests with the tag slow start brokers or take minutes. They run with -Pslow, and when they are asked for by name. -->
+    <excludedTests>slow</excludedTests>
     <!-- For whoever wants the jar and nothing else, with skipTests. -->
     <skipTestClasses>false</skipTestClasses>
     <!-- False where Maven itself runs on a JDK 25: one warm compiler for all modules takes less time. -->
@@ -763,16 +763,35 @@
       </modules>
     </profile>
     <profile>
-      <!-- Tests with the tag slow take minutes and find what the others leave to chance. They run in .ci/run, and where one
-        of them is asked for by its name: -Dit.test=ChaosIT -->
-      <id>without-slow-tests</id>
+      <!-- All tests, also those with the tag slow. -->
+      <id>slow</id>
       <activation>
         <property>
-          <name>!it.test</name>
+          <name>it.test</name>
         </property>
       </activation>
       <properties>
-        <excludedTests>slow</excludedTests>
+        <excludedTests/>
+      </properties>
+    </profile>
+    <profile>
+      <id>tests-by-name</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedTests/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Uses the classes of an earlier build and writes none, so that several runs of Maven can share one checkout. -->
+      <id>built</id>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <skipTestClasses>true</skipTestClasses>
       </properties>
     </profile>
   </profiles>

@@ -140,16 +140,16 @@
     <plugins>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <!-- The jar is tested as a process; the tests themselves need the classes. -->
+          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+        </configuration>
         <executions>
           <execution>
             <goals>
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
-            <configuration>
-              <!-- The jar is tested as a process; the tests themselves need the classes. -->
-              <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-            </configuration>
           </execution>
         </executions>
       </plugin>

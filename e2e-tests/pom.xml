@@ -80,21 +80,22 @@
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <argLine>${testCompiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+          <systemPropertyVariables>
+            <skep.home>${project.basedir}/..</skep.home>
+            <skep.compiler>${testCompiler}</skep.compiler>
+            <skep.fork>${surefire.forkNumber}</skep.fork>
+            <!-- The client complains at length of connections that the tests break. -->
+            <org.slf4j.simpleLogger.defaultLogLevel>off</org.slf4j.simpleLogger.defaultLogLevel>
+          </systemPropertyVariables>
+        </configuration>
         <executions>
           <execution>
             <goals>
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
-            <configuration>
-              <argLine>${testCompiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
-              <systemPropertyVariables>
-                <skep.home>${project.basedir}/..</skep.home>
-                <skep.compiler>${testCompiler}</skep.compiler>
-                <!-- The client complains at length of connections that the tests break. -->
-                <org.slf4j.simpleLogger.defaultLogLevel>off</org.slf4j.simpleLogger.defaultLogLevel>
-              </systemPropertyVariables>
-            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -1,5 +1,5 @@
 // Runs tests: all of them, or the files that are named. Options such as --test-name-pattern=TEXT go to Node.
-// The console is bundled first if a browser test is among them.
+// The console is bundled first if a browser test is among them, unless SKEP_BUILT says that the build has just done that.
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -28,5 +28,5 @@ test(
   files.filter((one) => !inBrowser.includes(one)),
   '--import=./test/support/register.js',
 );
-if (inBrowser.length) node('build/bundle.js');
+if (inBrowser.length && !process.env.SKEP_BUILT) node('build/bundle.js');
 test(inBrowser);

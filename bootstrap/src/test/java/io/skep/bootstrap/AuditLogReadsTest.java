@@ -15,12 +15,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What gets into the audit log by the REST API of three partitions, and who reads it.
 @Timeout(300)
+@Tag("slow")
 class AuditLogReadsTest {
   private static final String MODEL =
       """

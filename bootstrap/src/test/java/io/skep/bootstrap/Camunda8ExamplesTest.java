@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the drawn models of [Camunda8MoveTest] do not have: versions, forms, decisions, buffered
 /// messages, migrations and suspension.
+@Tag("slow")
 class Camunda8ExamplesTest {
   private static final String ORDER =
       """

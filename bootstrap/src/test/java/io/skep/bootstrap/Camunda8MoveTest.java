@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// ends.
 ///
 /// `-Dseed=` and `-Dseeds=` draw others.
+@Tag("slow")
 class Camunda8MoveTest {
   private static final int SEEDS_AT_ONCE = 40;
   private static final int LAST_MOVED_STEP = 12;

@@ -23,10 +23,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// An erasure on a broker with files: log, state, records, history and documents.
+@Tag("slow")
 class ErasureTest {
   private static final String PERSONAL = "ada@example.com";
   private static final String OTHER = "bob@example.com";

@@ -16,10 +16,12 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a caller learns of variables that are masked.
+@Tag("slow")
 class MaskingTest {
   private static final String MODEL =
       """

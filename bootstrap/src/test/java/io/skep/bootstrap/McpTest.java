@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The MCP servers of a broker with three partitions. JSON has ' for ".
 @Timeout(300)
 @SuppressWarnings("AnnotateFormatMethod") // Its annotation is not on the class path.
+@Tag("slow")
 class McpTest {
   private static final String MODEL =
       """

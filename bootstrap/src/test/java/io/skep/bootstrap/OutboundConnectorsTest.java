@@ -20,10 +20,12 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The connectors in a whole broker with tenants, two partitions, and no history.
+@Tag("slow")
 class OutboundConnectorsTest {
   private static final String MODEL =
       """

@@ -30,6 +30,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Every REST route and gRPC call, on a real broker: the permission that `permission/calls.txt`
 /// names lets it pass, and all others together do not. Who adds a call adds its row there.
+@Tag("slow")
 class PermissionTableTest {
   private static final String SECURITY = "camunda.security.";
 

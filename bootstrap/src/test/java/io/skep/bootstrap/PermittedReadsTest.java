@@ -27,11 +27,13 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Reads over three partitions give what the caller's permissions open, and nothing else. `-Dseed=`
 /// repeats a run that failed, `-Dseeds=` makes more.
+@Tag("slow")
 class PermittedReadsTest {
   private static final int SEEDS = Integer.getInteger("seeds", 4);
 

@@ -20,10 +20,12 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Answers, searches, records and the audit log tell the same, with three partitions.
+@Tag("slow")
 class RetriesAndTimersApiTest {
   private static final String MODEL =
       """

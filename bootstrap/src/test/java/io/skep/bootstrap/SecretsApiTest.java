@@ -21,12 +21,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The calls about secrets, and about the cluster variables and expressions that name them.
+@Tag("slow")
 class SecretsApiTest {
   private static final String GLOBAL = "cluster-variables/global";
   private static final String EVALUATION = "expression/evaluation";

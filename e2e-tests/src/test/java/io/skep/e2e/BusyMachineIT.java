@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A machine on which all processes stall for a while. Leaders that live keep their lead.
 @Tag("slow")
+@Tag("timing")
 class BusyMachineIT {
   private static final int PAUSES = 20;
   private static final Pattern TERM = Pattern.compile("\"term\"\\s*:\\s*(\\d+)");

@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The commands that both gRPC and REST have.
+@Tag("slow")
 class ClientCommandsIT extends ClientCommands {
   @ParameterizedTest
   @ValueSource(strings = {"REST", "gRPC"})

@@ -30,11 +30,13 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The identity calls of Camunda's Java client. The users file has the administrator `root`, and
 /// `eve`, who may only look.
+@Tag("slow")
 class DirectoryIT {
   private static final String PASSWORD = "a-secret-of-the-test";
 

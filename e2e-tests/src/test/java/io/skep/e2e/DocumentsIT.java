@@ -20,10 +20,12 @@ import java.time.Instant;
 import java.util.Collections;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Documents on one broker with little memory, whose directory has files of an earlier version.
+@Tag("slow")
 class DocumentsIT {
   private static final int MOST_BYTES = 100 << 20;
 

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Leaders that are lost, and how long their partition's clients notice.
 @Tag("slow")
+@Tag("timing")
 class FailoverIT {
   /// `-Drounds=` for figures that mean more.
   private static final int ROUNDS = Integer.getInteger("rounds", 1);

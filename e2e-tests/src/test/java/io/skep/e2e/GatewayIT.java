@@ -10,10 +10,12 @@ import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A gateway of its own before a single broker.
+@Tag("slow")
 class GatewayIT {
   private static final Duration MOMENT = Duration.ofMillis(300);
 

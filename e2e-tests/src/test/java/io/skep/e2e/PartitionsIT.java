@@ -19,10 +19,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Several partitions on one broker, and what monitoring says of them.
+@Tag("slow")
 class PartitionsIT {
   private static final int PARTITIONS = 3;
 

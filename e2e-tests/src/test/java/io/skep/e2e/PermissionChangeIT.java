@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What one gateway takes away, the other one refuses too. Prints how long that takes.
+@Tag("slow")
 class PermissionChangeIT {
   private static final String INITIAL = "CAMUNDA_SECURITY_INITIALIZATION_";
   private static final String MEMBER = "/v2/roles/connectors/users/worker";

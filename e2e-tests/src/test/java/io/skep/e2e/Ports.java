@@ -11,10 +11,14 @@ import java.util.SplittableRandom;
 /// The ports of one process. They stay the same over restarts, as an operator's would, so that
 /// clients find it again.
 record Ports(int gateway, int command, int internal, int monitoring, int rest) {
-  /// Below what Linux gives out by itself, so that nobody gets one while its owner is down.
-  private static final int LOWEST = 10_000;
+  private static final int PER_FORK = 3_000;
 
-  private static final int HIGHEST = 32_000;
+  /// Below what Linux gives out by itself, so that nobody gets one while its owner is down. Each of
+  /// up to four test JVMs has a range of its own, apart from the ports of the scripts in `.ci`.
+  private static final int LOWEST =
+      14_200 + PER_FORK * Math.floorMod(Integer.getInteger("skep.fork", 1) - 1, 4);
+
+  private static final int HIGHEST = LOWEST + PER_FORK;
   private static final SplittableRandom RANDOM = new SplittableRandom();
 
   /// Their owners need not have begun to listen.

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Processes run by a broker and the client that most users have.
+@Tag("slow")
 class ProcessIT {
   @TempDir static Path directory;
   @AutoClose private static RunningBroker running;

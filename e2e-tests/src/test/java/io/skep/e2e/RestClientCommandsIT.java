@@ -12,9 +12,11 @@ import io.camunda.client.api.search.enums.ResourceType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The commands that only REST has.
+@Tag("slow")
 class RestClientCommandsIT extends ClientCommands {
   @Test
   void shouldWorkOnUserTasks() {

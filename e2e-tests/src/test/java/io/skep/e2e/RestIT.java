@@ -20,10 +20,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The ordinary life of a worker with the client that speaks REST.
+@Tag("slow")
 class RestIT {
   private static final Path ROOT = Path.of("..");
 

@@ -11,27 +11,34 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// A cluster of a former version goes on while its brokers are upgraded, one after the other, and
-/// while one of them steps back. `.ci/former` builds that version.
+/// while one of them steps back. `.ci/former` builds such a version, and `-Dskep.former` takes
+/// their folders, separated by commas.
 @Tag("slow")
 @EnabledIfSystemProperty(named = "skep.former", matches = ".+")
 class RollingUpgradeIT {
-  private static final Path FORMER = Path.of(System.getProperty("skep.former", ""));
   private static final String READMIT = "SKEP_BROKER_DATA_READMIT";
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @TempDir Path directory;
 
-  @Test
-  void shouldGoOnWhileBrokersAreUpgraded() throws Exception {
+  static Stream<Path> formerVersions() {
+    return Stream.of(System.getProperty("skep.former", "").split(",")).map(Path::of);
+  }
+
+  @ParameterizedTest
+  @MethodSource("formerVersions")
+  void shouldGoOnWhileBrokersAreUpgraded(Path former) throws Exception {
     // given
     try (var cluster =
-            new Cluster(directory).withGateway(0).with(broker -> broker.of(FORMER)).start();
+            new Cluster(directory).withGateway(0).with(broker -> broker.of(former)).start();
         var client = cluster.client();
         var load = new Load(cluster.client()).withLetters().start()) {
       awaitMore(load, cluster);
@@ -44,7 +51,8 @@ class RollingUpgradeIT {
 
         // then
         if (broker != cluster.brokers.getLast()) assertWaitsForUpgrade(client, cluster);
-        if (broker == cluster.brokers.get(1)) stepBackAndForth(broker, cluster, client, load);
+        if (broker == cluster.brokers.get(1))
+          stepBackAndForth(broker, former, cluster, client, load);
       }
       awaitDeployment(client, cluster);
       load.check();
@@ -53,10 +61,11 @@ class RollingUpgradeIT {
 
   /// As `docs/formats.md` says. The broker gets its partitions from leaders of both versions.
   private static void stepBackAndForth(
-      SkepProcess broker, Cluster cluster, ZeebeClient client, Load load) throws IOException {
+      SkepProcess broker, Path former, Cluster cluster, ZeebeClient client, Load load)
+      throws IOException {
     assertEquals(0, broker.terminate(), broker::log);
     Files.move(broker.directory.resolve("data"), broker.directory.resolve("upgraded-data"));
-    broker.of(FORMER).with(READMIT, true).start().without(READMIT);
+    broker.of(former).with(READMIT, true).start().without(READMIT);
     // It leads again as soon as it has caught up.
     cluster.awaitRest(client);
     awaitMore(load, cluster);

@@ -31,10 +31,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Secrets reach workers and the service that a connector calls, and nothing that is kept or shown.
+@Tag("slow")
 class SecretsIT {
   /// Part of every value, so that a piece of one is found as well.
   private static final String HIDDEN = "hush7Qz";

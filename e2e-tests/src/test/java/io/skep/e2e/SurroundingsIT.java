@@ -21,24 +21,21 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// A broker that runs its log again under another language, with another stack or another JVM than
 /// before: what it finds must be what it left.
-@Tag("surroundings")
+@Tag("slow")
 class SurroundingsIT {
   private static final String ARABIC = "-Duser.language=ar -Duser.country=EG";
 
   @TempDir Path directory;
 
-  /// The others take long. `-Dsurroundings=all` has them tried as well.
   static Stream<String> surroundings() {
-    var slow =
-        Stream.of(
-            "-Xint",
-            "-Xss256k",
-            "-Xss16m",
-            "-Duser.timezone=Asia/Kathmandu -Dfile.encoding=ISO-8859-1",
-            "-Djdk.xml.maxGeneralEntitySizeLimit=10 -Djdk.xml.totalEntitySizeLimit=10"
-                + " -Djdk.xml.maxElementDepth=20 -Djdk.xml.elementAttributeLimit=20");
-    return Stream.concat(
-        Stream.of(ARABIC), "all".equals(System.getProperty("surroundings")) ? slow : Stream.of());
+    return Stream.of(
+        ARABIC,
+        "-Xint",
+        "-Xss256k",
+        "-Xss16m",
+        "-Duser.timezone=Asia/Kathmandu -Dfile.encoding=ISO-8859-1",
+        "-Djdk.xml.maxGeneralEntitySizeLimit=10 -Djdk.xml.totalEntitySizeLimit=10"
+            + " -Djdk.xml.maxElementDepth=20 -Djdk.xml.elementAttributeLimit=20");
   }
 
   @ParameterizedTest

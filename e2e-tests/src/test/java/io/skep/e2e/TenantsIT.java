@@ -22,11 +22,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Ada belongs to the tenant `blue`, Bob to `green`. They use one cluster and the same names.
+@Tag("slow")
 class TenantsIT {
   @TempDir static Path directory;
   @AutoClose private static SkepProcess broker;

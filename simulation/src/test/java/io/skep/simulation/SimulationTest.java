@@ -1,6 +1,7 @@
 package io.skep.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.skep.simulation.Simulation.Result;
 import io.skep.simulation.Tally.What;
@@ -18,7 +19,7 @@ class SimulationTest {
   private static final Integer WANTED = Integer.getInteger("seeds");
   private static final int SEEDS = WANTED == null ? 200 : WANTED;
 
-  /// Unless so many seeds were asked for, no build waits longer.
+  /// Unless a number of seeds was asked for, a build stops after this time and [#ENOUGH] runs.
   private static final long LIMIT_NANOS = 30_000_000_000L;
 
   /// So many runs tell whether something happens at all.
@@ -38,12 +39,12 @@ class SimulationTest {
     long first = Long.getLong("firstSeed", began);
     var tally = new Tally();
     int ran = 0;
-    for (; ran < SEEDS && !isOver(began); ran++) {
+    for (; ran < SEEDS && (ran < ENOUGH || !isOver(began)); ran++) {
       Result result = Simulation.run(first + ran, Set.of());
       tally.add(result.tally());
       if (result.isFailure()) fail(first + ran, result);
     }
-    if (ran < ENOUGH) return;
+    assumeTrue(ran >= ENOUGH, "Too few seeds were asked for to check that every fault occurs");
     for (What what : What.values())
       assertTrue(tally.of(what) * RAREST > ran, () -> what + " hardly ever happened: " + tally);
   }

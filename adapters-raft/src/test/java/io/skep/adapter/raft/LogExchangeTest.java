@@ -8,12 +8,14 @@ import io.skep.adapter.raft.Cluster.Kind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Logs that are written by Ratis and without it in turns.
+@Tag("slow")
 class LogExchangeTest {
   @TempDir Path directory;
 

@@ -11,11 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What an erasure leaves of the log of three replicas. The state's files, and one replica, are in
 /// bootstrap's ErasureTest.
+@Tag("slow")
 class ScrubbingTest {
   @TempDir Path directory;
 

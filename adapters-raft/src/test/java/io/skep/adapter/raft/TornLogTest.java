@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// What a power cut in the middle of writes, and what a bad disk, leave of a log, whoever wrote it.
 @ParameterizedClass
 @EnumSource
+@Tag("slow")
 class TornLogTest {
   private static final int ENTRIES = 260;
   private static final int SECTOR = 512;
@@ -98,7 +99,6 @@ class TornLogTest {
     assertEquals(log.entries.subList(0, found.size()), found, how);
   }
 
-  @Tag("slow")
   @Test
   void shouldCutOffTheLastEntryWhereverItIsTorn() throws IOException {
     int synced = last() - 2;

@@ -21,11 +21,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `skep export` and `skep import` from a broker with one partition to one with two. Each test has
 /// processes of its own.
+@Tag("slow")
 class MoveBetweenSkepsTest {
   private static Site old;
   private static Site here;

@@ -2,9 +2,11 @@ package io.skep.bootstrap.training;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+@Tag("slow")
 class CommandTrainingTest {
   /// It says so if one of them does not.
   @Test

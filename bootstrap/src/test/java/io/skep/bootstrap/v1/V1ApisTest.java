@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The APIs of Operate and Tasklist on an open broker with three partitions.
+@Tag("slow")
 class V1ApisTest {
   private static final String TASKS = "POST /v1/tasks/search";
 

@@ -13,10 +13,12 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The cookie of Operate's and Tasklist's clients on a protected API, and what a user may do.
+@Tag("slow")
 class V1SignInTest {
   private static final String SEARCH = "POST /v1/tasks/search";
   private static final String COOKIE = "cookie";

@@ -9,10 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// One data directory, with connectors off and then on.
+@Tag("slow")
 class WebhookLifeCycleTest {
   private static final String MODEL = process("shop", noneStart("start", "orders"));
 

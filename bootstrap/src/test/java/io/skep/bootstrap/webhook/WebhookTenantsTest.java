@@ -14,10 +14,12 @@ import java.util.Base64;
 import java.util.List;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two tenants of a broker that asks who somebody is.
+@Tag("slow")
 class WebhookTenantsTest {
   private static final String PASSWORD = "secret-1";
 

@@ -22,12 +22,14 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Requests to a broker with three partitions. Each follows its deployment at once.
+@Tag("slow")
 class WebhooksTest {
   private static final String AMOUNT = "resultExpression ={amount: request.body.amount}";
   private static final String TOKEN = "the \"token\\ of the shop";

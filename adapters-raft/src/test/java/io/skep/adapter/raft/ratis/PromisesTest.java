@@ -21,10 +21,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Nobody hears of a term or vote that the disk may forget.
+@Tag("slow")
 class PromisesTest {
   /// Several times as long as it takes to elect a leader.
   private static final long LONG_MS = 3_000;

@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A follower whose disk is full, or that is still opening its log.
+@Tag("slow")
 class ReplicationGateTest {
   @TempDir Path directory;
   private Cluster cluster;

@@ -11,12 +11,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What followers do when they are told that the leader's process has ended.
 @Timeout(60)
+@Tag("slow")
 class SuccessionTest {
   /// So long that it can be told apart from what happens without it. Leaders speak twice in it.
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(2);
