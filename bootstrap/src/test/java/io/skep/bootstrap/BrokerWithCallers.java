@@ -2,6 +2,7 @@ package io.skep.bootstrap;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.port.in.MaskGuard;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -52,7 +53,7 @@ final class BrokerWithCallers implements AutoCloseable {
   /// A request names its caller by the index here.
   private final List<Caller> callers = new CopyOnWriteArrayList<>();
 
-  private final Map<Caller, MaskedVariables> masks = new ConcurrentHashMap<>();
+  private final Map<Caller, MaskGuard> masks = new ConcurrentHashMap<>();
   private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final EmbeddedProcess process;
   private final HttpServer server;
@@ -130,7 +131,8 @@ final class BrokerWithCallers implements AutoCloseable {
     public TenantScope tenants(Caller caller) {
       TenantScope scope =
           caller.tenants().isEmpty() ? TenantScope.OFF : new TenantScope(true, caller.tenants());
-      return scope.masking(masks.getOrDefault(caller, MaskedVariables.NONE));
+      MaskGuard guard = masks.getOrDefault(caller, MaskGuard.NONE);
+      return scope.masking(guard.personal()).guarding(guard);
     }
 
     @Override
@@ -140,7 +142,11 @@ final class BrokerWithCallers implements AutoCloseable {
   }
 
   Api as(Caller caller, MaskedVariables masked) {
-    masks.put(caller, masked);
+    return as(caller, new MaskGuard(masked, MaskGuard.Overwrite.ALLOW));
+  }
+
+  Api as(Caller caller, MaskGuard guard) {
+    masks.put(caller, guard);
     return as(caller);
   }
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.port.in.MaskGuard;
+import io.skep.port.in.MaskGuard.Overwrite;
 import io.skep.bootstrap.BrokerWithCallers.Answer;
 import io.skep.bootstrap.BrokerWithCallers.Api;
 import io.skep.domain.access.MaskedVariables;
@@ -166,6 +168,98 @@ class MaskingTest {
           List.of("1", "\"secret-old\"", "\"[masked]\"", "\"DE02\""),
           admin.post("variables/search", filter).json().findValuesAsText("value"));
     }
+  }
+
+  private static List<String> values(String instance) {
+    String filter = "{'filter':{'scopeKey':'%s'},'sort':[{'field':'name'}]}".formatted(instance);
+    return admin.post("variables/search", filter).json().findValuesAsText("value");
+  }
+
+  private static String create(String variables) {
+    return admin
+        .post("process-instances", "{'processDefinitionId':'order','variables':%s}".formatted(variables))
+        .json()
+        .path("processInstanceKey")
+        .asText();
+  }
+
+  @Test
+  void shouldNotStoreTheMaskByAModificationWithAReference() {
+    // given
+    String own = create("{'email':'kept'}");
+
+    // when
+    done(
+        operator.post(
+            "process-instances/%s/modification".formatted(own),
+            "{'operationReference':7,'activateInstructions':[{'elementId':'second','variableInstructions':[{'variables':{'email':'[masked]','note':1}}]}]}"));
+
+    // then
+    assertEquals(List.of("\"kept\"", "1"), values(own));
+  }
+
+  @Test
+  void shouldSetMembersOfAMaskedValueAndKeepTheOthers() {
+    // given
+    String own = create("{'email':'text','payerIban':{'bank':{'city':'Bern'},'code':1,'old':[1,{'a':2}]}}");
+    String completion = "tasks/%s/completion".formatted(openTask(own));
+    String update = "{'memberUpdates':[{'path':[%s],'value':3}]}";
+    assertEquals(409, operator.post(completion, update.formatted("'email','x'")).status());
+    assertEquals(409, operator.post(completion, update.formatted("'payerIban','old','2'")).status());
+    assertEquals(400, operator.post(completion, update.formatted("'payerIban'")).status());
+
+    // when
+    done(
+        operator.post(
+            completion,
+            "{'variables':{'note':1},'memberUpdates':[{'path':['payerIban','bank','name'],'value':'B'},"
+                + "{'path':['payerIban','old','1','b'],'value':null},{'path':['zIban','a'],'value':[1]}]}"));
+
+    // then
+    assertEquals(
+        List.of(
+            "\"text\"",
+            "1",
+            "{\"bank\":{\"city\":\"Bern\",\"name\":\"B\"},\"code\":1,\"old\":[1,{\"a\":2,\"b\":null}]}",
+            "{\"a\":[1]}"),
+        values(own));
+  }
+
+  private static Api clerk(Overwrite overwrite) {
+    var caller = new Caller("clerk-" + overwrite, Set.of(Role.OPERATE), List.of());
+    return broker.as(caller, new MaskGuard(new MaskedVariables(List.of("email")), overwrite));
+  }
+
+  @Test
+  void shouldIgnoreWhatAnotherFormMakesOfAMask() {
+    String own = create("{'email':'kept'}");
+    Api clerk = clerk(Overwrite.IGNORE);
+
+    done(clerk.post("user-tasks/%s/completion".formatted(openTask(own)), "{'variables':{'email':null,'note':1}}"));
+
+    assertEquals(List.of("\"kept\"", "1"), values(own));
+    assertEquals("IGNORE", clerk.get("personal-data/masks").json().path("overwrite").asText());
+  }
+
+  @Test
+  void shouldRejectOverwritingByEachKindOfRoute() {
+    String own = create("{'email':{'home':'kept'}}");
+    String task = openTask(own);
+    Api clerk = clerk(Overwrite.REJECT);
+    done(admin.post("user-tasks/%s/assignment".formatted(task), "{'assignee':'clerk-REJECT'}"));
+    String variables = "{'variables':{'email':null}}";
+
+    for (Answer answer :
+        List.of(
+            clerk.post("user-tasks/%s/completion".formatted(task), variables),
+            clerk.post("tasks/%s/completion".formatted(task), variables),
+            clerk.post("tasks/%s/completion".formatted(task), "{'memberUpdates':[{'path':['email','home'],'value':1}]}"),
+            clerk.post("/v1/tasks/%s/variables".formatted(task), "{'variables':[{'name':'email','value':'null'}]}"),
+            clerk.post("signals/broadcast", "{'signalName':'s','variables':{'email':null}}"))) {
+      assertEquals(403, answer.status(), answer::toString);
+      assertTrue(answer.body().contains("which is masked for the caller"), answer::toString);
+    }
+    assertEquals(List.of("{\"home\":\"kept\"}"), values(own));
   }
 
   @Test

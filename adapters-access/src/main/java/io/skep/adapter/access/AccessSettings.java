@@ -1,7 +1,7 @@
 package io.skep.adapter.access;
 
+import io.skep.port.in.MaskGuard;
 import io.skep.domain.access.ClaimPath;
-import io.skep.domain.access.MaskedVariables;
 import io.skep.port.in.Role;
 import io.skep.port.in.directory.CopySettings;
 import io.skep.port.in.directory.DirectorySettings;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param providers whose tokens are taken
 /// @param isMultiTenant whether tenants are kept apart
 /// @param hasAuthorizations if not, the directory's users may do everything
-/// @param personal the variables that are masked for who lacks the permission
+/// @param personal the variables that are masked for callers who lack the permission, and whether those may overwrite them
 public record AccessSettings(
     @Nullable Path users,
     boolean hasDirectoryUsers,
@@ -29,7 +29,7 @@ public record AccessSettings(
     boolean hasAuthorizations,
     CopySettings copy,
     DirectorySettings directory,
-    MaskedVariables personal) {
+    MaskGuard personal) {
   public static final AccessSettings OPEN = new AccessSettings(null, null, false);
 
   /// As `skep.access.*` alone has them.
@@ -43,7 +43,7 @@ public record AccessSettings(
         true,
         users == null && provider == null ? CopySettings.NONE : CopySettings.OPTIONAL,
         DirectorySettings.DEFAULT,
-        MaskedVariables.NONE);
+        MaskGuard.NONE);
   }
 
   /// Whether nobody has to say who they are.

@@ -1,5 +1,6 @@
 package io.skep.adapter.access;
 
+import io.skep.port.in.MaskGuard;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.access.OwnerType;
 import io.skep.domain.directory.Directory;
@@ -85,11 +86,13 @@ final class ConfiguredAccess implements Access {
 
   @Override
   public TenantScope tenants(Caller caller) {
+    MaskGuard guard = settings.personal();
+    if (guard.personal().isEmpty()) return tenantsOf(caller);
     boolean seesAll =
-        settings.personal().isEmpty()
-            || caller.may(Role.ADMINISTER)
-            || caller.grants().reach(MaskedVariables.REVEAL).isAll();
-    return seesAll ? tenantsOf(caller) : tenantsOf(caller).masking(settings.personal());
+        caller.may(Role.ADMINISTER) || caller.grants().reach(MaskedVariables.REVEAL).isAll();
+    return seesAll
+        ? tenantsOf(caller).guarding(guard.allowingOverwrite())
+        : tenantsOf(caller).guarding(guard).masking(guard.personal());
   }
 
   /// Who has not said who it is has the default tenant alone, also where nobody has to.

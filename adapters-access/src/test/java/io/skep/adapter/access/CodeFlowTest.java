@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.port.in.MaskGuard;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jwt.SignedJWT;
@@ -26,7 +27,6 @@ import io.skep.adapter.access.SignInSettings.Client;
 import io.skep.adapter.access.SignInSettings.Endpoints;
 import io.skep.adapter.access.SignInSettings.Registration;
 import io.skep.domain.access.ClaimPath;
-import io.skep.domain.access.MaskedVariables;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Role;
 import io.skep.port.in.directory.CopySettings;
@@ -90,7 +90,7 @@ class CodeFlowTest {
             true,
             CopySettings.OPTIONAL,
             DirectorySettings.DEFAULT,
-            MaskedVariables.NONE),
+            MaskGuard.NONE),
         Stream.of(providers)
             .map(one -> new Registration(one.id(), one.id(), List.of("profile"), client, "cli"))
             .toArray(Registration[]::new));

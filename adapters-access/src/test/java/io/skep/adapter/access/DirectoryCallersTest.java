@@ -13,6 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.port.in.MaskGuard;
+import io.skep.port.in.MaskGuard.Overwrite;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.ECDSASigner;
@@ -135,6 +137,10 @@ class DirectoryCallersTest implements DirectoryCopy {
     assertFalse(access.tenants(caller(basic("ada", "one"))).masked().has("email"));
     assertFalse(access.tenants(caller(basic("bob", "two"))).masked().has("email"));
     assertTrue(access.tenants(caller(basic("cy", "three"))).masked().has("email"));
+    assertEquals(
+        new MaskGuard(new MaskedVariables(List.of("email")), Overwrite.ALLOW),
+        access.tenants(caller(basic("bob", "two"))).guard());
+    assertEquals(Overwrite.REJECT, access.tenants(caller(basic("cy", "three"))).guard().overwrite());
   }
 
   @Test
@@ -315,7 +321,7 @@ class DirectoryCallersTest implements DirectoryCopy {
             hasAuthorizations,
             CopySettings.OPTIONAL,
             DirectorySettings.DEFAULT,
-            new MaskedVariables(List.of("email")));
+            new MaskGuard(new MaskedVariables(List.of("email")), Overwrite.REJECT));
     access = new ConfiguredAccess(settings, this, new SettableClock(), RefusedAttempts.NONE);
     publish();
     return settings;

@@ -1,5 +1,6 @@
 package io.skep.adapter.grpc;
 
+import io.skep.port.in.query.QueryRejectedException;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.skep.domain.engine.Command;
@@ -56,6 +57,8 @@ final class Statuses {
   static StatusRuntimeException of(RuntimeException thrown) {
     return switch (thrown) {
       case StatusRuntimeException status -> status;
+      case QueryRejectedException rejected ->
+          status(rejected.reason()).withDescription(rejected.getMessage()).asRuntimeException();
       case JsonSyntaxException syntax ->
           Status.INVALID_ARGUMENT.withDescription(syntax.getMessage()).asRuntimeException();
       case LimitExceededException limit ->

@@ -1678,6 +1678,16 @@ paths:
               type: object
               properties:
                 variables: {type: object, additionalProperties: true}
+                memberUpdates:
+                  type: array
+                  maxItems: 100
+                  description: Sets single members of variables and keeps their other members, also if the variable is masked for the caller
+                  items:
+                    type: object
+                    required: [path, value]
+                    properties:
+                      path: {type: array, minItems: 2, maxItems: 32, items: {type: string}, description: "The variable's name, then names of members or indexes of list items, from 0"}
+                      value: {description: Any JSON value}
                 completedBy: {type: string, maxLength: 256, description: "Where nobody signs in; else it is the caller"}
                 allowOverride: {type: boolean, default: false, description: "Also if it is assigned to somebody else"}
       responses:
@@ -2153,10 +2163,11 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [variables, mask]
+                required: [variables, mask, overwrite]
                 properties:
                   variables: {type: array, items: {type: string}}
                   mask: {type: string, description: What stands in the place of a value.}
+                  overwrite: {type: string, enum: [ALLOW, IGNORE, REJECT], description: What happens to a value that the caller sends for one of these variables.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/deletion:
     post:

@@ -47,16 +47,4 @@ public record MaskedVariables(List<String> patterns) {
     }
     return masked.build();
   }
-
-  /// Without the masks that somebody sends back, as a form does with all that it shows. They would
-  /// take the place of the values.
-  public JsonObject withoutMasks(JsonObject variables) {
-    byte[] mask = MASK_JSON.getBytes(UTF_8);
-    var own = new JsonObject.Builder();
-    for (int i = 0; i < variables.size(); i++) {
-      String name = variables.name(i);
-      if (!variables.hasValue(i, mask) || !has(name)) own.append(name, variables, i);
-    }
-    return own.build();
-  }
 }

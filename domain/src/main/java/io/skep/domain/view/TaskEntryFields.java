@@ -19,6 +19,12 @@ public final class TaskEntryFields {
       FIELDS.key("processInstanceKey", FILTER);
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER);
 
+  /// See [TaskFields#COMPLETION_NUMBER].
+  public static final TypedField<Long> EVENT_NUMBER = FIELDS.key("eventNumber");
+
+  /// See [TaskFields#LAST_VARIABLE_KEY].
+  public static final TypedField<Long> LAST_VARIABLE_KEY = FIELDS.key("lastVariableKey");
+
   private TaskEntryFields() {}
 
   /// In the order of their declaration, which is that of a hit's values.

@@ -69,6 +69,15 @@ public final class TaskFields {
   public static final TypedField<String> COMPLETION_VARIABLES =
       FIELDS.json("completionVariables", SHOW, DETAIL);
 
+  /// The number of the event by which it was submitted. A former value with a higher
+  /// [VariableValueFields#VARIABLE_VALUE_KEY] was replaced afterwards. Absent if the task is not
+  /// completed, or an older version has indexed its completion.
+  public static final TypedField<Long> COMPLETION_NUMBER = FIELDS.key("completionNumber");
+
+  /// The highest key that a variable of its instance had when it was submitted, 0 if there was
+  /// none. Absent whenever [#COMPLETION_NUMBER] is.
+  public static final TypedField<Long> LAST_VARIABLE_KEY = FIELDS.key("lastVariableKey");
+
   private TaskFields() {}
 
   /// The keys of the scopes whose variables a list of tasks is filtered by and shows, the innermost

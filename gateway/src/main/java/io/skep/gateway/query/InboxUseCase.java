@@ -7,6 +7,10 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.skep.domain.search.ConditionCheck;
+import io.skep.domain.view.value.UserTaskState;
+import java.util.function.UnaryOperator;
+import io.skep.domain.view.field.Field;
 import io.skep.domain.access.Grants;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
@@ -106,6 +110,8 @@ final class InboxUseCase implements Inbox {
         .thenCompose(
             task -> {
               TenantScope parts = Widening.toPartsOf(task, scope);
+              if (UserTaskFields.STATE.of(task) == UserTaskState.COMPLETED)
+                return atCompletion(parts, userTaskKey, search, all -> all);
               long instance = requireNonNull(UserTaskFields.PROCESS_INSTANCE_KEY.of(task));
               long element = requireNonNull(UserTaskFields.ELEMENT_INSTANCE_KEY.of(task));
               return among(parts, trees.variablesOfElement(parts, element, instance), search);
@@ -123,6 +129,9 @@ final class InboxUseCase implements Inbox {
   private CompletionStage<Hits> effectiveVariables(
       TenantScope scope, boolean isAnyTask, Hit task, Search search) {
     TenantScope parts = Widening.toPartsOf(task, scope);
+    var state = isAnyTask ? TaskFields.STATE : UserTaskFields.STATE;
+    if (state.of(task) == UserTaskState.COMPLETED)
+      return atCompletion(parts, task.id(), search, CompletedTasks::effective);
     var element = isAnyTask ? TaskFields.ELEMENT_INSTANCE_KEY : UserTaskFields.ELEMENT_INSTANCE_KEY;
     var instance =
         isAnyTask ? TaskFields.PROCESS_INSTANCE_KEY : UserTaskFields.PROCESS_INSTANCE_KEY;
@@ -130,6 +139,30 @@ final class InboxUseCase implements Inbox {
         trees.effectiveVariablesOfElement(
             parts, requireNonNull(element.of(task)), requireNonNull(instance.of(task)));
     return among(parts, its, search);
+  }
+
+  /// The history cannot filter or sort by values that it has to derive, so that is done here.
+  private CompletionStage<Hits> atCompletion(
+      TenantScope parts, long taskKey, Search search, UnaryOperator<List<Hit>> choose) {
+    var check = new ConditionCheck(_ -> List.of());
+    return queries
+        .one(parts, Entity.TASK, taskKey)
+        .thenCompose(task -> new TaskValues(queries, parts).visible(task, List.of(), true))
+        .thenApply(
+            variables -> {
+              List<Hit> found =
+                  choose.apply(variables).stream()
+                      .filter(each -> check.holds(search.condition(), each))
+                      .map(each -> search.whole() ? each : cut(each))
+                      .toList();
+              return Hits.pageOf(found, search.orders(), search.page());
+            });
+  }
+
+  private static Hit cut(Hit variable) {
+    var values = new ArrayList<>(variable.values());
+    values.set(VariableFields.VALUE.index(), Field.cut(requireNonNull(VariableFields.VALUE.of(variable))));
+    return new Hit(variable.id(), values);
   }
 
   private CompletionStage<Hits> among(

@@ -226,7 +226,7 @@ final class RestartsUseCase implements Restarts {
           Condition.all(
               VariableFields.PROCESS_INSTANCE_KEY.equalTo(ended.id()),
               VariableFields.SCOPE_KEY.equalTo(ended.id()));
-      JsonObject given = scope.masked().withoutMasks(plan.variables());
+      JsonObject given = scope.guard().filter(plan.variables());
       return queries
           .all(parts, Entity.VARIABLE, its, true)
           .thenApply(

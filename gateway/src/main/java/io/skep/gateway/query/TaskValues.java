@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.function.Function;
+import io.skep.domain.view.field.Field;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;
@@ -36,6 +40,26 @@ record TaskValues(Queries queries, TenantScope parts) {
   ///
   /// @param tasks one or more
   CompletionStage<Map<Long, List<Value>>> of(List<Hit> tasks, Wanted wanted) {
+    return visible(tasks, wanted, theirs -> queries.all(parts, Entity.VARIABLE, theirs, false).thenCompose(cut -> withWholes(cut, wanted)))
+        .thenApply(
+            byTask -> {
+              var seen = new HashMap<Long, List<Value>>();
+              byTask.forEach((key, variables) -> seen.put(key, values(variables)));
+              return seen;
+            });
+  }
+
+  /// The variables of a task and of all scopes around it, the innermost first. A completed task has
+  /// them as they were at completion.
+  ///
+  /// @param names empty for all
+  CompletionStage<List<Hit>> visible(Hit task, List<String> names, boolean whole) {
+    return visible(List.of(task), new Wanted(names, _ -> whole), theirs -> queries.all(parts, Entity.VARIABLE, theirs, whole))
+        .thenApply(byTask -> requireNonNull(byTask.get(task.id())));
+  }
+
+  private CompletionStage<Map<Long, List<Hit>>> visible(
+      List<Hit> tasks, Wanted wanted, Function<Condition, CompletionStage<List<Hit>>> find) {
     List<Long> instances =
         tasks.stream().map(TaskFields.PROCESS_INSTANCE_KEY::of).distinct().toList();
     List<Long> elements = tasks.stream().map(TaskFields.ELEMENT_INSTANCE_KEY::of).toList();
@@ -44,23 +68,37 @@ record TaskValues(Queries queries, TenantScope parts) {
         .thenCompose(
             _ -> {
               var scopes = new HashSet<>(outer.keySet());
+              scopes.addAll(elements);
               scopes.addAll(instances);
-              Condition theirs =
+              return find.apply(
                   Condition.all(
                       VariableFields.PROCESS_INSTANCE_KEY.in(instances),
                       VariableFields.SCOPE_KEY.in(scopes),
                       wanted.names().isEmpty()
                           ? Condition.ALWAYS
-                          : VariableFields.NAME.in(wanted.names()));
-              return queries.all(parts, Entity.VARIABLE, theirs, false);
+                          : VariableFields.NAME.in(wanted.names())));
             })
-        .thenCompose(variables -> byScope(variables, wanted))
-        .thenApply(
-            byScope -> {
-              var seen = new HashMap<Long, List<Value>>();
-              for (Hit task : tasks) seen.put(task.id(), innermost(task, outer, byScope));
-              return seen;
-            });
+        .thenCompose(
+            variables ->
+                CompletedTasks.read(queries, parts, tasks, variables, wanted.isWhole())
+                    .thenApply(past -> byTask(tasks, outer, variables, past)));
+  }
+
+  private static Map<Long, List<Hit>> byTask(
+      List<Hit> tasks, Map<Long, Long> outer, List<Hit> variables, CompletedTasks past) {
+    var byScope = new HashMap<Long, List<Hit>>();
+    for (Hit each : variables)
+      byScope.computeIfAbsent(VariableFields.SCOPE_KEY.of(each), _ -> new ArrayList<>()).add(each);
+    var byTask = new HashMap<Long, List<Hit>>();
+    for (Hit task : tasks) {
+      var scopes = new LinkedHashSet<Long>();
+      for (Long at = TaskFields.ELEMENT_INSTANCE_KEY.of(task); at != null; at = outer.get(at))
+        scopes.add(at);
+      scopes.add(TaskFields.PROCESS_INSTANCE_KEY.of(task));
+      List<Hit> now = scopes.stream().flatMap(scope -> byScope.getOrDefault(scope, List.of()).stream()).toList();
+      byTask.put(task.id(), past.rewind(task, now));
+    }
+    return byTask;
   }
 
   /// Finds the scope around each element, around that, and so on. Process instances are no
@@ -89,7 +127,7 @@ record TaskValues(Queries queries, TenantScope parts) {
   }
 
   /// Long values are read in one page, whose size has a limit.
-  private CompletionStage<Map<Long, List<Value>>> byScope(List<Hit> variables, Wanted wanted) {
+  private CompletionStage<List<Hit>> withWholes(List<Hit> variables, Wanted wanted) {
     List<Long> keys =
         variables.stream()
             .filter(each -> isCut(each) && wanted.isWhole().test(name(each)))
@@ -108,22 +146,7 @@ record TaskValues(Queries queries, TenantScope parts) {
         found -> {
           var whole = new HashMap<Long, Hit>();
           for (Hit each : found.hits()) whole.put(each.id(), each);
-          var byScope = new HashMap<Long, List<Value>>();
-          for (Hit each : variables) {
-            String json =
-                requireNonNull(VariableFields.VALUE.of(whole.getOrDefault(each.id(), each)));
-            String tenantId = requireNonNull(VariableFields.TENANT_ID.of(each));
-            byScope
-                .computeIfAbsent(VariableFields.SCOPE_KEY.of(each), _ -> new ArrayList<>())
-                .add(
-                    new Value(
-                        name(each),
-                        tenantId,
-                        json,
-                        isCut(each) && !whole.containsKey(each.id()),
-                        null));
-          }
-          return byScope;
+          return variables.stream().map(each -> whole.getOrDefault(each.id(), each)).toList();
         });
   }
 
@@ -135,17 +158,18 @@ record TaskValues(Queries queries, TenantScope parts) {
     return requireNonNull(VariableFields.NAME.of(variable));
   }
 
-  private static List<Value> innermost(
-      Hit task, Map<Long, Long> outer, Map<Long, List<Value>> byScope) {
-    var scopes = new ArrayList<Long>();
-    for (Long at = TaskFields.ELEMENT_INSTANCE_KEY.of(task); at != null; at = outer.get(at))
-      scopes.add(at);
-    scopes.add(TaskFields.PROCESS_INSTANCE_KEY.of(task));
-    var byName = new TreeMap<String, Value>();
-    for (Long scope : scopes)
-      for (Value value : byScope.getOrDefault(scope, List.of()))
-        byName.putIfAbsent(value.name(), value);
-    return List.copyOf(byName.values());
+  private static List<Value> values(List<Hit> variables) {
+    return CompletedTasks.effective(variables).stream()
+        .map(TaskValues::value)
+        .sorted(Comparator.comparing(Value::name))
+        .toList();
+  }
+
+  private static Value value(Hit variable) {
+    String json = requireNonNull(VariableFields.VALUE.of(variable));
+    String tenantId = requireNonNull(VariableFields.TENANT_ID.of(variable));
+    // A long value that was read whole has the flag too.
+    return new Value(name(variable), tenantId, json, isCut(variable) && !Field.isLong(json), null);
   }
 
   /// Those of one task, with its draft or with what it was completed with.

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.access.TaskAction;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
@@ -146,9 +147,13 @@ final class TasksUseCase implements Tasks {
                       VariableFields.SCOPE_KEY.in(
                           tasks.stream().flatMap(TasksUseCase::scopes).distinct().toList()),
                       VariableFields.NAME.in(names));
+              TenantScope parts = Widening.toPartsOf(tasks.getFirst(), scope);
               return queries
-                  .all(Widening.toPartsOf(tasks.getFirst(), scope), Entity.VARIABLE, theirs, false)
-                  .thenApply(variables -> innermost(tasks, names, variables));
+                  .all(parts, Entity.VARIABLE, theirs, false)
+                  .thenCompose(
+                      variables ->
+                          CompletedTasks.read(queries, parts, tasks, variables, _ -> false)
+                              .thenApply(past -> innermost(tasks, names, variables, past)));
             });
   }
 
@@ -159,18 +164,18 @@ final class TasksUseCase implements Tasks {
 
   private record Named(@Nullable Long scopeKey, @Nullable String name) {}
 
-  private static List<Seen> innermost(List<Hit> tasks, List<String> names, List<Hit> variables) {
+  private static List<Seen> innermost(List<Hit> tasks, List<String> names, List<Hit> variables, CompletedTasks past) {
     Map<Named, Hit> known = new HashMap<>();
     for (Hit each : variables)
       known.put(new Named(VariableFields.SCOPE_KEY.of(each), VariableFields.NAME.of(each)), each);
     var seen = new ArrayList<Seen>();
     for (Hit task : tasks)
-      for (String name : names)
-        scopes(task)
-            .map(scopeKey -> known.get(new Named(scopeKey, name)))
-            .filter(Objects::nonNull)
-            .findFirst()
-            .ifPresent(variable -> seen.add(new Seen(task.id(), variable)));
+      for (String name : names) {
+        List<Hit> now =
+            scopes(task).distinct().map(scopeKey -> known.get(new Named(scopeKey, name))).filter(Objects::nonNull).toList();
+        List<Hit> own = past.rewind(task, now);
+        if (!own.isEmpty()) seen.add(new Seen(task.id(), own.getFirst()));
+      }
     return seen;
   }
 
@@ -179,6 +184,7 @@ final class TasksUseCase implements Tasks {
       TenantScope scope,
       long taskKey,
       JsonObject variables,
+      List<MemberUpdate> members,
       @Nullable String username,
       boolean allowOverride) {
     return queries
@@ -188,10 +194,12 @@ final class TasksUseCase implements Tasks {
               checkMayComplete(scope, task);
               checkIsOpen(task);
               if (!allowOverride) checkAssignee(task, username);
-              return TaskFields.IMPLEMENTATION.of(task) == TaskImplementation.JOB
-                  ? jobCompletion(scope, taskKey, variables)
-                  : CompletableFuture.<Command>completedStage(
-                      new CompleteUserTask(taskKey, variables, ""));
+              return withMembers(scope, task, variables, members)
+                  .thenCompose(
+                      all ->
+                          TaskFields.IMPLEMENTATION.of(task) == TaskImplementation.JOB
+                              ? jobCompletion(scope, taskKey, all)
+                              : CompletableFuture.<Command>completedStage(new CompleteUserTask(taskKey, all, "")));
             })
         .thenApply(
             plain -> {
@@ -202,6 +210,17 @@ final class TasksUseCase implements Tasks {
               // The completion of a job has no name otherwise: workers would pay for it.
               return username == null ? own : new AttributedCommand(own, username);
             });
+  }
+
+  private CompletionStage<JsonObject> withMembers(
+      TenantScope scope, Hit task, JsonObject variables, List<MemberUpdate> members) {
+    if (members.isEmpty()) return completedFuture(variables);
+    // The other members are copied, and not shown.
+    TenantScope parts = Widening.toPartsOf(task, scope).masking(MaskedVariables.NONE);
+    List<String> names = members.stream().map(each -> each.path().getFirst()).distinct().toList();
+    return new TaskValues(queries, parts)
+        .visible(task, names, true)
+        .thenApply(found -> MemberUpdates.apply(members, CompletedTasks.effective(found), variables));
   }
 
   /// A person has no lease token, and overrides the lease of a worker. The override is sent only

@@ -62,7 +62,16 @@ final class ImportRun {
     for (int i = 0; i < instances.size(); i++) {
       String tenantId = ImportId.of(instances.get(i)).tenantId();
       TenantScope.Problem problem = scope.problemOf(tenantId);
-      if (problem == null) unsent.add(new Item(i, new ImportInstance(instances.get(i), options)));
+      String masked = scope.guard().maskedIn(instances.get(i));
+      if (problem == null && masked != null)
+        results.set(
+            i,
+            result(
+                ImportStatus.REFUSED,
+                "$",
+                "Expected the value of the variable '%s', but the instance has its mask. Export it from a source that does not mask it"
+                    .formatted(masked)));
+      else if (problem == null) unsent.add(new Item(i, new ImportInstance(instances.get(i), options)));
       else
         results.set(
             i,

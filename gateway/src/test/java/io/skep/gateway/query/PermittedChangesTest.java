@@ -82,7 +82,7 @@ class PermittedChangesTest {
             .build("ada", List.of());
     return cluster
         .tasks
-        .completion(TenantScope.OFF.granting(own), key, JsonObject.empty(), "ada", false)
+        .completion(TenantScope.OFF.granting(own), key, JsonObject.empty(), List.of(), "ada", false)
         .toCompletableFuture()
         .join();
   }

@@ -6,10 +6,6 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.envelope.PermittedCommand;
 import io.skep.domain.engine.envelope.RestrictedCommand;
-import io.skep.domain.engine.job.JobCommand.CompleteJob;
-import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
-import io.skep.domain.engine.usertask.UserTaskCommand.SaveTaskDraft;
-import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import io.skep.port.out.history.Cancellation;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -22,12 +18,14 @@ import java.util.regex.Pattern;
 /// @param cancellation ends the searches that are made in this scope
 /// @param grants all of them where a role of the caller allows the request, else the caller's own
 /// @param masked the variables whose values the caller does not see
+/// @param guard which values of personal variables the caller's commands may store
 public record TenantScope(
     boolean isMultiTenant,
     List<String> tenantIds,
     Cancellation cancellation,
     Grants grants,
-    MaskedVariables masked) {
+    MaskedVariables masked,
+    MaskGuard guard) {
   /// Multi-tenancy is off.
   public static final TenantScope OFF = new TenantScope(false, List.of());
 
@@ -40,49 +38,42 @@ public record TenantScope(
 
   /// For a caller who may do everything in these tenants, and whose searches run to their end.
   public TenantScope(boolean isMultiTenant, List<String> tenantIds) {
-    this(isMultiTenant, tenantIds, Cancellation.NEVER, Grants.ALL, MaskedVariables.NONE);
+    this(isMultiTenant, tenantIds, Cancellation.NEVER, Grants.ALL, MaskedVariables.NONE, MaskGuard.NONE);
   }
 
   /// The same tenants, for a request whose searches can be cancelled.
   public TenantScope until(Cancellation cancellation) {
-    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked);
+    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked, guard);
   }
 
   /// Keeps a command from what the caller may not see or do. Every command of a client passes here.
+  ///
+  /// @throws io.skep.port.in.query.QueryRejectedException as [MaskGuard#filter] does
   public Command restrict(Command command) {
     return RestrictedCommand.of(PermittedCommand.of(withoutMasks(command), grants), tenantIds);
   }
 
-  /// The same command, but that it leaves variables as they are for which it brings the mask.
+  /// The same command with only the variables that the guard lets it store.
+  ///
+  /// @throws io.skep.port.in.query.QueryRejectedException as [MaskGuard#filter] does
   public Command withoutMasks(Command command) {
-    if (masked.isEmpty()) return command;
-    return switch (command) {
-      case SetVariables c ->
-          new SetVariables(c.elementInstanceKey(), masked.withoutMasks(c.variables()), c.local());
-      case CompleteUserTask c ->
-          new CompleteUserTask(c.userTaskKey(), masked.withoutMasks(c.variables()), c.action());
-      case SaveTaskDraft c ->
-          new SaveTaskDraft(c.userTaskKey(), masked.withoutMasks(c.variables()));
-      case CompleteJob c ->
-          new CompleteJob(
-              c.jobKey(),
-              masked.withoutMasks(c.variables()),
-              c.result(),
-              c.leaseToken(),
-              c.businessId());
-      default -> command;
-    };
+    return guard.personal().isEmpty() ? command : new GuardedCommands(guard).of(command);
+  }
+
+  /// The same tenants, permissions and masks, with another guard.
+  public TenantScope guarding(MaskGuard guard) {
+    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked, guard);
   }
 
   /// The same tenants and permissions, with other masks.
   public TenantScope masking(MaskedVariables masked) {
-    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked);
+    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked, guard);
   }
 
   /// The same tenants, with other permissions.
   public TenantScope granting(Grants grants) {
     if (grants.isAll() && this.grants.isAll()) return this;
-    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked);
+    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked, guard);
   }
 
   /// Why a request cannot be about a tenant.

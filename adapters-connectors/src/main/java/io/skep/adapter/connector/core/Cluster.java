@@ -1,5 +1,6 @@
 package io.skep.adapter.connector.core;
 
+import io.skep.port.in.query.QueryRejectedException;
 import io.skep.domain.access.Grants;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
@@ -42,9 +43,9 @@ public final class Cluster {
 
   /// What belongs to one tenant.
   public TenantScope scopeOf(String tenantId) {
-    return everything().isMultiTenant()
-        ? new TenantScope(true, List.of(tenantId))
-        : TenantScope.OFF;
+    TenantScope all = everything();
+    TenantScope own = all.isMultiTenant() ? new TenantScope(true, List.of(tenantId)) : TenantScope.OFF;
+    return own.guarding(all.guard());
   }
 
   /// Sends a command that may touch one tenant only, in the connectors' name.
@@ -52,7 +53,12 @@ public final class Cluster {
   /// @param timeoutMs 0 for the configured one
   /// @return completes on any thread, and never exceptionally
   public CompletableFuture<Reply> send(Command command, String tenantId, long timeoutMs) {
-    Command restricted = scopeOf(tenantId).restrict(command);
+    Command restricted;
+    try {
+      restricted = scopeOf(tenantId).restrict(command);
+    } catch (QueryRejectedException e) {
+      return CompletableFuture.completedFuture(new Reply.Answered(new Rejection(e.reason(), e.getMessage())));
+    }
     return sendUnnamed(access.isOpen() ? restricted : CALLER.attribute(restricted), timeoutMs);
   }
 

@@ -167,11 +167,11 @@ public final class Indexer {
       }
       case JobEvent e -> {
         jobs.apply(e, timeMs);
-        taskEntries.apply(e);
+        taskEntries.apply(e, number);
       }
       case UserTaskEvent e -> {
         userTasks.apply(e, timeMs);
-        taskEntries.apply(e);
+        taskEntries.apply(e, number);
         jobs.apply(e);
       }
       case TaskDraftSaved e -> taskEntries.apply(e);

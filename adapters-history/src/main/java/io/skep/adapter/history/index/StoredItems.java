@@ -1,5 +1,6 @@
 package io.skep.adapter.history.index;
 
+import io.skep.domain.view.VariableFields;
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.StoredValues;
@@ -34,6 +35,13 @@ final class StoredItems {
     Row row = batch.get(entity, id);
     if (row != null && (row.isNew() || row.isSet(column))) return row.number(column);
     return values.number(entity, id, column);
+  }
+
+  /// The highest key of an instance's variables, 0 if it has none.
+  long lastVariableKey(long instanceKey) {
+    int column = Table.of(Entity.VARIABLE).column(VariableFields.PROCESS_INSTANCE_KEY);
+    Row pending = batch.lastNew(Entity.VARIABLE, column, instanceKey);
+    return pending != null ? pending.id() : values.lastVariableKey(instanceKey);
   }
 
   /// The places of the flows that an instance has taken, see [Table#FLOWS]; `null` if there are

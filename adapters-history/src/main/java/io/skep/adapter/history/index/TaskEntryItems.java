@@ -1,5 +1,6 @@
 package io.skep.adapter.history.index;
 
+import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.Batch;
 import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.job.JobEvent;
@@ -21,18 +22,18 @@ final class TaskEntryItems {
   }
 
   /// Listeners may take long, and only the first step knows the user. What they deny is not kept.
-  void apply(UserTaskEvent event) {
+  void apply(UserTaskEvent event, long number) {
     switch (event.step()) {
       case COMPLETING ->
-          keep(event.key(), event.place(), new TaskEntry(event.username(), event.variables()));
+          submit(event.key(), event.place(), new TaskEntry(event.username(), event.variables()), number);
       case COMPLETION_DENIED, CANCELING -> drop(event.key());
       default -> {}
     }
   }
 
-  void apply(JobEvent event) {
+  void apply(JobEvent event, long number) {
     if (event instanceof JobCompleted(var job, TaskEntry entry) && entry != null)
-      keep(job.key(), job.place(), entry);
+      submit(job.key(), job.place(), entry, number);
   }
 
   /// A draft has the key of the task's element instance, which a migration leaves as it is.
@@ -42,8 +43,15 @@ final class TaskEntryItems {
     else keep(key, event.place(), new TaskEntry("", event.variables()));
   }
 
-  private void keep(long key, Place place, TaskEntry entry) {
-    batch
+  /// Marks the moment, by which the variables that the task had then can be told from later ones.
+  private void submit(long key, Place place, TaskEntry entry, long number) {
+    keep(key, place, entry)
+        .set(TaskEntryFields.EVENT_NUMBER, number)
+        .set(TaskEntryFields.LAST_VARIABLE_KEY, stored.lastVariableKey(place.processInstanceKey()));
+  }
+
+  private Row keep(long key, Place place, TaskEntry entry) {
+    return batch
         .begin(Entity.TASK_ENTRY, key)
         .set(TaskEntryFields.USERNAME, entry.username().isEmpty() ? null : entry.username())
         .set(TaskEntryFields.VARIABLES, entry.variables().toString())

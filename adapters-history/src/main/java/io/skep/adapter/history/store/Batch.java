@@ -120,6 +120,13 @@ public final class Batch {
     return isDue;
   }
 
+  /// The row that was begun last among those with this number in a column, `null` if there is none.
+  public @Nullable Row lastNew(Entity entity, int column, long number) {
+    for (Row row : part(entity).rows.reversed())
+      if (row.isNew() && row.number(column) == number) return row;
+    return null;
+  }
+
   Part part(Entity entity) {
     return requireNonNull(parts.get(entity));
   }

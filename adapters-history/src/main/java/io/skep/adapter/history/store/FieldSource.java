@@ -210,6 +210,8 @@ public final class FieldSource {
             + ")";
     all.put(TaskFields.COMPLETED_BY, entry.formatted("username"));
     all.put(TaskFields.COMPLETION_VARIABLES, entry.formatted("variables"));
+    all.put(TaskFields.COMPLETION_NUMBER, entry.formatted("eventNumber"));
+    all.put(TaskFields.LAST_VARIABLE_KEY, entry.formatted("lastVariableKey"));
     all.put(TaskEntryFields.TENANT_ID, tenant);
   }
 

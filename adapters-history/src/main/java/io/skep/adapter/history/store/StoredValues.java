@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoredValues {
   private final Connection connection;
   private final Map<Source, PreparedStatement> statements = new HashMap<>();
+  private @Nullable PreparedStatement lastVariable;
 
   private record Source(Table table, int column) {
     String sql() {
@@ -40,6 +41,20 @@ public final class StoredValues {
   public long lastMessageEnd() {
     try {
       return EndedMessages.lastNumber(connection);
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /// The highest key of an instance's variables, 0 if it has none.
+  public long lastVariableKey(long instanceKey) {
+    try {
+      if (lastVariable == null)
+        lastVariable = connection.prepareStatement("SELECT max(id) FROM variable WHERE processInstanceKey = ?");
+      lastVariable.setLong(1, instanceKey);
+      try (ResultSet found = lastVariable.executeQuery()) {
+        return found.next() ? found.getLong(1) : 0;
+      }
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }

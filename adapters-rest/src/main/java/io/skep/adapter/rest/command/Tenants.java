@@ -1,5 +1,7 @@
 package io.skep.adapter.rest.command;
 
+import io.skep.port.in.query.QueryRejectedException;
+import io.skep.domain.engine.Rejection;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.domain.access.MaskedVariables;
@@ -73,6 +75,11 @@ final class Tenants {
 
   /// Keeps a command from what its caller may not see or do.
   static Command restrict(Command command, Request request) {
-    return request.tenants().restrict(command);
+    try {
+      return request.tenants().restrict(command);
+    } catch (QueryRejectedException e) {
+      if (e.reason() == Rejection.Reason.FORBIDDEN) request.refused(e.getMessage());
+      throw Problems.of(new Rejection(e.reason(), e.getMessage()), e.getMessage());
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.skep.adapter.rest.search;
 
+import io.skep.port.in.TenantScope;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.access.MaskedVariables;
@@ -37,7 +38,7 @@ final class PersonalDataRoutes implements RouteTable.Source {
         .requiring(Operation.IDENTIFIED)
         .get(
             "/v2/personal-data/masks",
-            (request, client) -> client.answer(response(request.tenants().masked())));
+            (request, client) -> client.answer(response(request.tenants())));
   }
 
   private CompletionStage<Response> erase(Request request) {
@@ -98,12 +99,13 @@ final class PersonalDataRoutes implements RouteTable.Source {
     else body.time(name, epochMs);
   }
 
-  private static Response response(MaskedVariables masked) {
+  private static Response response(TenantScope scope) {
     return Response.json(
         new JsonWriter()
             .open()
-            .texts("variables", masked.patterns())
+            .texts("variables", scope.masked().patterns())
             .text("mask", MaskedVariables.MASK)
+            .text("overwrite", scope.guard().overwrite().name())
             .close());
   }
 }

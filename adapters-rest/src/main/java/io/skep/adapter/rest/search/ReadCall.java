@@ -54,6 +54,8 @@ public final class ReadCall {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof ReadForbiddenException forbidden)
       request.refused(requireNonNull(forbidden.getMessage()));
+    if (cause instanceof QueryRejectedException rejected && rejected.reason() == Rejection.Reason.FORBIDDEN)
+      request.refused(requireNonNull(rejected.getMessage()));
     client.fail(problem(failure));
   }
 
@@ -153,6 +155,7 @@ public final class ReadCall {
     return switch (rejected.reason()) {
       case NOT_FOUND -> Problem.notFound(rejected.getMessage());
       case INVALID_STATE -> new Problem(409, "INVALID_STATE", rejected.getMessage());
+      case FORBIDDEN -> new Problem(403, "FORBIDDEN", rejected.getMessage());
       default -> Problem.invalid(rejected.getMessage());
     };
   }

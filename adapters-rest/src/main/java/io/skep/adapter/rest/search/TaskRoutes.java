@@ -1,5 +1,6 @@
 package io.skep.adapter.rest.search;
 
+import java.nio.charset.StandardCharsets;
 import io.skep.adapter.rest.command.Problems;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
@@ -30,6 +31,8 @@ final class TaskRoutes implements RouteTable.Source {
   private static final String TASK = "/v2/tasks/{key}";
   private static final int MOST_TASKS = 100;
   private static final int MOST_NAMES = 10;
+  private static final int MOST_MEMBERS = 100;
+  private static final int MOST_STEPS = 32;
   private static final int MOST_NAME_CHARS = 256;
 
   private final Inbox inbox;
@@ -135,13 +138,29 @@ final class TaskRoutes implements RouteTable.Source {
     long key = request.key("key");
     JsonBody body = request.body();
     JsonObject variables = body.object("variables");
+    List<Tasks.MemberUpdate> members = body.children("memberUpdates").stream().map(TaskRoutes::member).toList();
+    if (members.size() > MOST_MEMBERS) {
+      throw Problem.invalid("Expected at most %d memberUpdates, but there are %d".formatted(MOST_MEMBERS, members.size()));
+    }
     String username = username(request.caller().name(), body.text("completedBy", "").strip());
     boolean allowOverride = body.bool("allowOverride", false);
     body.refuseRest();
     return tasks
-        .completion(request.tenants(), key, variables, username, allowOverride)
+        .completion(request.tenants(), key, variables, members, username, allowOverride)
         .thenApply(request.caller()::attribute)
         .thenCompose(this::send);
+  }
+
+  private static Tasks.MemberUpdate member(JsonBody update) {
+    List<String> path = update.texts("path");
+    if (path.size() < 2 || path.size() > MOST_STEPS) {
+      throw Problem.invalid(
+          "Expected the path of a member update to have 2 to %d names, the variable's first, but it has %d"
+              .formatted(MOST_STEPS, path.size()));
+    }
+    if (!update.names().contains("value")) throw update.missing("value");
+    byte[] value = update.value("value");
+    return new Tasks.MemberUpdate(path, value == null ? "null" : new String(value, StandardCharsets.UTF_8));
   }
 
   /// Only where nobody has to sign in does a caller say who they are.

@@ -140,7 +140,7 @@ public final class AccessKeys {
             initial.passwords()),
         new DirectorySettings(
             idPattern(configuration), configuration.of(AuthenticationKeys.TENANT_API)),
-        PersonalDataKeys.masked(configuration));
+        PersonalDataKeys.guard(configuration));
   }
 
   public static boolean hasIssuer(Configuration configuration) {

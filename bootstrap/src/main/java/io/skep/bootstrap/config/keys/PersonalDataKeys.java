@@ -1,5 +1,6 @@
 package io.skep.bootstrap.config.keys;
 
+import io.skep.port.in.MaskGuard;
 import io.skep.bootstrap.config.Configuration;
 import io.skep.bootstrap.config.Key;
 import io.skep.bootstrap.config.value.ValueType;
@@ -21,14 +22,27 @@ public final class PersonalDataKeys {
           "none",
           "Ids of the exporters that get those values all the same; `recordLog` is the file of"
               + " `skep.broker.recordLog.file`");
+  static final Key<String> OVERWRITE =
+      Key.of(
+          "skep.personalData.overwrite",
+          ValueType.choice("ALLOW", "IGNORE", "REJECT"),
+          "ALLOW",
+          "What happens when a caller sends a value for a variable that is masked for that caller:"
+              + " it is stored, it is left out, or the request is refused. See"
+              + " [Personal data](personal-data.md#protect-masked-values)");
 
-  public static final List<Key<?>> ALL = List.of(VARIABLES, UNMASKED_EXPORTERS);
+  public static final List<Key<?>> ALL = List.of(VARIABLES, UNMASKED_EXPORTERS, OVERWRITE);
 
   private PersonalDataKeys() {}
 
   /// What is masked for who lacks the permission.
   static MaskedVariables masked(Configuration configuration) {
     return new MaskedVariables(configuration.of(VARIABLES, List.of()));
+  }
+
+  /// What callers who lack the permission may store in masked variables.
+  static MaskGuard guard(Configuration configuration) {
+    return new MaskGuard(masked(configuration), MaskGuard.Overwrite.valueOf(configuration.of(OVERWRITE)));
   }
 
   /// What is masked for an exporter.

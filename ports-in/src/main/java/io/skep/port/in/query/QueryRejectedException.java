@@ -2,7 +2,7 @@ package io.skep.port.in.query;
 
 import io.skep.domain.engine.Rejection;
 
-/// A query names what is not there, or a selection asks for what cannot be done.
+/// A query names what is not there, or a request asks for what cannot be done.
 public final class QueryRejectedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
@@ -22,7 +22,7 @@ public final class QueryRejectedException extends RuntimeException {
         "Expected a %s with key '%s', but there is none".formatted(what, key));
   }
 
-  /// `NOT_FOUND`, `INVALID_ARGUMENT` or `INVALID_STATE`.
+  /// `NOT_FOUND`, `INVALID_ARGUMENT`, `FORBIDDEN` or `INVALID_STATE`.
   public Rejection.Reason reason() {
     return reason;
   }

@@ -59,15 +59,25 @@ public interface Tasks {
   /// of its process instance, for each name the innermost. Unknown tasks are left out.
   CompletionStage<List<Seen>> variables(TenantScope scope, List<Long> taskKeys, List<String> names);
 
+  /// A new value for one member of a variable.
+  ///
+  /// @param path the variable's name, then one or more names of members or indexes of list items,
+  ///   from 0
+  /// @param value canonical JSON
+  record MemberUpdate(List<String> path, String value) {}
+
   /// The command that completes a task in somebody's name, within the scope's tenants. Fails with a
   /// [QueryRejectedException] if the task has ended or is assigned to somebody else.
   ///
+  /// @param members applied to the values that the task sees now, masked or not. It fails as well
+  ///   if one has no place there
   /// @param username `null` if it is not known
   /// @param allowOverride whether it may be assigned to somebody else
   CompletionStage<Command> completion(
       TenantScope scope,
       long taskKey,
       JsonObject variables,
+      List<MemberUpdate> members,
       @Nullable String username,
       boolean allowOverride);
 }

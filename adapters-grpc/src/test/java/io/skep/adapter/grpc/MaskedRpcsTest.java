@@ -1,0 +1,96 @@
+package io.skep.adapter.grpc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.camunda.zeebe.gateway.protocol.GatewayGrpc;
+import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CompleteJobRequest;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
+import io.skep.domain.access.MaskedVariables;
+import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.port.in.Access;
+import io.skep.port.in.Caller;
+import io.skep.port.in.MaskGuard;
+import io.skep.port.in.Role;
+import io.skep.port.in.TenantScope;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// A caller with a role and without tenants, whose calls need no scope but for its masks.
+class MaskedRpcsTest {
+  private static final Access MASKED =
+      new Access() {
+        @Override
+        public boolean isOpen() {
+          return false;
+        }
+
+        @Override
+        public void identify(String authorization, Listener listener) {
+          listener.identified(new Caller("ada", Set.of(Role.OPERATE), List.of()));
+        }
+
+        @Override
+        public TenantScope tenants(Caller caller) {
+          var masked = new MaskedVariables(List.of("email"));
+          return TenantScope.OFF.masking(masked).guarding(new MaskGuard(masked, MaskGuard.Overwrite.REJECT));
+        }
+      };
+
+  private final FakeGateway gateway = new FakeGateway();
+  private GatewayApiServer server;
+  private ManagedChannel channel;
+  private GatewayGrpc.GatewayBlockingStub client;
+
+  @BeforeEach
+  void start() {
+    server =
+        ServerFixture.server(
+            ServerFixture.settings(0, Duration.ofSeconds(30), Duration.ofSeconds(1), ServerFixture.LIMITS),
+            gateway,
+            MASKED);
+    server.start();
+    channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port()).usePlaintext().build();
+    var headers = new Metadata();
+    headers.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "ada");
+    client =
+        GatewayGrpc.newBlockingStub(channel)
+            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+            .withDeadlineAfter(60, TimeUnit.SECONDS);
+  }
+
+  @AfterEach
+  void stop() {
+    channel.shutdownNow();
+    server.stop();
+  }
+
+  private void complete(String variables) {
+    client.completeJob(CompleteJobRequest.newBuilder().setJobKey(7).setVariables(variables).build());
+  }
+
+  @Test
+  void shouldLeaveTheMaskOut() throws Exception {
+    complete("{\"email\":\"[masked]\",\"note\":1}");
+
+    var sent = (CompleteJob) gateway.sent.take().command().itself();
+    assertEquals("{\"note\":1}", sent.variables().toString());
+  }
+
+  @Test
+  void shouldDenyOverwritingAMaskedValue() {
+    var refusal = assertThrows(StatusRuntimeException.class, () -> complete("{\"email\":null}"));
+
+    assertEquals(Status.Code.PERMISSION_DENIED, refusal.getStatus().getCode());
+  }
+}
