@@ -1,17 +1,16 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { explain } from '../api/client';
+import { type Masks, NO_MASKS } from '../app/masks';
 import { Loading } from '../ui/Empty';
-import type { Filling } from './filling';
+import type { Filling, Submission } from './filling';
 import type { Variables } from './values';
 
 export interface FormHandle {
   /**
-   * Uploads the files that were picked, and gives the variables to send. Null if a field is invalid, which then has the
-   * focus. Throws if an upload fails, or the form could not be drawn.
-   *
-   * @param readAgain gives the variables of now: one that somebody else has changed is sent only if the user has, too
+   * Uploads the files that were picked, and gives what to send. Null if a field is invalid, which then has the focus.
+   * Throws if an upload fails, or the form could not be drawn.
    */
-  submit(readAgain?: () => Promise<Variables>): Promise<Variables | null>;
+  submit(): Promise<Submission | null>;
 }
 
 export interface FormViewProps {
@@ -19,6 +18,10 @@ export interface FormViewProps {
   schema: string;
   /** From `parse` of json.ts, so that long numbers keep their digits. Read once, as `draft` is: a new `key` begins anew. */
   variables?: Variables;
+  /** Which of the variables are masked. Read with them. */
+  masks?: Masks;
+  /** Values that the user has entered in place of the variables'. Read with them. */
+  entered?: Variables;
   /** What `onChange` has given earlier. */
   draft?: Variables | null;
   /** When it changes, the form begins anew with the variables and the draft of that time. */
@@ -38,15 +41,17 @@ export function FormView(props: FormViewProps) {
   const filling = useRef<Promise<Filling> | null>(null);
   const [outcome, setOutcome] = useState<{ problem?: string } | null>(null);
   latest.current = props;
-  if (handle) handle.current = { submit: async (readAgain) => (await filling.current)?.submit(readAgain) ?? null };
+  if (handle) handle.current = { submit: async () => (await filling.current)?.submit() ?? null };
 
-  useEffect(() => {
+  useLayoutEffect(() => {
     const end = new AbortController();
     const element = container.current!;
     const options = {
       schema,
       readOnly,
       variables: latest.current.variables ?? {},
+      masks: latest.current.masks ?? NO_MASKS,
+      entered: latest.current.entered ?? {},
       draft: latest.current.draft ?? {},
       onChange: (draft: Variables) => latest.current.onChange?.(draft),
       onSubmit: () => latest.current.onSubmit?.(),

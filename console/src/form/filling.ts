@@ -2,23 +2,41 @@
 import { Form } from '@bpmn-io/form-js-viewer';
 import '@bpmn-io/form-js-viewer/dist/assets/flatpickr/light.css';
 import '@bpmn-io/form-js-viewer/dist/assets/form-js-base.css';
+import type { Masks } from '../app/masks';
 import { RefusedDates } from './dates';
 import { ownFields } from './fields';
 import { upload } from './files';
 import { readHosts } from './hosts';
 import { markInvalid, revealInvalid } from './invalid';
+import { maskedFields } from './masked-fields';
+import { Masking, type MemberUpdate } from './masking';
 import { type Component, readSchema } from './schema';
-import { type Path, valueAt, Values, type Variables } from './values';
+import { type Path, valueAt, Values, type Variables, withDraft, withValueAt } from './values';
 import './form.css';
 
 export interface FillingOptions {
   schema: string;
   variables: Variables;
+  masks: Masks;
   draft: Variables;
+  entered: Variables;
   readOnly: boolean;
   onChange(draft: Variables): void;
   onSubmit(): void;
 }
+
+export interface Submission {
+  variables: Variables;
+  /** New values of members of masked variables, whose other members only the server knows. */
+  memberUpdates: MemberUpdate[];
+  /** Those of the variables that the user has changed, unless they are masked. */
+  entered: Variables;
+  /** The rest of the draft. With `entered` it carries the user's work into a form with newer variables. */
+  draft: Variables;
+}
+
+const pick = (all: Variables, isWanted: (name: string) => boolean) =>
+  Object.fromEntries(Object.entries(all).filter(([name]) => isWanted(name)));
 
 /** Fields that compute from each other come to rest after a few frames. One that reads the clock never does. */
 const MOST_FRAMES = 10;
@@ -29,27 +47,42 @@ export class Filling {
   readonly #container: HTMLElement;
   readonly #form: Form;
   readonly #values: Values;
+  readonly #masking: Masking;
   readonly #dates = new RefusedDates();
   #changes = 0;
+  #draft: Variables = {};
 
   /** Draws it, until the signal. Rejects if form-js cannot. */
   static async open(container: HTMLElement, options: FillingOptions, signal: AbortSignal) {
     const schema = readSchema(options.schema, options.readOnly);
     const hosts = await readHosts();
     signal.throwIfAborted();
-    const settings = { container, debounce: 50, additionalModules: [ownFields(hosts)] };
+    const masking = new Masking(schema, options.variables, options.masks);
+    const additionalModules = [ownFields(hosts), ...(masking.isEmpty ? [] : [maskedFields(masking)])];
+    const settings = { container, debounce: 50, additionalModules };
     const form = new Form({ ...settings, properties: { readOnly: options.readOnly } });
     signal.addEventListener('abort', () => form.destroy());
-    const filling = new Filling(container, form, new Values(schema, options.variables));
-    await form.importSchema(schema, { ...filling.#values.data, ...options.draft });
-    filling.#listen(options, signal);
+    const variables = masking.withoutMasked(options.variables);
+    const entered = masking.withoutMasked(options.entered);
+    const values = new Values(schema, { ...variables, ...entered });
+    const draft = {
+      ...pick(values.data, (name) => Object.hasOwn(entered, name)),
+      ...masking.restore(options.draft, values.data),
+    };
+    const filling = new Filling(container, form, values, masking);
+    masking.data = () => form._getState().data ?? {};
+    await form.importSchema(schema, withDraft(schema, values.data, draft) as Variables);
+    if (!masking.isEmpty) masking.untouched = form._getInitializedFieldData(new Values(schema, variables).data);
+    filling.#draft = masking.draftOf(draft);
+    filling.#listen({ ...options, draft }, signal);
     return filling;
   }
 
-  private constructor(container: HTMLElement, form: Form, values: Values) {
+  private constructor(container: HTMLElement, form: Form, values: Values, masking: Masking) {
     this.#container = container;
     this.#form = form;
     this.#values = values;
+    this.#masking = masking;
   }
 
   #listen({ draft, readOnly, onChange, onSubmit }: FillingOptions, signal: AbortSignal) {
@@ -57,17 +90,18 @@ export class Filling {
       this.#container.addEventListener(type, listener, { capture: true, signal });
     // Fields also change by themselves, which makes no draft.
     let isTouched = false;
-    let told = JSON.stringify(draft);
-    for (const type of ['input', 'change', 'pointerdown', 'keydown']) on(type, () => (isTouched = !readOnly));
+    for (const type of ['input', 'change', 'pointerdown', 'keydown', 'click']) on(type, () => (isTouched = !readOnly));
     this.#form.on('changed', () => {
       this.#changes++;
       const { data, initialData } = this.#form._getState();
       const entered = Object.entries(data).filter(
         ([name, value]) => Object.hasOwn(draft, name) || JSON.stringify(value) !== JSON.stringify(initialData[name]),
       );
-      const text = JSON.stringify(Object.fromEntries(entered));
-      if (isTouched && text !== told && !signal.aborted) onChange(JSON.parse((told = text)));
+      const text = JSON.stringify(this.#masking.draftOf(Object.fromEntries(entered)));
+      if (isTouched && text !== JSON.stringify(this.#draft) && !signal.aborted)
+        onChange((this.#draft = JSON.parse(text)));
     });
+    this.#form.on('reset', () => this.#masking.reset());
     on('submit', (event) => {
       event.preventDefault();
       event.stopPropagation();
@@ -91,8 +125,8 @@ export class Filling {
     markInvalid(this.#container, signal);
   }
 
-  /** The variables, or null if a field is invalid. */
-  async submit(readAgain?: () => Promise<Variables>): Promise<Variables | null> {
+  /** What to send, or null if a field is invalid. */
+  async submit(): Promise<Submission | null> {
     const focused = document.activeElement;
     // A field hands on what was typed last when it is left.
     if (focused instanceof HTMLElement && focused.matches('input, textarea') && this.#container.contains(focused))
@@ -101,7 +135,9 @@ export class Filling {
     this.#dates.tell();
     const { files, errors } = this.#form.submit();
     const { data } = this.#form._getState();
-    const shown = this.#shown();
+    const shown = this.#shown().filter(
+      ({ path, field }) => !this.#masking.isWithheld(field.id, path, valueAt(data, path)),
+    );
     await this.#rest();
     if ((await revealInvalid(this.#container)) || Object.keys(errors).length) return null;
     const fields = [];
@@ -111,8 +147,13 @@ export class Filling {
       fields.push({ path, field, value: picked ? await Promise.all(picked.map(upload)) : value });
     }
     const lists = shown.filter(({ field }) => field.isRepeating).map(({ path }) => path);
-    const entered = this.#values.toSend(data, fields, lists);
-    return readAgain ? this.#values.withoutOutdated(entered, await readAgain()) : entered;
+    const ids = shown.map(({ field }) => field.id);
+    const { variables, memberUpdates } = this.#masking.split(this.#values.toSend(data, fields, lists), ids);
+    const entered = pick(variables, (name) => Object.hasOwn(this.#draft, name));
+    // A file that was picked for a masked field is known by its reference from now on.
+    const uploaded = fields.reduce((all, { path, value }) => withValueAt(all, path, value) as Variables, data);
+    const draft = pick(this.#masking.draftOf(this.#draft, uploaded), (name) => !Object.hasOwn(entered, name));
+    return { variables, memberUpdates, entered, draft };
   }
 
   /** Neither hidden nor disabled; a field in a list once for each row. */

@@ -8,6 +8,12 @@ export interface Component {
   key?: string;
   path?: string;
   label?: string;
+  dateLabel?: string;
+  timeLabel?: string;
+  conditional?: { hide?: string };
+  expression?: string;
+  valuesKey?: string;
+  valuesExpression?: string;
   components?: Component[];
   isRepeating?: boolean;
   disabled?: boolean;

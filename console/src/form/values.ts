@@ -15,10 +15,47 @@ export const isObject = (value: unknown): value is Variables =>
 const member = (of: unknown, name: string | number) =>
   typeof of === 'object' && of !== null && Object.hasOwn(of, name) ? (of as Variables)[name] : undefined;
 
-/** What a field without a value sends. */
-const isEmpty = (value: unknown) => ['null', '""', 'false', '[]'].includes(JSON.stringify(value));
+/** Whether two values are the same JSON, whatever the order of their members. */
+export function isSame(one: unknown, other: unknown): boolean {
+  const areAlike = [isObject, Array.isArray].some((is) => is(one) && is(other));
+  if (!areAlike) return JSON.stringify(one) === JSON.stringify(other);
+  const names = new Set([...Object.keys(one as object), ...Object.keys(other as object)]);
+  return [...names].every((name) => isSame(member(one, name), member(other, name)));
+}
 
 export const valueAt = (data: unknown, path: Path) => path.reduce(member, data);
+
+/** A copy with another value at a path. */
+export function withValueAt(holder: unknown, [name, ...rest]: Path, value: unknown): unknown {
+  if (name === undefined) return value;
+  const inner = withValueAt(member(holder, name), rest, value);
+  if (Array.isArray(holder)) return Object.assign([...holder], { [name]: inner });
+  return { ...(isObject(holder) ? holder : {}), [name]: inner };
+}
+
+/**
+ * The data with what a draft has for the fields that can be changed. A draft holds whole variables, whose other members
+ * may be outdated: the form would show these, and send the current ones.
+ */
+export function withDraft({ components = [] }: Component, data: unknown, draft: unknown): unknown {
+  return components.reduce((result, one) => {
+    const path = (one.key ?? one.path)?.split('.') ?? [];
+    const [own, drafted] = [valueAt(result, path), valueAt(draft, path)];
+    if (drafted === undefined) return result;
+    if (one.key) return one.disabled || one.readonly === true ? result : withValueAt(result, path, drafted);
+    if (!one.isRepeating) return withValueAt(result, path, withDraft(one, own, drafted));
+    const rows = (Array.isArray(drafted) ? drafted : []).map((row) =>
+      withDraft(one, member(own, member(row, ROW) as number) ?? {}, row),
+    );
+    return withValueAt(result, path, rows);
+  }, data);
+}
+
+/** Where a value of the form's data was before rows were added or removed. A new row has the index -1. */
+export const originalPath = (data: unknown, path: Path) =>
+  path.map((step, at) =>
+    typeof step === 'number' ? ((member(valueAt(data, path.slice(0, at + 1)), ROW) as number | undefined) ?? -1) : step,
+  );
 
 const mapMembers = (object: Variables, change: (value: unknown, name: string) => unknown) =>
   Object.fromEntries(Object.entries(object).map(([name, value]) => [name, change(value, name)]));
@@ -70,19 +107,6 @@ export class Values {
         name,
         this.#merged(branch, member(data, name), member(this.#variables, name)),
       ]),
-    );
-  }
-
-  /** Leaves out what is as the form has found it, and has been changed elsewhere since. */
-  withoutOutdated(entered: Variables, now: Variables): Variables {
-    const isAsFound = (name: string, value: unknown) => {
-      const found = member(this.#variables, name);
-      return found === undefined ? isEmpty(value) : JSON.stringify(found) === JSON.stringify(value);
-    };
-    const isChanged = (name: string) =>
-      JSON.stringify(member(now, name)) !== JSON.stringify(member(this.#variables, name));
-    return Object.fromEntries(
-      Object.entries(entered).filter(([name, value]) => !(isAsFound(name, value) && isChanged(name))),
     );
   }
 

@@ -1,9 +1,15 @@
 // The value of one variable, to be edited.
 import './variables.css';
+import { CANNOT_REPLACE } from '../app/masks';
 import { Field } from '../ui/Field';
 import { type Draft, judge } from './values';
 
 export const VALUE_HINT = 'JSON, such as 20, true or {"city": "Bern"}, or a plain text.';
+
+const MASKED_HINTS = {
+  replaceable: 'This value is masked for you. What you enter replaces all of it.',
+  locked: CANNOT_REPLACE,
+};
 
 export interface ValueFieldProps {
   label: string;
@@ -13,16 +19,20 @@ export interface ValueFieldProps {
   isChecked: boolean;
   hint?: string;
   leastRows?: number;
+  /** The value is masked: the field is empty, and what is typed replaces all of it. */
+  masked?: 'replaceable' | 'locked';
 }
 
-export function ValueField({ label, draft, onChange, isChecked, hint, leastRows = 1 }: ValueFieldProps) {
+export function ValueField({ label, draft, onChange, isChecked, hint, leastRows = 1, masked }: ValueFieldProps) {
   const { fault, becomes } = isChecked ? judge(draft) : { fault: undefined, becomes: undefined };
   return (
     <div class="value-field">
-      <Field label={label} hint={hint} error={fault}>
+      <Field label={label} hint={masked ? MASKED_HINTS[masked] : hint} error={fault}>
         <textarea
           class="mono"
           spellcheck={false}
+          placeholder={masked && 'Hidden'}
+          disabled={masked === 'locked'}
           rows={Math.min(16, Math.max(leastRows, draft.text.split('\n').length))}
           value={draft.text}
           onInput={({ currentTarget }) => onChange({ ...draft, text: currentTarget.value })}

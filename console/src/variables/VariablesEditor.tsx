@@ -2,6 +2,7 @@
 import './variables.css';
 import type { Ref } from 'preact';
 import { useImperativeHandle, useRef, useState } from 'preact/hooks';
+import { isMasked, type Masks, mayReplace, NO_MASKS } from '../app/masks';
 import { Button } from '../ui/Button';
 import { Field } from '../ui/Field';
 import { pointAt, VALUE_HINT, ValueField } from './ValueField';
@@ -21,21 +22,27 @@ export interface VariablesHandle {
 export interface VariablesEditorProps {
   /** Those there are, as `parse` of api/json gives them. */
   variables?: Record<string, unknown>;
+  masks?: Masks;
   /** To begin with. */
   edits?: Edits;
   onChange?: (edits: Edits) => void;
   handle: Ref<VariablesHandle>;
 }
 
-export function VariablesEditor({ variables = {}, edits: initial, onChange, handle }: VariablesEditorProps) {
+export function VariablesEditor(props: VariablesEditorProps) {
+  const { variables = {}, masks = NO_MASKS, edits: initial, onChange, handle } = props;
+  const isLocked = (name: string) => isMasked(masks, name) && !mayReplace(masks);
   const [edits, setEdits] = useState<Edits>(initial ?? { changed: {}, added: [] });
   const [isChecked, setChecked] = useState(false);
   const list = useRef<HTMLDivElement>(null);
   const { changed, added } = edits;
   const rows = Object.entries(variables).map(([name, value]) => {
-    const original = draftOf(value);
-    const draft = Object.hasOwn(changed, name) ? changed[name]! : original;
-    return { ...draft, name, isWanted: draft.text !== original.text };
+    const isHidden = isMasked(masks, name);
+    const original: Draft = isHidden ? { text: '' } : draftOf(value);
+    const draft = Object.hasOwn(changed, name) && !isLocked(name) ? changed[name]! : original;
+    // An emptied field of a masked value means to keep it, also if the user has been allowed to see it since.
+    const isKept = !draft.former && !draft.text.trim();
+    return { ...(isKept && !isHidden ? original : draft), name, isWanted: !isKept && draft.text !== original.text };
   });
   const all = [...rows, ...added.map((one) => ({ ...one, name: one.name.trim(), isWanted: !!(one.name || one.text) }))];
 
@@ -48,6 +55,7 @@ export function VariablesEditor({ variables = {}, edits: initial, onChange, hand
     const { name, isWanted } = all[at]!;
     if (at < rows.length || !isWanted) return null;
     if (!name) return 'A name is required.';
+    if (isLocked(name)) return 'This variable is masked for you, and you cannot set it.';
     return all.findIndex((one) => one.name === name) < at ? `There is a variable “${name}” already.` : null;
   }
 
@@ -77,6 +85,7 @@ export function VariablesEditor({ variables = {}, edits: initial, onChange, hand
           <ValueField
             key={name}
             label={name}
+            masked={isLocked(name) ? 'locked' : isMasked(masks, name) ? 'replaceable' : undefined}
             draft={draft}
             isChecked={isChecked && isWanted}
             onChange={(next) => change({ changed: { ...changed, [name]: next } })}

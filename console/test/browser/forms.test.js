@@ -23,9 +23,9 @@ const file = (name, text) => ({ name, mimeType: 'text/plain', buffer: Buffer.fro
 const DOT = Buffer.from(PIXEL.split(',')[1], 'base64');
 
 /** Ada's page of a task with this form. `sent` gives the variables as JSON texts once it is completed. */
-async function openTask(id, components, variables = {}) {
+async function openTask(id, components, variables = {}, model = withTask(id)) {
   const { api } = skep.broker;
-  await deploy(skep.broker, { [`${id}.form`]: form(id, components), [`${id}.bpmn`]: withTask(id) });
+  await deploy(skep.broker, { [`${id}.form`]: form(id, components), [`${id}.bpmn`]: model });
   const started = await fetch(`${skep.broker.url}v2/process-instances`, {
     method: 'POST',
     headers: { ...headers, 'content-type': 'application/json' },
@@ -306,15 +306,72 @@ test('should show dates as the engine writes them, and keep those that nobody ch
   assert.deepEqual(parsed(await sent()), { ...given, moved: '2026-03-06' });
 });
 
-test('should not undo what has changed elsewhere while the form was open', async () => {
-  const fields = ['kept', 'both', 'late'].map((key) => ({ type: 'textfield', key, label: key }));
-  const { view, sent, complete, set } = await openTask('meanwhile', fields, { kept: 'old', both: 'old' });
+test('should ask before completing if a shown value has changed, and keep the values of the completion', async () => {
+  const fields = [
+    { type: 'text', text: 'Ada asks for {{order.amount}} EUR' },
+    ...['kept', 'both', 'late', 'order.note'].map((key) => ({ type: 'textfield', key, label: key })),
+    { type: 'expression', key: 'tax', expression: '=order.amount / 10', computeOn: 'change' },
+    { type: 'filepicker', key: 'receipt', label: 'Receipt' },
+  ];
+  const given = { kept: 'old', both: 'old', order: { amount: 250, note: '' }, unused: 1 };
+  const next = '<sequenceFlow id="on" sourceRef="task" targetRef="pay"/><userTask id="pay"/></process>';
+  const model = withTask('meanwhile').replace('</process>', next);
+  const { page, view, state, sent, complete, set } = await openTask('meanwhile', fields, given, model);
+  const dialog = page.getByRole('dialog', { name: 'Values have changed' });
+  const rows = () =>
+    dialog.locator('tbody tr').evaluateAll((all) => all.map((row) => [...row.cells].map((cell) => cell.textContent)));
 
   await enter(view.getByLabel('both'), 'mine');
-  await set({ kept: 'new', both: 'new', late: 'new' });
+  await enter(view.getByLabel('order.note'), 'fine');
+  await view.locator('input[type=file]').setInputFiles(file('bill.txt', 'Bill'));
+  await set({ kept: 'new', both: 'new', late: 'new', order: { amount: 25000, note: '' }, unused: 2 });
   await complete();
 
-  assert.deepEqual(parsed(await sent()), { kept: 'new', both: 'mine', late: 'new' });
+  await dialog.waitFor();
+  assert.deepEqual(await rows(), [
+    ['both', '"old"', '"new"Your entry replaces it'],
+    ['kept', '"old"', '"new"'],
+    ['order.amount', '250', '25000'],
+    ['late', 'not set', '"new"'],
+  ]);
+  await expectAccessible(page);
+  await screenshots(page, 'form-changed');
+  await dialog.getByRole('button', { name: 'Back' }).click();
+  await view.getByText('Ada asks for 25000 EUR').waitFor();
+  assert.equal(await state(), 'CREATED');
+
+  await set({ order: { amount: 300, note: '' } });
+  await complete();
+  await dialog.getByRole('button', { name: 'Complete with these values' }).click();
+
+  const { receipt, ...rest } = parsed(await sent());
+  const order = { amount: 300, note: 'fine' };
+  assert.deepEqual(rest, { kept: 'new', both: 'mine', late: 'new', order, tax: 30, unused: 2 });
+  assert.equal(receipt[0].metadata.fileName, 'bill.txt');
+
+  await set({ order: { amount: 1 }, unused: 3 });
+  await page.reload();
+  await view.getByText('Ada asks for 300 EUR').waitFor();
+  await page.getByText('Variables at completion').click();
+  await page.locator('details[open] dl > div', { hasText: 'unused' }).getByText('2', { exact: true }).waitFor();
+});
+
+test('should show the current values beside those of a draft', async () => {
+  const fields = [
+    { type: 'text', text: 'Ada asks for {{order.amount}} EUR' },
+    { type: 'textfield', key: 'order.note', label: 'Note' },
+    { type: 'number', key: 'order.tax', label: 'Tax', readonly: true },
+  ];
+  const { page, view, set } = await openTask('drafted', fields, { order: { amount: 250, tax: 25 } });
+  await enter(view.getByLabel('Note'), 'fine');
+  await page.getByText('Draft kept in this browser').waitFor();
+
+  await set({ order: { amount: 900, tax: 90 } });
+  await page.reload();
+
+  await view.getByText('Ada asks for 900 EUR').waitFor();
+  assert.equal(await view.getByLabel('Tax').inputValue(), '90');
+  assert.equal(await view.getByLabel('Note').inputValue(), 'fine');
 });
 
 test('should say why a form cannot be shown', async () => {

@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks';
 import { call } from '../../api/client';
 import { parse } from '../../api/json';
+import { isMasked, type Masks, mayReplace } from '../../app/masks';
 import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 import { pointAt, VALUE_HINT, ValueField } from '../../variables/ValueField';
@@ -13,15 +14,21 @@ export interface EditVariableProps {
   variable?: { name: string; value: string };
   /** Of those that the scope has. */
   names?: string[];
+  masks: Masks;
 }
 
-export function EditVariable({ scopeKey, variable, names = [] }: EditVariableProps) {
+export function EditVariable({ scopeKey, variable, names = [], masks }: EditVariableProps) {
+  const isHidden = !!variable && isMasked(masks, variable.name);
   const [typedName, setName] = useState('');
-  const [draft, setDraft] = useState<Draft>(() => (variable ? draftOf(parse(variable.value)) : { text: '' }));
+  const [draft, setDraft] = useState<Draft>(() =>
+    variable && !isHidden ? draftOf(parse(variable.value)) : { text: '' },
+  );
   const [isChecked, setChecked] = useState(false);
   const name = variable?.name ?? typedName.trim();
   const taken = names.includes(name) ? `There is a variable “${name}” already. Edit that one.` : null;
-  const faultOfName = variable ? null : name ? taken : 'A name is required.';
+  const isLocked = isMasked(masks, name) && !mayReplace(masks);
+  const locked = isLocked ? 'This variable is masked for you, and you cannot set it.' : null;
+  const faultOfName = variable ? null : name ? (taken ?? locked) : 'A name is required.';
 
   async function save(form: HTMLFormElement) {
     const { value, fault, offset } = judge(draft);
@@ -40,6 +47,7 @@ export function EditVariable({ scopeKey, variable, names = [] }: EditVariablePro
       title={variable ? `Edit ${name}` : 'Add a variable'}
       wide={(variable?.value.length ?? 0) > 200}
       confirm="Save"
+      disabled={isHidden && (isLocked || !draft.text.trim())}
       done={`${name} saved`}
       onConfirm={save}
     >
@@ -51,6 +59,7 @@ export function EditVariable({ scopeKey, variable, names = [] }: EditVariablePro
       <ValueField
         label="Value"
         hint={VALUE_HINT}
+        masked={isHidden ? (isLocked ? 'locked' : 'replaceable') : undefined}
         leastRows={3}
         draft={draft}
         onChange={setDraft}

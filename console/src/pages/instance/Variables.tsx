@@ -4,6 +4,7 @@ import { explain, get, search, searchAll } from '../../api/client';
 import type { ElementInstance, Variable } from '../../api/types/instances';
 import { to } from '../../app/address';
 import { useLive } from '../../app/live';
+import { readMasks } from '../../app/masks';
 import { UPDATE_INSTANCE } from '../../app/needs';
 import { notify } from '../../app/notice';
 import { lacks } from '../../app/user';
@@ -55,6 +56,9 @@ export function Variables({ standing, element }: { standing: Standing; element: 
   const shown = all.filter(keep);
   const isEditable = runs(instance) && (!element || element.state === 'ACTIVE');
 
+  const add = async () =>
+    show(<EditVariable scopeKey={scopeKey} names={all.map((one) => one.name)} masks={await readMasks()} />);
+
   async function copyAll() {
     const whole = await searchAll<Variable>('variables', { ...query, whole: true }, MOST_ROWS);
     const members = whole.map(({ name, value }) => `  ${JSON.stringify(name)}: ${value}`);
@@ -65,7 +69,8 @@ export function Variables({ standing, element }: { standing: Standing; element: 
     const { name, value, isTruncated } = variable;
     const isLong = isTruncated || value.length > SHORT;
     const view = (whole: string) => show(<WideText title={name} text={pretty(whole)} what={name} />);
-    const edit = (whole: string) => show(<EditVariable scopeKey={scopeKey} variable={{ name, value: whole }} />);
+    const edit = async (whole: string) =>
+      show(<EditVariable scopeKey={scopeKey} variable={{ name, value: whole }} masks={await readMasks()} />);
     return (
       <li key={variable.variableKey}>
         <div class="variable-name">{name}</div>
@@ -134,7 +139,7 @@ export function Variables({ standing, element }: { standing: Standing; element: 
           <Button
             kind="plain"
             disabled={lacks(UPDATE_INSTANCE, instance.processDefinitionId)}
-            onClick={() => show(<EditVariable scopeKey={scopeKey} names={all.map((one) => one.name)} />)}
+            onClick={() => add().catch(tell)}
           >
             Add
           </Button>

@@ -9,6 +9,7 @@ import { mayOpen } from '../../app/entrance';
 import { useLive } from '../../app/live';
 import { READ_PROCESS } from '../../app/needs';
 import { may } from '../../app/user';
+import { MaskedNote } from '../../search/MaskedNote';
 import { Button } from '../../ui/Button';
 import { show } from '../../ui/Dialog';
 import { Empty, Loading } from '../../ui/Empty';
@@ -118,6 +119,7 @@ export default function InstancesPage() {
           {fault}
         </p>
       )}
+      <MaskedNote variables={filter?.variables} />
       {filter && versions.length > 0 && (
         <ListDiagram versions={versions} filter={filter} isAfterRows={Boolean(found)} />
       )}

@@ -7,14 +7,21 @@ import type { Contents } from './contents';
 
 const MOST_CHARACTERS = 2000;
 
-export function Outcome({ contents: { schema, variables, entered, isCompleted } }: { contents: Contents }) {
+export function Outcome({ contents }: { contents: Contents }) {
+  const { schema, variables, masks, entered, isCompleted } = contents;
   return (
     <div class="task-work">
       {isCompleted && !entered && <p class="task-locked">The history does not have what was entered in this task.</p>}
-      {schema && entered && <FormView schema={schema} variables={{ ...variables, ...entered }} readOnly />}
+      {schema && entered && (
+        <FormView schema={schema} variables={{ ...variables, ...entered }} masks={masks} readOnly />
+      )}
       {!schema && entered && <Attachments variables={entered} />}
       {entered && <VariableList title="Entered" variables={entered} isOpen={!schema} />}
-      <VariableList title="Variables as they are now" variables={variables} isOpen={!entered} />
+      <VariableList
+        title={isCompleted ? 'Variables at completion' : 'Variables as they are now'}
+        variables={variables}
+        isOpen={!entered}
+      />
     </div>
   );
 }

@@ -12,6 +12,7 @@ import { CREATE_INSTANCE } from '../../app/needs';
 import { zone } from '../../app/preferences';
 import { may, user } from '../../app/user';
 import { isKey } from '../../search/grammar';
+import { MaskedNote } from '../../search/MaskedNote';
 import { Button } from '../../ui/Button';
 import { Empty, Loading } from '../../ui/Empty';
 import { count } from '../../ui/format';
@@ -99,6 +100,7 @@ export default function TasksPage() {
           {fault}
         </p>
       )}
+      <MaskedNote variables={wanted?.filter.variables} />
       <div class={key ? 'split inbox' : ''}>
         <div class={key ? 'inbox-aside' : ''} aria-busy={list.isStale}>
           {!found && !fault && !list.error && <Loading />}

@@ -1,17 +1,21 @@
 // Filling in an open task, with a draft, and completing it.
-import { useRef, useState } from 'preact/hooks';
+import { useMemo, useRef, useState } from 'preact/hooks';
 import { post } from '../../api/client';
 import type { Task } from '../../api/types/tasks';
 import { useCommand } from '../../app/command';
 import { draftOf, removeDraft, saveDraft } from '../../app/drafts';
 import { notify } from '../../app/notice';
 import { type FormHandle, FormView } from '../../form/FormView';
+import { usesVariable } from '../../form/references';
+import { readSchema } from '../../form/schema';
 import type { Variables } from '../../form/values';
 import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { Time } from '../../ui/Time';
 import { type Edits, VariablesEditor, type VariablesHandle } from '../../variables/VariablesEditor';
-import { type Contents, readVariables } from './contents';
+import { ChangedValues } from './ChangedValues';
+import { type Change, changesOf, rebased } from './changes';
+import { type Contents, readSeen, type Seen } from './contents';
 import { me, named } from './identity';
 import { Attachments, VariableList } from './Outcome';
 import { lacksOn } from './permitted';
@@ -40,7 +44,25 @@ function useDraft(task: Task) {
   };
 }
 
-export function Work({ task, contents: { schema, variables } }: { task: Task; contents: Contents }) {
+/** The values that the user is shown. */
+interface Shown extends Seen {
+  /** The user's work in the form that had the values before these. */
+  carried?: { entered: Variables; draft: Variables };
+}
+
+/** They stay while the user works, and are the latest again when one of the `inputs` changes. */
+function useShown(latest: Seen, inputs: unknown[]) {
+  const held = useMemo(() => ({ shown: latest as Shown }), inputs);
+  const [updates, setUpdates] = useState(0);
+  function update(shown: Shown) {
+    held.shown = shown;
+    setUpdates((count) => count + 1);
+  }
+  return { shown: held.shown, updates, update };
+}
+
+export function Work({ task, contents }: { task: Task; contents: Contents }) {
+  const { schema } = contents;
   const { draft, isKept, round, save, discard } = useDraft(task);
   const { run, busy } = useCommand();
   const form = useRef<FormHandle>(null);
@@ -54,17 +76,40 @@ export function Work({ task, contents: { schema, variables } }: { task: Task; co
   const refusal =
     lack ?? (isOthers ? `${others} ${lacksOn(task, 'UPDATE') ? '' : 'Claim it first.'}`.trim() : undefined);
   const disabled = refusal ?? waitsFor(task);
+  const { shown, updates, update } = useShown(contents, [round, schema, !refusal]);
+  const { variables, masks, carried } = shown;
+  const [changes, setChanges] = useState<Change[]>([]);
+
+  async function readEntries() {
+    if (schema) return form.current?.submit();
+    const entered = editor.current?.read();
+    return entered && { variables: entered, memberUpdates: [], entered, draft: {} };
+  }
 
   async function send() {
     const path = `tasks/${task.userTaskKey}`;
-    const entered = schema ? await form.current?.submit(() => readVariables(path)) : editor.current?.read();
-    if (!entered) return;
+    const entries = await readEntries();
+    if (!entries) return;
+    const now = await readSeen(path);
+    const components = schema && readSchema(schema, false);
+    const isShown = (name: string) => !components || usesVariable(components, name);
+    const found = changesOf(variables, now.variables, entries.entered, isShown);
+    if (found.length) {
+      // Conditions, validations and calculations have to follow the new values before anything is sent.
+      update({
+        ...now,
+        carried: { entered: rebased(entries.entered, variables, now.variables), draft: entries.draft },
+      });
+      setChanges(found);
+      return;
+    }
     if (isClaimed)
       await claim(task).catch((problem: { status?: number }) => {
         // Until all brokers are upgraded, a job cannot be assigned. The completion tells if it is gone.
         if (!isJob || problem.status !== 404) throw problem;
       });
-    const body = { variables: entered, completedBy: me() };
+    const { memberUpdates } = entries;
+    const body = { variables: entries.variables, ...(memberUpdates.length && { memberUpdates }), completedBy: me() };
     await post(`${path}/completion`, body);
     removeDraft(me(), draftSubject(task));
     notify(`${nameOf(task)} completed`);
@@ -81,10 +126,12 @@ export function Work({ task, contents: { schema, variables } }: { task: Task; co
       {!schema && <MissingForm task={task} />}
       {schema && (
         <FormView
-          key={round}
+          key={`${round}/${updates}`}
           schema={schema}
           variables={variables}
-          draft={draft?.content.form}
+          masks={masks}
+          entered={carried?.entered}
+          draft={carried?.draft ?? draft?.content.form}
           readOnly={!!refusal}
           onChange={(values) => save({ form: values })}
           onSubmit={complete}
@@ -96,6 +143,7 @@ export function Work({ task, contents: { schema, variables } }: { task: Task; co
         <VariablesEditor
           key={round}
           variables={variables}
+          masks={masks}
           edits={draft?.content.edits}
           onChange={(edits) => save({ edits })}
           handle={editor}
@@ -121,7 +169,12 @@ export function Work({ task, contents: { schema, variables } }: { task: Task; co
         )}
       </div>
       {isJob && <p class="hint">This task is a job, so its dates stay as the model says.</p>}
-      {(schema || refusal) && <VariableList title="Variables" variables={variables} isOpen={!schema} />}
+      {(schema || refusal) && (
+        <VariableList title="Variables" variables={refusal ? contents.variables : variables} isOpen={!schema} />
+      )}
+      {changes.length > 0 && (
+        <ChangedValues changes={changes} onConfirm={() => void complete()} onClose={() => setChanges([])} />
+      )}
     </div>
   );
 }

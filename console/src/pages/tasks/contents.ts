@@ -4,14 +4,20 @@ import { call, get, searchAll } from '../../api/client';
 import { parse } from '../../api/json';
 import type { Task } from '../../api/types/tasks';
 import { useLive } from '../../app/live';
+import { type Masks, readMasks } from '../../app/masks';
 import type { Variables } from '../../form/values';
 
 const MOST_VARIABLES = 10_000;
 
-export interface Contents {
+export interface Seen {
+  /** Those of a completed task are as they were at completion. */
+  variables: Variables;
+  masks: Masks;
+}
+
+export interface Contents extends Seen {
   documentation: string | null;
   schema: string | null;
-  variables: Variables;
   /** What it was completed with; null while it is not, or if the history does not know. */
   entered: Variables | null;
   /** Whether these are the contents of the completed task. */
@@ -26,11 +32,14 @@ async function readModel(path: string, signal: AbortSignal) {
   return { documentation, schema: form?.schema ?? null };
 }
 
-/** All that the task at this path sees. */
-export async function readVariables(path: string, signal?: AbortSignal): Promise<Variables> {
+/** All that the task at this path sees. The masks are read with it, since the user's permissions can change. */
+export async function readSeen(path: string, signal?: AbortSignal): Promise<Seen> {
   const query = { whole: true, sort: [{ field: 'name' }], signal };
-  const all = await searchAll<{ name: string; value: string }>(`${path}/effective-variables`, query, MOST_VARIABLES);
-  return Object.fromEntries(all.map(({ name, value }) => [name, parse(value)]));
+  const [all, masks] = await Promise.all([
+    searchAll<{ name: string; value: string }>(`${path}/effective-variables`, query, MOST_VARIABLES),
+    readMasks(signal),
+  ]);
+  return { variables: Object.fromEntries(all.map(({ name, value }) => [name, parse(value)])), masks };
 }
 
 async function readEntered(path: string, signal: AbortSignal) {
@@ -45,13 +54,13 @@ export function useContents(task: Task) {
   const { processDefinitionKey: version } = task;
   const models = useRef(new Map<string, Awaited<ReturnType<typeof readModel>>>()).current;
   async function read(signal: AbortSignal): Promise<Contents> {
-    const [texts, variables, entered] = await Promise.all([
+    const [texts, seen, entered] = await Promise.all([
       models.get(version) ?? readModel(path, signal),
-      readVariables(path, signal),
+      readSeen(path, signal),
       isCompleted ? readEntered(path, signal) : null,
     ]);
     models.set(version, texts);
-    return { ...texts, variables, entered, isCompleted };
+    return { ...texts, ...seen, entered, isCompleted };
   }
   return useLive(read, [path, version, isCompleted], { concerns: () => false, everyMs: 15_000, keep: true });
 }

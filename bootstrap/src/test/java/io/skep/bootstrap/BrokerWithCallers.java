@@ -2,7 +2,6 @@ package io.skep.bootstrap;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.port.in.MaskGuard;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -22,6 +21,7 @@ import io.skep.http.HttpServer;
 import io.skep.http.ServerLimits;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
+import io.skep.port.in.MaskGuard;
 import io.skep.port.in.TenantScope;
 import java.io.IOException;
 import java.io.InputStream;

@@ -78,12 +78,15 @@ class CompletedTaskVariablesTest {
 
       // then
       assertEquals(AT_COMPLETION, effective(task));
-      assertEquals(AT_COMPLETION, byName(api.post("/v1/tasks/%s/variables/search".formatted(task), "{}").json()));
+      assertEquals(
+          AT_COMPLETION,
+          byName(api.post("/v1/tasks/%s/variables/search".formatted(task), "{}").json()));
       String columns = "{'userTaskKeys':['%s'],'names':['amount','approved','note','fee','added']}";
       assertEquals(AT_COMPLETION, items("tasks/variables", columns.formatted(task)));
       if (process.equals("plain")) {
         assertEquals(AT_COMPLETION, items("user-tasks/%s/variables/search".formatted(task), "{}"));
-        assertEquals(AT_COMPLETION, items("user-tasks/%s/effective-variables/search".formatted(task), "{}"));
+        assertEquals(
+            AT_COMPLETION, items("user-tasks/%s/effective-variables/search".formatted(task), "{}"));
       }
       assertEquals("25000", effective(openTask(instance)).get("amount"));
     }
@@ -114,7 +117,9 @@ class CompletedTaskVariablesTest {
     String task = openTask(instance);
     var completion = CompletableFuture.runAsync(() -> submit(task));
     String job =
-        api.post("jobs/activation", "{'type':'check','timeout':60000,'maxJobsToActivate':1,'requestTimeout':30000}")
+        api.post(
+                "jobs/activation",
+                "{'type':'check','timeout':60000,'maxJobsToActivate':1,'requestTimeout':30000}")
             .json()
             .at("/jobs/0/jobKey")
             .asText();
@@ -134,7 +139,10 @@ class CompletedTaskVariablesTest {
   }
 
   private static void set(String instance, String variables) {
-    done(api.put("element-instances/%s/variables".formatted(instance), "{'variables':%s}".formatted(variables)));
+    done(
+        api.put(
+            "element-instances/%s/variables".formatted(instance),
+            "{'variables':%s}".formatted(variables)));
   }
 
   private static String openTask(String instance) {
@@ -149,7 +157,10 @@ class CompletedTaskVariablesTest {
   }
 
   private static void submit(String task) {
-    done(api.post("tasks/%s/completion".formatted(task), "{'variables':{'approved':true,'note':'entered'}}"));
+    done(
+        api.post(
+            "tasks/%s/completion".formatted(task),
+            "{'variables':{'approved':true,'note':'entered'}}"));
   }
 
   private static void done(Answer answer) {

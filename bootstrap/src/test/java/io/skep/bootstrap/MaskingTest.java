@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.port.in.MaskGuard;
-import io.skep.port.in.MaskGuard.Overwrite;
 import io.skep.bootstrap.BrokerWithCallers.Answer;
 import io.skep.bootstrap.BrokerWithCallers.Api;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.port.in.Caller;
+import io.skep.port.in.MaskGuard;
+import io.skep.port.in.MaskGuard.Overwrite;
 import io.skep.port.in.Role;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -177,7 +177,9 @@ class MaskingTest {
 
   private static String create(String variables) {
     return admin
-        .post("process-instances", "{'processDefinitionId':'order','variables':%s}".formatted(variables))
+        .post(
+            "process-instances",
+            "{'processDefinitionId':'order','variables':%s}".formatted(variables))
         .json()
         .path("processInstanceKey")
         .asText();
@@ -201,11 +203,13 @@ class MaskingTest {
   @Test
   void shouldSetMembersOfAMaskedValueAndKeepTheOthers() {
     // given
-    String own = create("{'email':'text','payerIban':{'bank':{'city':'Bern'},'code':1,'old':[1,{'a':2}]}}");
+    String own =
+        create("{'email':'text','payerIban':{'bank':{'city':'Bern'},'code':1,'old':[1,{'a':2}]}}");
     String completion = "tasks/%s/completion".formatted(openTask(own));
     String update = "{'memberUpdates':[{'path':[%s],'value':3}]}";
     assertEquals(409, operator.post(completion, update.formatted("'email','x'")).status());
-    assertEquals(409, operator.post(completion, update.formatted("'payerIban','old','2'")).status());
+    assertEquals(
+        409, operator.post(completion, update.formatted("'payerIban','old','2'")).status());
     assertEquals(400, operator.post(completion, update.formatted("'payerIban'")).status());
 
     // when
@@ -235,7 +239,10 @@ class MaskingTest {
     String own = create("{'email':'kept'}");
     Api clerk = clerk(Overwrite.IGNORE);
 
-    done(clerk.post("user-tasks/%s/completion".formatted(openTask(own)), "{'variables':{'email':null,'note':1}}"));
+    done(
+        clerk.post(
+            "user-tasks/%s/completion".formatted(openTask(own)),
+            "{'variables':{'email':null,'note':1}}"));
 
     assertEquals(List.of("\"kept\"", "1"), values(own));
     assertEquals("IGNORE", clerk.get("personal-data/masks").json().path("overwrite").asText());
@@ -253,8 +260,12 @@ class MaskingTest {
         List.of(
             clerk.post("user-tasks/%s/completion".formatted(task), variables),
             clerk.post("tasks/%s/completion".formatted(task), variables),
-            clerk.post("tasks/%s/completion".formatted(task), "{'memberUpdates':[{'path':['email','home'],'value':1}]}"),
-            clerk.post("/v1/tasks/%s/variables".formatted(task), "{'variables':[{'name':'email','value':'null'}]}"),
+            clerk.post(
+                "tasks/%s/completion".formatted(task),
+                "{'memberUpdates':[{'path':['email','home'],'value':1}]}"),
+            clerk.post(
+                "/v1/tasks/%s/variables".formatted(task),
+                "{'variables':[{'name':'email','value':'null'}]}"),
             clerk.post("signals/broadcast", "{'signalName':'s','variables':{'email':null}}"))) {
       assertEquals(403, answer.status(), answer::toString);
       assertTrue(answer.body().contains("which is masked for the caller"), answer::toString);

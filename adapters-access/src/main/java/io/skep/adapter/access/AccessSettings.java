@@ -1,7 +1,7 @@
 package io.skep.adapter.access;
 
-import io.skep.port.in.MaskGuard;
 import io.skep.domain.access.ClaimPath;
+import io.skep.port.in.MaskGuard;
 import io.skep.port.in.Role;
 import io.skep.port.in.directory.CopySettings;
 import io.skep.port.in.directory.DirectorySettings;
@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// @param providers whose tokens are taken
 /// @param isMultiTenant whether tenants are kept apart
 /// @param hasAuthorizations if not, the directory's users may do everything
-/// @param personal the variables that are masked for callers who lack the permission, and whether those may overwrite them
+/// @param personal the variables that are masked for callers who lack the permission, and whether
+///   those may overwrite them
 public record AccessSettings(
     @Nullable Path users,
     boolean hasDirectoryUsers,

@@ -1,6 +1,5 @@
 package io.skep.adapter.access;
 
-import io.skep.port.in.MaskGuard;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.access.OwnerType;
 import io.skep.domain.directory.Directory;
@@ -8,6 +7,7 @@ import io.skep.domain.directory.Memberships.Owner;
 import io.skep.domain.engine.Tenants;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
+import io.skep.port.in.MaskGuard;
 import io.skep.port.in.Principal;
 import io.skep.port.in.Role;
 import io.skep.port.in.TenantScope;

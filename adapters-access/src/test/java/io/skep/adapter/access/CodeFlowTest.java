@@ -13,7 +13,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.port.in.MaskGuard;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jwt.SignedJWT;
@@ -28,6 +27,7 @@ import io.skep.adapter.access.SignInSettings.Endpoints;
 import io.skep.adapter.access.SignInSettings.Registration;
 import io.skep.domain.access.ClaimPath;
 import io.skep.port.in.Caller;
+import io.skep.port.in.MaskGuard;
 import io.skep.port.in.Role;
 import io.skep.port.in.directory.CopySettings;
 import io.skep.port.in.directory.DirectorySettings;

@@ -13,8 +13,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.port.in.MaskGuard;
-import io.skep.port.in.MaskGuard.Overwrite;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.ECDSASigner;
@@ -41,6 +39,8 @@ import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Member;
 import io.skep.domain.directory.Memberships.Owner;
 import io.skep.port.in.Caller;
+import io.skep.port.in.MaskGuard;
+import io.skep.port.in.MaskGuard.Overwrite;
 import io.skep.port.in.Principal;
 import io.skep.port.in.Role;
 import io.skep.port.in.access.RefusedAttempts;
@@ -140,7 +140,8 @@ class DirectoryCallersTest implements DirectoryCopy {
     assertEquals(
         new MaskGuard(new MaskedVariables(List.of("email")), Overwrite.ALLOW),
         access.tenants(caller(basic("bob", "two"))).guard());
-    assertEquals(Overwrite.REJECT, access.tenants(caller(basic("cy", "three"))).guard().overwrite());
+    assertEquals(
+        Overwrite.REJECT, access.tenants(caller(basic("cy", "three"))).guard().overwrite());
   }
 
   @Test

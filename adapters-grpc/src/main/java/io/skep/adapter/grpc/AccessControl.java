@@ -174,7 +174,8 @@ final class AccessControl implements ServerInterceptor {
             && (!scope.grants().isAll() || isChange(name(call.getMethodDescriptor())));
     boolean isWatched = !access.isOpen() && STREAM.equals(name(call.getMethodDescriptor()));
     boolean isGuarded = !access.isOpen() && POLL.equals(name(call.getMethodDescriptor()));
-    boolean isLimited = scope.isMultiTenant() || !scope.grants().isAll() || !scope.guard().personal().isEmpty();
+    boolean isLimited =
+        scope.isMultiTenant() || !scope.grants().isAll() || !scope.guard().personal().isEmpty();
     if (!isLimited && !isNamed && !isWatched && !isGuarded) return next.startCall(call, headers);
     Context own = context.withValue(Tenants.SCOPE, scope);
     if (isNamed) own = own.withValue(CALLER, caller);

@@ -1,12 +1,12 @@
 package io.skep.adapter.grpc;
 
-import io.skep.port.in.query.QueryRejectedException;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.json.JsonSyntaxException;
 import io.skep.domain.limit.LimitExceededException;
+import io.skep.port.in.query.QueryRejectedException;
 import io.skep.port.out.Reply.Refused;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

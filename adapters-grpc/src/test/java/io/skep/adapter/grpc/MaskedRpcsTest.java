@@ -43,7 +43,9 @@ class MaskedRpcsTest {
         @Override
         public TenantScope tenants(Caller caller) {
           var masked = new MaskedVariables(List.of("email"));
-          return TenantScope.OFF.masking(masked).guarding(new MaskGuard(masked, MaskGuard.Overwrite.REJECT));
+          return TenantScope.OFF
+              .masking(masked)
+              .guarding(new MaskGuard(masked, MaskGuard.Overwrite.REJECT));
         }
       };
 
@@ -56,7 +58,8 @@ class MaskedRpcsTest {
   void start() {
     server =
         ServerFixture.server(
-            ServerFixture.settings(0, Duration.ofSeconds(30), Duration.ofSeconds(1), ServerFixture.LIMITS),
+            ServerFixture.settings(
+                0, Duration.ofSeconds(30), Duration.ofSeconds(1), ServerFixture.LIMITS),
             gateway,
             MASKED);
     server.start();
@@ -76,7 +79,8 @@ class MaskedRpcsTest {
   }
 
   private void complete(String variables) {
-    client.completeJob(CompleteJobRequest.newBuilder().setJobKey(7).setVariables(variables).build());
+    client.completeJob(
+        CompleteJobRequest.newBuilder().setJobKey(7).setVariables(variables).build());
   }
 
   @Test

@@ -48,7 +48,11 @@ final class CompletedTasks {
   /// @param number `null` if an older version has indexed it. Its time decides then, and variables
   ///   that were created later cannot be told from the others
   private record Completion(
-      long taskKey, @Nullable Long number, long atMs, long lastVariableKey, Map<String, Text> entered) {
+      long taskKey,
+      @Nullable Long number,
+      long atMs,
+      long lastVariableKey,
+      Map<String, Text> entered) {
 
     boolean precedes(Former former) {
       return number == null ? former.replacedAtMs >= atMs : former.number > number;
@@ -64,19 +68,31 @@ final class CompletedTasks {
   /// @param variables all that these tasks see, as they are now
   /// @param isWhole by name, whether a long value is wanted whole
   static CompletionStage<CompletedTasks> read(
-      Queries queries, TenantScope parts, List<Hit> tasks, List<Hit> variables, Predicate<String> isWhole) {
+      Queries queries,
+      TenantScope parts,
+      List<Hit> tasks,
+      List<Hit> variables,
+      Predicate<String> isWhole) {
     var past = new CompletedTasks();
     List<Long> keys = tasks.stream().filter(CompletedTasks::isCompleted).map(Hit::id).toList();
     if (keys.isEmpty() || variables.isEmpty()) return completedFuture(past);
     Set<String> names = variables.stream().map(CompletedTasks::name).collect(Collectors.toSet());
     Set<Long> wholes =
-        variables.stream().filter(each -> isWhole.test(name(each))).map(Hit::id).collect(Collectors.toSet());
-    return new Scan(search -> queries.search(parts, search), Entity.TASK, TaskFields.USER_TASK_KEY.in(keys), true)
+        variables.stream()
+            .filter(each -> isWhole.test(name(each)))
+            .map(Hit::id)
+            .collect(Collectors.toSet());
+    return new Scan(
+            search -> queries.search(parts, search),
+            Entity.TASK,
+            TaskFields.USER_TASK_KEY.in(keys),
+            true)
         .map(task -> completion(task, names, isWhole))
         .thenCompose(
             completions -> {
               for (Completion each : completions) past.byTask.put(each.taskKey, each);
-              return Scan.of(queries, parts, Entity.VARIABLE_VALUE, replacedSince(completions, variables))
+              return Scan.of(
+                      queries, parts, Entity.VARIABLE_VALUE, replacedSince(completions, variables))
                   .map(CompletedTasks::former);
             })
         .thenCompose(
@@ -103,14 +119,17 @@ final class CompletedTasks {
       String name = sent.name(i);
       if (!names.contains(name)) continue;
       String value = new String(sent.value(i), UTF_8);
-      entered.put(name, new Text(isWhole.test(name) ? value : Field.cut(value), Field.isLong(value)));
+      entered.put(
+          name, new Text(isWhole.test(name) ? value : Field.cut(value), Field.isLong(value)));
     }
     Long number = TaskFields.COMPLETION_NUMBER.of(task);
     return new Completion(
         task.id(),
         number,
         requireNonNullElse(TaskFields.COMPLETION_DATE.of(task), 0L),
-        number == null ? Long.MAX_VALUE : requireNonNullElse(TaskFields.LAST_VARIABLE_KEY.of(task), 0L),
+        number == null
+            ? Long.MAX_VALUE
+            : requireNonNullElse(TaskFields.LAST_VARIABLE_KEY.of(task), 0L),
         entered);
   }
 
@@ -120,12 +139,16 @@ final class CompletedTasks {
         .filter(each -> each.number != null)
         .mapToLong(each -> requireNonNull(each.number))
         .min()
-        .ifPresent(first -> since.add(VariableValueFields.VARIABLE_VALUE_KEY.compare(Operator.GREATER, first)));
+        .ifPresent(
+            first ->
+                since.add(VariableValueFields.VARIABLE_VALUE_KEY.compare(Operator.GREATER, first)));
     completions.stream()
         .filter(each -> each.number == null)
         .mapToLong(Completion::atMs)
         .min()
-        .ifPresent(first -> since.add(VariableValueFields.REPLACED_DATE.compare(Operator.GREATER, first - 1)));
+        .ifPresent(
+            first ->
+                since.add(VariableValueFields.REPLACED_DATE.compare(Operator.GREATER, first - 1)));
     return Condition.all(
         VariableValueFields.PROCESS_INSTANCE_KEY.in(
             variables.stream().map(VariableFields.PROCESS_INSTANCE_KEY::of).distinct().toList()),
@@ -149,7 +172,8 @@ final class CompletedTasks {
     }
     if (numbers.isEmpty()) return completedFuture(null);
     return queries
-        .all(parts, Entity.VARIABLE_VALUE, VariableValueFields.VARIABLE_VALUE_KEY.in(numbers), whole)
+        .all(
+            parts, Entity.VARIABLE_VALUE, VariableValueFields.VARIABLE_VALUE_KEY.in(numbers), whole)
         .thenAccept(
             found -> {
               for (Hit each : found)
@@ -177,7 +201,8 @@ final class CompletedTasks {
 
   /// The variables that a task had at completion; the same list if it is not completed.
   ///
-  /// @param variables of the task's scopes as they are now, the innermost first, and so is the result
+  /// @param variables of the task's scopes as they are now, the innermost first, and so is the
+  ///   result
   List<Hit> rewind(Hit task, List<Hit> variables) {
     Completion completion = byTask.get(task.id());
     if (completion == null) return variables;
@@ -187,7 +212,8 @@ final class CompletedTasks {
       receivers.merge(
           name(each),
           each,
-          (inner, outer) -> inner.id() <= completion.lastVariableKey || inner.id() < outer.id() ? inner : outer);
+          (inner, outer) ->
+              inner.id() <= completion.lastVariableKey || inner.id() < outer.id() ? inner : outer);
     }
     var then = new ArrayList<Hit>();
     for (Hit each : variables) {

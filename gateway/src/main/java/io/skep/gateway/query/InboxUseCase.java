@@ -7,10 +7,6 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.skep.domain.search.ConditionCheck;
-import io.skep.domain.view.value.UserTaskState;
-import java.util.function.UnaryOperator;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.access.Grants;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
@@ -18,6 +14,7 @@ import io.skep.domain.access.ResourceType;
 import io.skep.domain.access.TaskAction;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.json.Json;
+import io.skep.domain.search.ConditionCheck;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
@@ -26,8 +23,10 @@ import io.skep.domain.view.TaskFields;
 import io.skep.domain.view.UserTaskFields;
 import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
+import io.skep.domain.view.value.UserTaskState;
 import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Operation;
@@ -40,6 +39,7 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 
 /// Finds a task in the caller's scope, and then what belongs to it.
 final class InboxUseCase implements Inbox {
@@ -161,7 +161,8 @@ final class InboxUseCase implements Inbox {
 
   private static Hit cut(Hit variable) {
     var values = new ArrayList<>(variable.values());
-    values.set(VariableFields.VALUE.index(), Field.cut(requireNonNull(VariableFields.VALUE.of(variable))));
+    values.set(
+        VariableFields.VALUE.index(), Field.cut(requireNonNull(VariableFields.VALUE.of(variable))));
     return new Hit(variable.id(), values);
   }
 

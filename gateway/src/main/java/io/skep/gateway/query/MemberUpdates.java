@@ -31,14 +31,17 @@ final class MemberUpdates {
   static JsonObject apply(List<MemberUpdate> updates, List<Hit> current, JsonObject sent) {
     var before = new HashMap<String, byte[]>();
     for (Hit each : current)
-      before.put(VariableFields.NAME.of(each), requireNonNull(VariableFields.VALUE.of(each)).getBytes(UTF_8));
+      before.put(
+          VariableFields.NAME.of(each),
+          requireNonNull(VariableFields.VALUE.of(each)).getBytes(UTF_8));
     Map<String, byte[]> all = members(sent);
     for (MemberUpdate update : updates) {
       String name = update.path().getFirst();
       if (sent.indexOf(name) >= 0) {
         throw new QueryRejectedException(
             Rejection.Reason.INVALID_ARGUMENT,
-            "Expected either the variable '%s' or updates of its members, but there are both".formatted(name));
+            "Expected either the variable '%s' or updates of its members, but there are both"
+                .formatted(name));
       }
       all.put(name, set(all.getOrDefault(name, before.get(name)), update, 1));
     }
@@ -79,7 +82,8 @@ final class MemberUpdates {
     return new QueryRejectedException(
         Rejection.Reason.INVALID_STATE,
         "Expected '%s' to be an object, or a list with the item '%s', but it is not. Replace the whole variable instead"
-            .formatted(String.join(".", update.path().subList(0, depth)), update.path().get(depth)));
+            .formatted(
+                String.join(".", update.path().subList(0, depth)), update.path().get(depth)));
   }
 
   private static Map<String, byte[]> members(JsonObject object) {

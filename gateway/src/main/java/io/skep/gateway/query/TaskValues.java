@@ -4,10 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import java.util.Comparator;
-import java.util.LinkedHashSet;
-import java.util.function.Function;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;
@@ -18,18 +14,22 @@ import io.skep.domain.view.TaskEntryFields;
 import io.skep.domain.view.TaskFields;
 import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.Worklist.Value;
 import io.skep.port.in.query.Worklist.Wanted;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The variables that tasks see, for many tasks in few searches.
@@ -40,7 +40,13 @@ record TaskValues(Queries queries, TenantScope parts) {
   ///
   /// @param tasks one or more
   CompletionStage<Map<Long, List<Value>>> of(List<Hit> tasks, Wanted wanted) {
-    return visible(tasks, wanted, theirs -> queries.all(parts, Entity.VARIABLE, theirs, false).thenCompose(cut -> withWholes(cut, wanted)))
+    return visible(
+            tasks,
+            wanted,
+            theirs ->
+                queries
+                    .all(parts, Entity.VARIABLE, theirs, false)
+                    .thenCompose(cut -> withWholes(cut, wanted)))
         .thenApply(
             byTask -> {
               var seen = new HashMap<Long, List<Value>>();
@@ -54,7 +60,10 @@ record TaskValues(Queries queries, TenantScope parts) {
   ///
   /// @param names empty for all
   CompletionStage<List<Hit>> visible(Hit task, List<String> names, boolean whole) {
-    return visible(List.of(task), new Wanted(names, _ -> whole), theirs -> queries.all(parts, Entity.VARIABLE, theirs, whole))
+    return visible(
+            List.of(task),
+            new Wanted(names, _ -> whole),
+            theirs -> queries.all(parts, Entity.VARIABLE, theirs, whole))
         .thenApply(byTask -> requireNonNull(byTask.get(task.id())));
   }
 
@@ -95,7 +104,10 @@ record TaskValues(Queries queries, TenantScope parts) {
       for (Long at = TaskFields.ELEMENT_INSTANCE_KEY.of(task); at != null; at = outer.get(at))
         scopes.add(at);
       scopes.add(TaskFields.PROCESS_INSTANCE_KEY.of(task));
-      List<Hit> now = scopes.stream().flatMap(scope -> byScope.getOrDefault(scope, List.of()).stream()).toList();
+      List<Hit> now =
+          scopes.stream()
+              .flatMap(scope -> byScope.getOrDefault(scope, List.of()).stream())
+              .toList();
       byTask.put(task.id(), past.rewind(task, now));
     }
     return byTask;

@@ -164,7 +164,8 @@ final class TasksUseCase implements Tasks {
 
   private record Named(@Nullable Long scopeKey, @Nullable String name) {}
 
-  private static List<Seen> innermost(List<Hit> tasks, List<String> names, List<Hit> variables, CompletedTasks past) {
+  private static List<Seen> innermost(
+      List<Hit> tasks, List<String> names, List<Hit> variables, CompletedTasks past) {
     Map<Named, Hit> known = new HashMap<>();
     for (Hit each : variables)
       known.put(new Named(VariableFields.SCOPE_KEY.of(each), VariableFields.NAME.of(each)), each);
@@ -172,7 +173,11 @@ final class TasksUseCase implements Tasks {
     for (Hit task : tasks)
       for (String name : names) {
         List<Hit> now =
-            scopes(task).distinct().map(scopeKey -> known.get(new Named(scopeKey, name))).filter(Objects::nonNull).toList();
+            scopes(task)
+                .distinct()
+                .map(scopeKey -> known.get(new Named(scopeKey, name)))
+                .filter(Objects::nonNull)
+                .toList();
         List<Hit> own = past.rewind(task, now);
         if (!own.isEmpty()) seen.add(new Seen(task.id(), own.getFirst()));
       }
@@ -199,7 +204,8 @@ final class TasksUseCase implements Tasks {
                       all ->
                           TaskFields.IMPLEMENTATION.of(task) == TaskImplementation.JOB
                               ? jobCompletion(scope, taskKey, all)
-                              : CompletableFuture.<Command>completedStage(new CompleteUserTask(taskKey, all, "")));
+                              : CompletableFuture.<Command>completedStage(
+                                  new CompleteUserTask(taskKey, all, "")));
             })
         .thenApply(
             plain -> {
@@ -220,7 +226,8 @@ final class TasksUseCase implements Tasks {
     List<String> names = members.stream().map(each -> each.path().getFirst()).distinct().toList();
     return new TaskValues(queries, parts)
         .visible(task, names, true)
-        .thenApply(found -> MemberUpdates.apply(members, CompletedTasks.effective(found), variables));
+        .thenApply(
+            found -> MemberUpdates.apply(members, CompletedTasks.effective(found), variables));
   }
 
   /// A person has no lease token, and overrides the lease of a worker. The override is sent only

@@ -181,7 +181,8 @@ final class WorklistUseCase implements Worklist {
         .thenCompose(
             task ->
                 tasks
-                    .completion(scope, taskKey, variables, List.of(), caller.name(), !isUser(caller))
+                    .completion(
+                        scope, taskKey, variables, List.of(), caller.name(), !isUser(caller))
                     .thenCompose(command -> change(scope, caller, task, command)));
   }
 

@@ -71,7 +71,8 @@ final class ImportRun {
                 "$",
                 "Expected the value of the variable '%s', but the instance has its mask. Export it from a source that does not mask it"
                     .formatted(masked)));
-      else if (problem == null) unsent.add(new Item(i, new ImportInstance(instances.get(i), options)));
+      else if (problem == null)
+        unsent.add(new Item(i, new ImportInstance(instances.get(i), options)));
       else
         results.set(
             i,

@@ -41,32 +41,71 @@ record GuardedCommands(MaskGuard guard) {
       case ReferencedCommand c -> new ReferencedCommand(of(c.command()), c.operationReference());
       case DryRun c -> new DryRun(of(c.change()));
       case SetVariables c -> new SetVariables(c.elementInstanceKey(), of(c.variables()), c.local());
-      case CompleteUserTask c -> new CompleteUserTask(c.userTaskKey(), of(c.variables()), c.action());
+      case CompleteUserTask c ->
+          new CompleteUserTask(c.userTaskKey(), of(c.variables()), c.action());
       case SaveTaskDraft c -> new SaveTaskDraft(c.userTaskKey(), of(c.variables()));
       case CompleteJob c ->
-          new CompleteJob(c.jobKey(), of(c.variables()), of(c.result()), c.leaseToken(), c.businessId());
+          new CompleteJob(
+              c.jobKey(), of(c.variables()), of(c.result()), c.leaseToken(), c.businessId());
       case FailJob c ->
-          new FailJob(c.jobKey(), c.retries(), c.backoffMs(), c.errorMessage(), of(c.variables()), c.leaseToken());
+          new FailJob(
+              c.jobKey(),
+              c.retries(),
+              c.backoffMs(),
+              c.errorMessage(),
+              of(c.variables()),
+              c.leaseToken());
       case ThrowError c ->
-          new ThrowError(c.jobKey(), c.errorCode(), c.errorMessage(), of(c.variables()), c.leaseToken());
+          new ThrowError(
+              c.jobKey(), c.errorCode(), c.errorMessage(), of(c.variables()), c.leaseToken());
       case ActivateActivities c ->
           new ActivateActivities(c.elementInstanceKey(), activities(c.activities()), c.endsRest());
       case ModifyProcessInstance c ->
-          new ModifyProcessInstance(c.processInstanceKey(), activations(c.activations()), c.terminations(), c.terminatedElementIds(), moves(c.moves()));
+          new ModifyProcessInstance(
+              c.processInstanceKey(),
+              activations(c.activations()),
+              c.terminations(),
+              c.terminatedElementIds(),
+              moves(c.moves()));
       case CreateBatch c -> new CreateBatch(c.partitionId(), c.batchKey(), of(c.work()), c.items());
       case PublishMessage c ->
-          new PublishMessage(c.name(), c.correlationKey(), c.timeToLiveMs(), c.messageId(), of(c.variables()), c.tenantId(), c.businessId());
+          new PublishMessage(
+              c.name(),
+              c.correlationKey(),
+              c.timeToLiveMs(),
+              c.messageId(),
+              of(c.variables()),
+              c.tenantId(),
+              c.businessId());
       case ImportMessage c ->
-          new ImportMessage(c.name(), c.correlationKey(), c.deadlineMs(), c.messageId(), of(c.variables()), c.tenantId(), c.businessId(), c.takers());
+          new ImportMessage(
+              c.name(),
+              c.correlationKey(),
+              c.deadlineMs(),
+              c.messageId(),
+              of(c.variables()),
+              c.tenantId(),
+              c.businessId(),
+              c.takers());
       case CorrelateAtOnce c ->
-          new CorrelateAtOnce(c.name(), c.correlationKey(), of(c.variables()), c.tenantId(), c.businessId());
+          new CorrelateAtOnce(
+              c.name(), c.correlationKey(), of(c.variables()), c.tenantId(), c.businessId());
       case BroadcastSignal c -> new BroadcastSignal(c.name(), of(c.variables()), c.tenantId());
       case CreateProcessInstance c ->
-          new CreateProcessInstance(c.bpmnProcessId(), c.version(), c.processDefinitionKey(), initial(c.variables()), c.result(), c.tenantId(), c.elementIds(), c.details());
+          new CreateProcessInstance(
+              c.bpmnProcessId(),
+              c.version(),
+              c.processDefinitionKey(),
+              initial(c.variables()),
+              c.result(),
+              c.tenantId(),
+              c.elementIds(),
+              c.details());
       case EvaluateConditional c ->
           new EvaluateConditional(initial(c.variables()), c.processDefinitionKey(), c.tenantId());
       case EvaluateDecision c ->
-          new EvaluateDecision(c.decisionId(), c.decisionKey(), initial(c.variables()), c.tenantId());
+          new EvaluateDecision(
+              c.decisionId(), c.decisionKey(), initial(c.variables()), c.tenantId());
       default -> command;
     };
   }
@@ -82,11 +121,24 @@ record GuardedCommands(MaskGuard guard) {
 
   private @Nullable JobResult of(@Nullable JobResult result) {
     if (result == null || result.activities().isEmpty()) return result;
-    return new JobResult(result.denied(), result.deniedReason(), result.corrections(), activities(result.activities()), result.done(), result.endsRest());
+    return new JobResult(
+        result.denied(),
+        result.deniedReason(),
+        result.corrections(),
+        activities(result.activities()),
+        result.done(),
+        result.endsRest());
   }
 
   private BatchWork of(BatchWork work) {
-    return new BatchWork(work.type(), work.targetDefinitionKey(), work.mappings(), moves(work.moves()), work.operationReference(), work.jobChanges(), work.timerChange());
+    return new BatchWork(
+        work.type(),
+        work.targetDefinitionKey(),
+        work.mappings(),
+        moves(work.moves()),
+        work.operationReference(),
+        work.jobChanges(),
+        work.timerChange());
   }
 
   private List<Activity> activities(List<Activity> all) {
@@ -94,12 +146,22 @@ record GuardedCommands(MaskGuard guard) {
   }
 
   private List<Activation> activations(List<Activation> all) {
-    return all.stream().map(a -> new Activation(a.elementId(), a.ancestorKey(), scopes(a.variables()))).toList();
+    return all.stream()
+        .map(a -> new Activation(a.elementId(), a.ancestorKey(), scopes(a.variables())))
+        .toList();
   }
 
   private List<Move> moves(List<Move> all) {
     return all.stream()
-        .map(m -> new Move(m.sourceId(), m.sourceKey(), m.targetId(), m.ancestry(), m.ancestorKey(), scopes(m.variables())))
+        .map(
+            m ->
+                new Move(
+                    m.sourceId(),
+                    m.sourceKey(),
+                    m.targetId(),
+                    m.ancestry(),
+                    m.ancestorKey(),
+                    scopes(m.variables())))
         .toList();
   }
 

@@ -59,7 +59,8 @@ public record MaskGuard(MaskedVariables personal, Overwrite overwrite) {
   private static boolean hasMaskText(byte[] json) {
     int length = MASK_BYTES.length;
     for (int at = 0; at + length <= json.length; at++)
-      if (json[at + 1] == '[' && Arrays.equals(json, at, at + length, MASK_BYTES, 0, length)) return true;
+      if (json[at + 1] == '[' && Arrays.equals(json, at, at + length, MASK_BYTES, 0, length))
+        return true;
     return false;
   }
 

@@ -38,7 +38,13 @@ public record TenantScope(
 
   /// For a caller who may do everything in these tenants, and whose searches run to their end.
   public TenantScope(boolean isMultiTenant, List<String> tenantIds) {
-    this(isMultiTenant, tenantIds, Cancellation.NEVER, Grants.ALL, MaskedVariables.NONE, MaskGuard.NONE);
+    this(
+        isMultiTenant,
+        tenantIds,
+        Cancellation.NEVER,
+        Grants.ALL,
+        MaskedVariables.NONE,
+        MaskGuard.NONE);
   }
 
   /// The same tenants, for a request whose searches can be cancelled.

@@ -25,17 +25,29 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/// Every command that can carry variables passes them through the guard, or is listed here with
-/// the reason why it need not.
+/// Every command that can carry variables passes them through the guard, or is listed here with the
+/// reason why it need not.
 class GuardedCommandsTest {
   private static final MaskedVariables PERSONAL = new MaskedVariables(List.of("email", "*Iban"));
 
   /// Only partitions create these, from variables that have passed the guard or are stored.
   private static final Set<String> OF_PARTITIONS =
       Set.of(
-          "AnswerClaim", "ClaimBusinessId", "CompleteElement", "ContinueAdHoc", "ContinueListeners",
-          "ContinueTask", "CorrelateAwaited", "CorrelateMessage", "DistributeSignal", "EnterElement",
-          "EnterEvent", "ReachListeners", "ReceiveMessages", "RefuseMessage", "TakeMessage");
+          "AnswerClaim",
+          "ClaimBusinessId",
+          "CompleteElement",
+          "ContinueAdHoc",
+          "ContinueListeners",
+          "ContinueTask",
+          "CorrelateAwaited",
+          "CorrelateMessage",
+          "DistributeSignal",
+          "EnterElement",
+          "EnterEvent",
+          "ReachListeners",
+          "ReceiveMessages",
+          "RefuseMessage",
+          "TakeMessage");
 
   /// Put around a command after it has passed the guard.
   private static final Set<String> OUTER_ENVELOPES =
@@ -44,8 +56,13 @@ class GuardedCommandsTest {
   /// Their objects are not stored as variables of an instance.
   private static final Set<String> WITHOUT_VARIABLES =
       Set.of(
-          "CreateClusterVariable", "UpdateClusterVariable", "DistributeClusterVariable",
-          "DistributeClusterVariableDeletion", "CreateDocument", "EvaluateExpression", "UpdateUserTask");
+          "CreateClusterVariable",
+          "UpdateClusterVariable",
+          "DistributeClusterVariable",
+          "DistributeClusterVariableDeletion",
+          "CreateDocument",
+          "EvaluateExpression",
+          "UpdateUserTask");
 
   /// Refused as a whole, by [MaskGuard#maskedIn].
   private static final Set<String> IMPORTS = Set.of("ImportInstance");
@@ -70,7 +87,8 @@ class GuardedCommandsTest {
   void shouldRefuseAValueIfValuesAreRejected() {
     var guard = new MaskGuard(PERSONAL, Overwrite.REJECT);
 
-    var refusal = assertThrows(QueryRejectedException.class, () -> guard.filter(json("{'payerIban':null}")));
+    var refusal =
+        assertThrows(QueryRejectedException.class, () -> guard.filter(json("{'payerIban':null}")));
 
     assertEquals(Rejection.Reason.FORBIDDEN, refusal.reason());
     assertTrue(String.valueOf(refusal.getMessage()).contains("'payerIban'"));
@@ -81,14 +99,17 @@ class GuardedCommandsTest {
   void shouldRefuseTheMaskInsideAPersonalValueOnly() {
     var guard = new MaskGuard(PERSONAL, Overwrite.ALLOW);
     for (String value : List.of("['[masked]']", "{'a':1,'b':{'c':[2,'[masked]']}}")) {
-      var refusal = assertThrows(QueryRejectedException.class, () -> guard.filter(json("{'email':" + value + "}")));
+      var refusal =
+          assertThrows(
+              QueryRejectedException.class, () -> guard.filter(json("{'email':" + value + "}")));
       assertEquals(Rejection.Reason.INVALID_ARGUMENT, refusal.reason());
     }
     JsonObject fine = json("{'note':'[masked]','email':{'[masked]':'not [masked]'}}");
 
     assertSame(fine, guard.filter(fine));
     assertNull(guard.maskedIn(fine));
-    assertEquals("email", guard.maskedIn(json("{'children':[{'variables':{'email':'[masked]'}}]}")));
+    assertEquals(
+        "email", guard.maskedIn(json("{'children':[{'variables':{'email':'[masked]'}}]}")));
   }
 
   private static Set<String> exempt() {
@@ -121,14 +142,17 @@ class GuardedCommandsTest {
   }
 
   private static boolean carriesObjects(Type type, Set<Type> seen) {
-    if (type instanceof ParameterizedType list) return carriesObjects(list.getActualTypeArguments()[0], seen);
+    if (type instanceof ParameterizedType list)
+      return carriesObjects(list.getActualTypeArguments()[0], seen);
     Class<?> plain = (Class<?>) type;
     if (plain == JsonObject.class) return true;
     if (!seen.add(plain)) return false;
     if (plain.isSealed())
-      return Arrays.stream(plain.getPermittedSubclasses()).anyMatch(each -> carriesObjects(each, seen));
+      return Arrays.stream(plain.getPermittedSubclasses())
+          .anyMatch(each -> carriesObjects(each, seen));
     return plain.isRecord()
-        && Arrays.stream(plain.getRecordComponents()).anyMatch(each -> carriesObjects(each.getGenericType(), seen));
+        && Arrays.stream(plain.getRecordComponents())
+            .anyMatch(each -> carriesObjects(each.getGenericType(), seen));
   }
 
   /// Gives each component another value, so that a copy that mixes two up is noticed.
@@ -141,7 +165,8 @@ class GuardedCommandsTest {
     }
 
     Object of(Type type) {
-      if (type instanceof ParameterizedType list) return List.of(of(list.getActualTypeArguments()[0]));
+      if (type instanceof ParameterizedType list)
+        return List.of(of(list.getActualTypeArguments()[0]));
       Class<?> plain = (Class<?>) type;
       count++;
       if (plain == JsonObject.class) return variables;
@@ -159,9 +184,13 @@ class GuardedCommandsTest {
       var values = new ArrayList<>();
       // A listener's corrections are attributes of its task.
       for (RecordComponent part : parts)
-        values.add(part.getName().equals("corrections") ? json("{'priority':1}") : of(part.getGenericType()));
+        values.add(
+            part.getName().equals("corrections")
+                ? json("{'priority':1}")
+                : of(part.getGenericType()));
       try {
-        return type.getConstructor(Arrays.stream(parts).map(RecordComponent::getType).toArray(Class<?>[]::new))
+        return type.getConstructor(
+                Arrays.stream(parts).map(RecordComponent::getType).toArray(Class<?>[]::new))
             .newInstance(values.toArray());
       } catch (ReflectiveOperationException e) {
         throw new IllegalStateException("Expected to build a " + type, e);

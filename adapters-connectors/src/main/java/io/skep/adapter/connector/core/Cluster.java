@@ -1,6 +1,5 @@
 package io.skep.adapter.connector.core;
 
-import io.skep.port.in.query.QueryRejectedException;
 import io.skep.domain.access.Grants;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
@@ -12,6 +11,7 @@ import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.Role;
 import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.QueryRejectedException;
 import io.skep.port.out.Reply;
 import java.util.List;
 import java.util.Set;
@@ -44,7 +44,8 @@ public final class Cluster {
   /// What belongs to one tenant.
   public TenantScope scopeOf(String tenantId) {
     TenantScope all = everything();
-    TenantScope own = all.isMultiTenant() ? new TenantScope(true, List.of(tenantId)) : TenantScope.OFF;
+    TenantScope own =
+        all.isMultiTenant() ? new TenantScope(true, List.of(tenantId)) : TenantScope.OFF;
     return own.guarding(all.guard());
   }
 
@@ -57,7 +58,8 @@ public final class Cluster {
     try {
       restricted = scopeOf(tenantId).restrict(command);
     } catch (QueryRejectedException e) {
-      return CompletableFuture.completedFuture(new Reply.Answered(new Rejection(e.reason(), e.getMessage())));
+      return CompletableFuture.completedFuture(
+          new Reply.Answered(new Rejection(e.reason(), e.getMessage())));
     }
     return sendUnnamed(access.isOpen() ? restricted : CALLER.attribute(restricted), timeoutMs);
   }

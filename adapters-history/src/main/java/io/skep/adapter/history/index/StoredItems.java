@@ -1,11 +1,11 @@
 package io.skep.adapter.history.index;
 
-import io.skep.domain.view.VariableFields;
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.StoredValues;
 import io.skep.adapter.history.store.Table;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.field.TypedField;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.skep.adapter.history.index;
 
-import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.Batch;
+import io.skep.adapter.history.store.Row;
 import io.skep.domain.engine.element.Place;
 import io.skep.domain.engine.job.JobEvent;
 import io.skep.domain.engine.job.JobEvent.JobCompleted;
@@ -25,7 +25,11 @@ final class TaskEntryItems {
   void apply(UserTaskEvent event, long number) {
     switch (event.step()) {
       case COMPLETING ->
-          submit(event.key(), event.place(), new TaskEntry(event.username(), event.variables()), number);
+          submit(
+              event.key(),
+              event.place(),
+              new TaskEntry(event.username(), event.variables()),
+              number);
       case COMPLETION_DENIED, CANCELING -> drop(event.key());
       default -> {}
     }

@@ -50,7 +50,9 @@ public final class StoredValues {
   public long lastVariableKey(long instanceKey) {
     try {
       if (lastVariable == null)
-        lastVariable = connection.prepareStatement("SELECT max(id) FROM variable WHERE processInstanceKey = ?");
+        lastVariable =
+            connection.prepareStatement(
+                "SELECT max(id) FROM variable WHERE processInstanceKey = ?");
       lastVariable.setLong(1, instanceKey);
       try (ResultSet found = lastVariable.executeQuery()) {
         return found.next() ? found.getLong(1) : 0;

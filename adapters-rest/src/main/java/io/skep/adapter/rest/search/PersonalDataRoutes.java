@@ -1,6 +1,5 @@
 package io.skep.adapter.rest.search;
 
-import io.skep.port.in.TenantScope;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.access.MaskedVariables;
@@ -13,6 +12,7 @@ import io.skep.port.in.Erasures;
 import io.skep.port.in.Erasures.Begun;
 import io.skep.port.in.Erasures.Left;
 import io.skep.port.in.Erasures.Status;
+import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Operation;
 import jakarta.inject.Inject;
 import java.util.concurrent.CompletionStage;

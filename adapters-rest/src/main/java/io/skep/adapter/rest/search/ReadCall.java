@@ -54,7 +54,8 @@ public final class ReadCall {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof ReadForbiddenException forbidden)
       request.refused(requireNonNull(forbidden.getMessage()));
-    if (cause instanceof QueryRejectedException rejected && rejected.reason() == Rejection.Reason.FORBIDDEN)
+    if (cause instanceof QueryRejectedException rejected
+        && rejected.reason() == Rejection.Reason.FORBIDDEN)
       request.refused(requireNonNull(rejected.getMessage()));
     client.fail(problem(failure));
   }

@@ -1,6 +1,5 @@
 package io.skep.adapter.rest.search;
 
-import java.nio.charset.StandardCharsets;
 import io.skep.adapter.rest.command.Problems;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
@@ -20,6 +19,7 @@ import io.skep.port.in.query.Inbox;
 import io.skep.port.in.query.Tasks;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -138,9 +138,12 @@ final class TaskRoutes implements RouteTable.Source {
     long key = request.key("key");
     JsonBody body = request.body();
     JsonObject variables = body.object("variables");
-    List<Tasks.MemberUpdate> members = body.children("memberUpdates").stream().map(TaskRoutes::member).toList();
+    List<Tasks.MemberUpdate> members =
+        body.children("memberUpdates").stream().map(TaskRoutes::member).toList();
     if (members.size() > MOST_MEMBERS) {
-      throw Problem.invalid("Expected at most %d memberUpdates, but there are %d".formatted(MOST_MEMBERS, members.size()));
+      throw Problem.invalid(
+          "Expected at most %d memberUpdates, but there are %d"
+              .formatted(MOST_MEMBERS, members.size()));
     }
     String username = username(request.caller().name(), body.text("completedBy", "").strip());
     boolean allowOverride = body.bool("allowOverride", false);
@@ -160,7 +163,8 @@ final class TaskRoutes implements RouteTable.Source {
     }
     if (!update.names().contains("value")) throw update.missing("value");
     byte[] value = update.value("value");
-    return new Tasks.MemberUpdate(path, value == null ? "null" : new String(value, StandardCharsets.UTF_8));
+    return new Tasks.MemberUpdate(
+        path, value == null ? "null" : new String(value, StandardCharsets.UTF_8));
   }
 
   /// Only where nobody has to sign in does a caller say who they are.

@@ -1,10 +1,10 @@
 package io.skep.bootstrap.config.keys;
 
-import io.skep.port.in.MaskGuard;
 import io.skep.bootstrap.config.Configuration;
 import io.skep.bootstrap.config.Key;
 import io.skep.bootstrap.config.value.ValueType;
 import io.skep.domain.access.MaskedVariables;
+import io.skep.port.in.MaskGuard;
 import java.util.List;
 
 /// Which variables are personal data.
@@ -42,7 +42,8 @@ public final class PersonalDataKeys {
 
   /// What callers who lack the permission may store in masked variables.
   static MaskGuard guard(Configuration configuration) {
-    return new MaskGuard(masked(configuration), MaskGuard.Overwrite.valueOf(configuration.of(OVERWRITE)));
+    return new MaskGuard(
+        masked(configuration), MaskGuard.Overwrite.valueOf(configuration.of(OVERWRITE)));
   }
 
   /// What is masked for an exporter.

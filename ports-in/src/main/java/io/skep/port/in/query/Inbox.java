@@ -37,8 +37,8 @@ public interface Inbox {
   /// @param caller who has a name
   Condition isFor(Caller caller);
 
-  /// Searches among the variables of a user task and of all scopes around it. A completed
-  /// task has them as they were at completion, with what was entered.
+  /// Searches among the variables of a user task and of all scopes around it. A completed task has
+  /// them as they were at completion, with what was entered.
   CompletionStage<Hits> variables(TenantScope scope, long userTaskKey, Search search);
 
   /// The same without those that a variable of the same name further inside hides.

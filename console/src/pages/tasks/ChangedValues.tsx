@@ -1,0 +1,46 @@
+// Asks before a task is completed with other values than the user has seen.
+import { Dialog } from '../../ui/Dialog';
+import type { Change } from './changes';
+
+const MOST_CHARACTERS = 300;
+
+function text(value: unknown) {
+  const json = JSON.stringify(value) ?? 'not set';
+  return json.length > MOST_CHARACTERS ? `${json.slice(0, MOST_CHARACTERS)}…` : json;
+}
+
+export interface ChangedValuesProps {
+  changes: Change[];
+  onConfirm: () => void;
+  onClose: () => void;
+}
+
+export const ChangedValues = ({ changes, onConfirm, onClose }: ChangedValuesProps) => (
+  <Dialog title="Values have changed" confirm="Complete with these values" onConfirm={onConfirm} onClose={onClose}>
+    <p>
+      These values have changed since you opened the task. It is not completed yet, and now shows the current values
+      with your entries.
+    </p>
+    <table class="task-changes">
+      <thead>
+        <tr>
+          <th>Variable</th>
+          <th>Before</th>
+          <th>Now</th>
+        </tr>
+      </thead>
+      <tbody>
+        {changes.map(({ name, before, now, isEntered }) => (
+          <tr key={name}>
+            <td class="user-text">{name}</td>
+            <td class="mono user-text">{text(before)}</td>
+            <td class="user-text">
+              <span class="mono">{text(now)}</span>
+              {isEntered && <div class="hint">Your entry replaces it</div>}
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  </Dialog>
+);
