@@ -293,6 +293,50 @@ tests:
             exp_annotations:
               summary: "Partition 1 on a is not well"
 
+  - name: replicas that stay held back, beside ones that are held briefly
+    interval: 1m
+    input_series:
+      - series: 'skep_replica_held{instance="a",partition="1",reason="other_history"}'
+        values: "0 1x20"
+      - series: 'skep_replica_held{instance="b",partition="1",reason="other_history"}'
+        values: "0 1 0x19"
+      - series: 'skep_replica_held{instance="a",partition="1",reason="no_majority"}'
+        values: "0 1x20"
+      - series: 'skep_replica_held{instance="b",partition="1",reason="no_majority"}'
+        values: "0 1 0x19"
+      - series: 'skep_replica_held{instance="a",partition="1",reason="catching_up"}'
+        values: "0 1x20"
+      - series: 'skep_replica_held{instance="b",partition="1",reason="catching_up"}'
+        values: "0 1 0x19"
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: SkepReplicaFromOtherHistory
+        exp_alerts: []
+      - eval_time: 17m
+        alertname: SkepReplicaFromOtherHistory
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a, partition: "1", reason: other_history}
+            exp_annotations:
+              summary: "Partition 1 on a has stopped: its data belongs to another history"
+      - eval_time: 1m
+        alertname: SkepMajorityLost
+        exp_alerts: []
+      - eval_time: 17m
+        alertname: SkepMajorityLost
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a, partition: "1", reason: no_majority}
+            exp_annotations:
+              summary: "Partition 1 on a has its data, but too few other replicas have theirs"
+      - eval_time: 1m
+        alertname: SkepReplicaWithoutVote
+        exp_alerts: []
+      - eval_time: 17m
+        alertname: SkepReplicaWithoutVote
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, partition: "1", reason: catching_up}
+            exp_annotations:
+              summary: "Partition 1 on a has not caught up and has no vote"
+
   - name: a lead that goes back and forth, beside one that moves for a restart
     interval: 1m
     input_series:

@@ -32,6 +32,27 @@ groups:
         annotations:
           summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} is not well"
 
+      - alert: SkepReplicaFromOtherHistory
+        expr: skep_replica_held{reason="other_history"} > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} has stopped: its data belongs to another history"
+
+      - alert: SkepMajorityLost
+        expr: skep_replica_held{reason="no_majority"} > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} has its data, but too few other replicas have theirs"
+
+      - alert: SkepReplicaWithoutVote
+        expr: skep_replica_held{reason="catching_up"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} has not caught up and has no vote"
+
       - alert: SkepDiskNearlyFull
         expr: disk_free_bytes < ignoring (for) (2 * skep_disk_watermark_bytes{for="processing"})
         for: 5m

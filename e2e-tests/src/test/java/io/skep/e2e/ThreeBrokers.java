@@ -186,8 +186,14 @@ final class ThreeBrokers implements AutoCloseable {
   /// Kills all brokers, empties their disks, restores them and starts them.
   void restore(long backupId) {
     close();
+    restoreDisks(backupId, 0, 1, 2);
+    start();
+  }
+
+  /// Empties and restores the disks of brokers that are down.
+  void restoreDisks(long backupId, int... ids) {
     var restores = new ArrayList<SkepProcess>();
-    for (int id = 0; id < 3; id++) {
+    for (int id : ids) {
       emptyDisk(id);
       var restore =
           SkepProcess.of(
@@ -198,7 +204,6 @@ final class ThreeBrokers implements AutoCloseable {
       restores.add(asMember(restore, id).launch());
     }
     for (SkepProcess restore : restores) assertEquals(0, restore.exitCode(), restore::log);
-    start();
   }
 
   void emptyDisk(int id) {

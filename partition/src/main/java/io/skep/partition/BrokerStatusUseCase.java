@@ -1,5 +1,8 @@
 package io.skep.partition;
 
+import io.skep.domain.cluster.admission.ReplicaHold;
+import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import io.skep.partition.resources.DiskWatch;
 import io.skep.partition.time.ClockChecks;
 import io.skep.port.in.ClockReport;
@@ -60,7 +63,7 @@ final class BrokerStatusUseCase implements NodeStatus {
     return new Report(
             Stream.concat(
                     Stream.of(ready(), start.check("brokerStartup"), threads.check()),
-                    Stream.of(well(), ClockChecks.of(clock()), documentTrouble(), pendingErasures())
+                    Stream.of(well(), heldReplicas(), ClockChecks.of(clock()), documentTrouble(), pendingErasures())
                         .flatMap(checks -> checks))
                 .toList())
         .and(directory.health());
@@ -76,6 +79,22 @@ final class BrokerStatusUseCase implements NodeStatus {
   @Override
   public List<PartitionReport> partitions() {
     return partitions.all();
+  }
+
+  @Override
+  public List<ReplicaHold> holds() {
+    return partitions.holds();
+  }
+
+  private Stream<Check> heldReplicas() {
+    var byDetail = new LinkedHashMap<String, List<Integer>>();
+    for (ReplicaHold hold : holds())
+      byDetail.computeIfAbsent(hold.detail(), _ -> new ArrayList<>()).add(hold.partitionId());
+    var details = new StringJoiner("; ");
+    byDetail.forEach((detail, ids) -> details.add("partitions %s: %s".formatted(ids, detail)));
+    return byDetail.isEmpty()
+        ? Stream.of()
+        : Stream.of(new Check("replicaData", false, details.toString()));
   }
 
   @Override

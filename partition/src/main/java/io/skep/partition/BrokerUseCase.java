@@ -2,6 +2,7 @@ package io.skep.partition;
 
 import static java.util.Objects.requireNonNull;
 
+import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.protocol.DocumentRequest;
@@ -227,6 +228,11 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
     return replica != null
         ? replica.report()
         : new PartitionReport(partitionId, PartitionRole.INACTIVE.name(), 0, 0, -1, -1, -1, false);
+  }
+
+  @Override
+  public List<ReplicaHold> holds() {
+    return replicas.all().stream().map(each -> each.log().hold()).filter(Objects::nonNull).toList();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.skep.adapter.http;
 
+import io.skep.domain.cluster.admission.ReplicaHold;
+import java.util.Locale;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -25,6 +27,7 @@ final class StatusMeters {
   private final NodeStatus status;
   private final TopologyQuery topology;
   private final MultiGauge health;
+  private final MultiGauge held;
   private final MultiGauge processed;
   private final MultiGauge commitIndex;
   private final MultiGauge roles;
@@ -41,6 +44,10 @@ final class StatusMeters {
     this.status = status;
     this.topology = topology;
     health = MultiGauge.builder("zeebe_health").register(registry);
+    held =
+        MultiGauge.builder("skep_replica_held")
+            .description("1 while the replica is held back for this reason to protect data, else 0")
+            .register(registry);
     // What a replica has run is what was committed: it runs nothing else.
     processed = MultiGauge.builder("zeebe_log_appender_last_committed_position").register(registry);
     commitIndex = MultiGauge.builder("atomix_partition_raft_commit_index").register(registry);
@@ -77,6 +84,7 @@ final class StatusMeters {
     register(health, partitions, report -> report.healthy() ? 1 : 0);
     register(processed, partitions, PartitionReport::processedPosition);
     register(commitIndex, partitions, PartitionReport::committedIndex);
+    holds(partitions, status.holds());
     disks(status.disks());
     var rows = new ArrayList<Row<?>>();
     for (Broker broker : topology.topology().brokers()) {
@@ -91,6 +99,21 @@ final class StatusMeters {
       }
     }
     roles.register(rows, true);
+  }
+
+  private void holds(List<PartitionReport> partitions, List<ReplicaHold> holds) {
+    var rows = new ArrayList<Row<?>>();
+    for (PartitionReport report : partitions) {
+      int id = report.partitionId();
+      for (ReplicaHold.Reason reason : ReplicaHold.Reason.values()) {
+        boolean isHeld =
+            holds.stream().anyMatch(hold -> hold.partitionId() == id && hold.reason() == reason);
+        String name = reason.name().toLowerCase(Locale.ROOT);
+        rows.add(
+            Row.of(Tags.of("partition", Integer.toString(id), "reason", name), isHeld ? 1 : 0));
+      }
+    }
+    held.register(rows, true);
   }
 
   private void disks(List<DiskReport> disks) {

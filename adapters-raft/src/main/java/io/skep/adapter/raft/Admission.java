@@ -1,5 +1,13 @@
 package io.skep.adapter.raft;
 
+import io.skep.domain.cluster.admission.Lineage;
+import io.skep.domain.cluster.admission.HistoryCheck;
+import java.util.List;
+import java.util.HashMap;
+import java.util.stream.IntStream;
+import io.skep.domain.cluster.BrokerProfile;
+import io.skep.domain.engine.Engine;
+import io.skep.domain.cluster.layout.PartitionLayout;
 import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.adapter.raft.storage.BrokerMarker;
@@ -27,10 +35,16 @@ final class Admission {
   private final InternalApiSettings settings;
   private final BrokerMarker marker;
   private final ClusterMembership membership;
+  private final PeerHistories peers;
+
+  /// The claims of other brokers that leaders have reacted to.
+  private final Map<Integer, DataClaim> noticed = new HashMap<>();
+
   private volatile Runnable onNewDirectory = () -> {};
   private boolean abandoned;
 
-  Admission(InternalApiSettings settings, BrokerMarker marker, ClusterMembership membership) {
+  Admission(InternalApiSettings settings, BrokerMarker marker, ClusterMembership membership, PeerHistories peers) {
+    this.peers = peers;
     this.settings = settings;
     this.marker = marker;
     this.membership = membership;
@@ -41,6 +55,8 @@ final class Admission {
     if (marker.isAdmitted()) belong();
     membership.claim(marker.claim());
     membership.onClaim(this::heard);
+    // Replicas catch up on threads that must not wait for this object's lock.
+    marker.onCaughtUp(() -> Thread.startVirtualThread(this::heard));
     if (marker.isAdmitted() && settings.readmit()) {
       LOG.info(
           "The data directory '{}' is not new: skep.broker.data.readmit has no effect and can be"
@@ -62,10 +78,14 @@ final class Admission {
   synchronized void keep(ClusterLayout layout) {
     marker.keep(layout);
     belong();
-    tell();
+    heard();
   }
 
-  /// @param action called when another broker takes part with a directory that is new to this one
+  PeerHistories peers() {
+    return peers;
+  }
+
+  /// @param action called when another broker may have come back without its logs
   void onNewDirectory(Runnable action) {
     onNewDirectory = action;
   }
@@ -73,12 +93,38 @@ final class Admission {
   /// Remembers what others say, before they can be relied on to take part.
   private synchronized void heard() {
     try {
-      marker.claim().seenAfter(settings.nodeId(), membership.claims()).forEach(this::see);
+      // An applicant belongs to no history yet, and would mix what brokers of several say.
+      if (marker.isAdmitted()) compareHistories();
       tell();
     } catch (LogException e) {
       LOG.error("Expected to remember the data directories of other brokers", e);
     }
     notifyAll();
+  }
+
+  private void compareHistories() {
+    ClusterLayout layout = marker.layout();
+    long backupId = layout == null ? 0 : layout.founding().backupId();
+    var check =
+        HistoryCheck.of(
+            new Lineage(settings.nodeId(), marker.claim(), backupId),
+            membership.lineages(),
+            layout == null
+                ? IntStream.range(0, settings.clusterSize()).boxed().toList()
+                : layout.brokers());
+    try {
+      marker.claim().seenAfter(settings.nodeId(), check.same()).forEach(this::see);
+    } finally {
+      // A full disk must not keep this broker from voting.
+      peers.accept(check);
+    }
+    check.same().forEach(this::notice);
+  }
+
+  private void notice(int nodeId, DataClaim claim) {
+    DataClaim before = noticed.put(nodeId, claim);
+    boolean isSame = before != null && before.id().equals(claim.id());
+    if (!claim.admitted() && !(isSame && !before.admitted())) onNewDirectory.run();
   }
 
   private void see(int nodeId, UUID id) {
@@ -94,25 +140,30 @@ final class Admission {
 
   private void tell() {
     DataClaim claim = marker.claim();
+    // A leader of an older release sends an idle partition only to a broker that is admitted.
+    if (marker.isAdmitted()
+        && membership.commonLogicVersion(Engine.LOGIC_VERSION) < Engine.LOGIC_VERSION)
+      claim = new DataClaim(claim.id(), true, claim.seen());
     if (!claim.equals(membership.claim())) membership.claim(claim);
   }
 
   /// Returns when this broker may take part, or knows that it has no part yet.
   ///
+  /// @param configured the ids of the partitions that it holds by its configuration
   /// @return the layout of the cluster, `null` if it is the configured one
   /// @throws LogException if it must not, or [#abandon] comes first
-  synchronized ClusterLayout await() {
+  synchronized ClusterLayout await(List<Integer> configured) {
     if (marker.isAdmitted()) return marker.layout();
-    ClusterLayout running = awaitVerdict();
+    ClusterLayout running = awaitVerdict(configured);
     if (settings.readmit()) {
       LOG.warn(
-          "Broker {} takes part with a new data directory. skep.broker.data.readmit can be removed",
+          "Broker {} takes part with a new data directory, and votes once it has caught up. skep.broker.data.readmit can be removed",
           settings.nodeId());
     }
     return running;
   }
 
-  private ClusterLayout awaitVerdict() {
+  private ClusterLayout awaitVerdict(List<Integer> configured) {
     var applicant =
         new Applicant(
             settings.nodeId(),
@@ -128,17 +179,29 @@ final class Admission {
         throw new LogException("The start was given up while it waited for other brokers", null);
       }
       Map<Integer, DataClaim> claims = membership.claims();
+      List<Lineage> lineages = membership.lineages();
+      List<BrokerProfile> others = membership.others();
       ClusterLayout published = membership.topology().layout();
       long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
       boolean explains = !explained && waitedMs >= EXPLAIN_AFTER_MS;
-      switch (applicant.decide(claims, membership.others(), published, waitedMs)) {
+      switch (applicant.decide(lineages, others, published, waitedMs)) {
         case Verdict.TakePart() -> {
+          if (applicant.isFirst(lineages)) marker.markAsFirst();
+          marker.expectCatchUp(
+              configured.stream()
+                  .filter(id -> applicant.mustCatchUp(id, lineages, others))
+                  .toList());
           marker.admit();
           belong();
-          tell();
+          heard();
           return null;
         }
         case Verdict.Join(ClusterLayout running) -> {
+          marker.expectCatchUp(
+              running.heldBy(settings.nodeId()).stream()
+                  .map(PartitionLayout::partitionId)
+                  .filter(id -> applicant.mustCatchUp(id, lineages, others))
+                  .toList());
           keep(running);
           return running;
         }
@@ -150,6 +213,7 @@ final class Admission {
           return running;
         }
         case Verdict.Refuse(var witnesses) -> throw refusal(witnesses);
+        case Verdict.Divided() -> throw division(claims.keySet());
         case Verdict.AwaitWitnesses(int needed) -> {
           if (explains) explain(needed, claims.keySet());
           explained |= explains;
@@ -158,10 +222,28 @@ final class Admission {
           if (explains) explainSilence(claims.keySet());
           explained |= explains;
         }
-        case Verdict.AwaitFounding() -> {}
+        case Verdict.AwaitFounding() -> {
+          if (explains)
+            LOG.info(
+                "The data directory '{}' is new, and this broker has heard only from {}. It waits up to {} s for the"
+                    + " other brokers, which may have the cluster's data",
+                settings.dataDirectory(),
+                claims.keySet(),
+                Applicant.ABSENCE_MS / 1000);
+          explained |= explains;
+        }
       }
       pause();
     }
+  }
+
+  private LogException division(Set<Integer> heard) {
+    return new LogException(
+        ("Expected brokers %s to have one history, but the cluster was restored or founded again without some of"
+                + " them, and the new directory '%s' could join either side. Stop the brokers whose history is not"
+                + " to continue, and start this one again. See 'A replica from another history' in docs/cluster.md")
+            .formatted(heard, settings.dataDirectory()),
+        null);
   }
 
   private void pause() {
@@ -199,9 +281,10 @@ final class Admission {
     return new LogException(
         ("Expected the data of broker %d of cluster '%s' in '%s', but that directory is new, and brokers %s have"
                 + " seen this broker with another one. If its disk is not lost, mount it there. If it is lost for"
-                + " good, see that all other brokers are up and have caught up, and start this one once with"
-                + " --skep.broker.data.readmit=true (or SKEP_BROKER_DATA_READMIT=true), and its data are fetched"
-                + " from them")
+                + " good, see that all other brokers are up, and start this one once with"
+                + " --skep.broker.data.readmit=true (or SKEP_BROKER_DATA_READMIT=true). It then fetches its data from"
+                + " the leaders, and has no vote until it has caught up. If most replicas of a partition are lost, that"
+                + " partition waits: keep the remaining disks, and see 'A lost majority' in docs/cluster.md")
             .formatted(
                 settings.nodeId(), settings.clusterName(), settings.dataDirectory(), witnesses),
         null);

@@ -91,7 +91,8 @@ public final class BrokerInternalApi implements InternalApi {
     if (running != null) return;
     Path directory = settings.dataDirectory().resolve("raft");
     var marker = BrokerMarker.claim(directory, settings);
-    var admission = new Admission(settings, marker, membership);
+    var peers = new PeerHistories(settings, membership, addresses instanceof ClusterMembership);
+    var admission = new Admission(settings, marker, membership, peers);
     try {
       PeerNames.add(settings.clusterName(), addresses, settings.secrets());
       var book = new AddressBook(directory);
@@ -106,7 +107,7 @@ public final class BrokerInternalApi implements InternalApi {
               settings.secrets(),
               membership);
       var inspections = new SnapshotChecks();
-      var gate = new ReplicationGate(disk);
+      var gate = new ReplicationGate(disk, peers);
       var doorkeeper =
           new Doorkeeper(
               new ProofGate(settings.secrets()), gossip.links(), gate, promises, inspections);

@@ -1,5 +1,7 @@
 package io.skep.adapter.raft;
 
+import io.skep.domain.cluster.layout.PartitionLayout;
+import java.util.List;
 import io.skep.adapter.raft.storage.BrokerMarker;
 import io.skep.disk.Directories;
 import io.skep.disk.Disk;
@@ -20,11 +22,13 @@ final class BrokerLayouts implements Layouts {
   private static final Logger LOG = LoggerFactory.getLogger(BrokerLayouts.class);
 
   private final BrokerInternalApi api;
+  private final int nodeId;
 
   /// The version that is known to be on disk.
   private long kept;
 
-  BrokerLayouts(BrokerInternalApi api) {
+  BrokerLayouts(BrokerInternalApi api, int nodeId) {
+    this.nodeId = nodeId;
     this.api = api;
   }
 
@@ -34,7 +38,9 @@ final class BrokerLayouts implements Layouts {
 
   @Override
   public ClusterLayout await(ClusterLayout configured) {
-    ClusterLayout layout = api.running().admission().await();
+    List<Integer> held =
+        configured.heldBy(nodeId).stream().map(PartitionLayout::partitionId).toList();
+    ClusterLayout layout = api.running().admission().await(held);
     if (layout == null) return configured;
     if (layout.step() == null && layout.brokers().size() > configured.brokers().size())
       LOG.warn(

@@ -1,5 +1,6 @@
 package io.skep.adapter.raft;
 
+import java.util.List;
 import io.skep.adapter.raft.log.SingleReplicaLog;
 import io.skep.adapter.raft.ratis.RatisPartitionLog;
 import io.skep.adapter.raft.settings.InternalApiSettings;
@@ -33,17 +34,19 @@ public final class BrokerLogs implements PartitionLogs {
     this.settings = settings;
     this.api = api;
     this.disk = disk;
-    this.layouts = new BrokerLayouts(api);
+    this.layouts = new BrokerLayouts(api, settings.nodeId());
   }
 
   @Override
   public PartitionLog open(Replicas partition, Replica replica) {
     RunningApi running = api.running();
-    ClusterLayout layout = running.admission().await();
+    ClusterLayout layout = running.admission().await(List.of(partition.partitionId()));
     int holders =
         layout == null
             ? partition.members().size()
             : layout.holders(partition.partitionId()).size();
+    // There is no other replica to catch up from.
+    if (holders == 1) running.marker().caughtUp(partition.partitionId());
     return holders > 1
         ? RatisPartitionLog.open(partition, replica, settings, running, running.server())
         : SingleReplicaLog.open(partition, replica, settings, running, disk);

@@ -74,6 +74,7 @@ public final class RestoredData {
       Directories.deleteAll(logs);
       long bytes = 0;
       try (BrokerMarker marker = BrokerMarker.claim(logs, settings)) {
+        marker.markAsFirst();
         marker.keep(layout(distribution));
         for (Replicas held : distribution.of(settings.nodeId()))
           bytes += restore(held.partitionId(), marker);

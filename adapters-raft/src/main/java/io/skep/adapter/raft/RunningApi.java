@@ -30,6 +30,7 @@ public record RunningApi(
     implements LogHost, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningApi.class);
   private static final long CLOSE_MS = 15_000;
+  private static final long STOP_MS = 500;
 
   RunningApi(
       BrokerMarker marker,
@@ -40,6 +41,12 @@ public record RunningApi(
       DiskRoom room) {
     this(marker, admission, server, gossip, housekeeping, room, ConcurrentHashMap.newKeySet());
     admission.onNewDirectory(() -> logs.forEach(MemberLog::writeNothing));
+    // Repeated, because partitions may still be opening.
+    admission
+        .peers()
+        .onStop(
+            detail ->
+                housekeeping.every(STOP_MS, () -> logs.forEach(log -> log.stopAsForeign(detail))));
   }
 
   @Override

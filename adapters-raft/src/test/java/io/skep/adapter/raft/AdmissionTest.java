@@ -3,6 +3,8 @@ package io.skep.adapter.raft;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.cluster.admission.ReplicaHold;
+import io.skep.domain.cluster.admission.ReplicaHold.Reason;
 import io.skep.adapter.raft.RecordingReplica.Outcome;
 import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.domain.cluster.Address;
@@ -88,6 +90,13 @@ class AdmissionTest {
       return failure.getMessage();
     }
 
+    void awaitHold(Reason reason) {
+      awaitOpen();
+      RecordingReplica.await(
+          "broker %d to be held as %s".formatted(nodeId, reason),
+          () -> log.join().hold() instanceof ReplicaHold hold && hold.reason() == reason);
+    }
+
     void stop() {
       nodes.remove(nodeId, this);
       api.stop();
@@ -102,6 +111,23 @@ class AdmissionTest {
         if (other == node) continue;
         RecordingReplica.await("each to see the others", () -> node.hasSeen(other.nodeId));
       }
+    }
+  }
+
+  private void commitOnAll(String text) {
+    commit(text);
+    RecordingReplica.await(
+        "all to have '" + text + "' and to vote",
+        () ->
+            nodes.values().stream()
+                .allMatch(
+                    node -> node.replica.state.contains(text) && node.membership.claim().admitted()));
+  }
+
+  private void copy(String from, String to) throws IOException {
+    try (var files = Files.walk(directory.resolve(from))) {
+      for (Path file : files.toList())
+        Files.copy(file, directory.resolve(to).resolve(directory.resolve(from).relativize(file)));
     }
   }
 
@@ -209,6 +235,71 @@ class AdmissionTest {
 
     // then
     later.awaitOpen();
+  }
+
+  @Test
+  void shouldNotVoteBeforeItHasCaughtUpAlsoAfterARestart() throws IOException {
+    // given
+    startAll();
+    commitOnAll("before");
+    close();
+    copy("broker-1", "found-again");
+    loseDisk(0);
+    loseDisk(1);
+    var survivor = new Node(2);
+
+    for (boolean readmit : List.of(true, false)) {
+      // when
+      plan.readmit = readmit;
+      List<Node> empty = List.of(new Node(0), new Node(1));
+
+      // then: several election timeouts pass without a leader
+      for (Node node : empty) node.awaitHold(Reason.CATCHING_UP);
+      survivor.awaitHold(Reason.NO_MAJORITY);
+      RecordingReplica.pause(2_000);
+      for (Node node : nodes.values()) assertTrue(node.replica.terms.isEmpty(), "one has led");
+      empty.forEach(Node::stop);
+    }
+
+    // when: one of the disks is found
+    loseDisk(1);
+    copy("found-again", "broker-1");
+    var readmitted = new Node(0);
+    new Node(1);
+
+    // then
+    commitOnAll("after");
+    assertTrue(readmitted.replica.state.contains("before"));
+  }
+
+  @Test
+  void shouldStopAReplicaThatHasCommittedMoreThanTheLeader() throws IOException {
+    // given: broker 2 has an entry that the copies of the others lack
+    startAll();
+    commitOnAll("before");
+    close();
+    for (int id = 0; id < 2; id++) copy("broker-" + id, "copy-" + id);
+    startAll();
+    commitOnAll("only on broker 2");
+    long term = nodes.get(2).log.join().progress().term();
+    close();
+    for (int id = 0; id < 2; id++) {
+      loseDisk(id);
+      copy("copy-" + id, "broker-" + id);
+    }
+    // Each start has an election, and a leader of a lower term is not listened to.
+    do {
+      close();
+      List.of(new Node(0), new Node(1)).forEach(Node::awaitOpen);
+      commit("another history");
+    } while (nodes.get(0).log.join().progress().term() <= term + 1);
+
+    // when
+    var ahead = new Node(2);
+
+    // then
+    ahead.awaitHold(Reason.OTHER_HISTORY);
+    assertTrue(!ahead.replica.state.contains("another history"));
   }
 
   @Test

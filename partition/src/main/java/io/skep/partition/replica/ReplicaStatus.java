@@ -125,7 +125,7 @@ final class ReplicaStatus {
         progress.appliedIndex(),
         progress.snapshotIndex(),
         progress.healthy() && isWell() && !status.state().isUnavailable(),
-        isWell() && isLed(log),
+        isWell() && isLed(log) && log.hold() == null,
         status,
         erasure.report(log));
   }

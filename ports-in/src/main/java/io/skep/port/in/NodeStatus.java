@@ -1,5 +1,6 @@
 package io.skep.port.in;
 
+import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.domain.protocol.ErasureReport;
 import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.port.in.document.DocumentReport;
@@ -23,6 +24,11 @@ public interface NodeStatus {
 
   /// What each of this broker's partitions does; empty on a gateway.
   List<PartitionReport> partitions();
+
+  /// This broker's replicas that are held back to protect data; empty on a gateway.
+  default List<ReplicaHold> holds() {
+    return List.of();
+  }
 
   /// The disks that are watched; empty on a gateway.
   List<DiskReport> disks();

@@ -1,5 +1,6 @@
 package io.skep.port.in;
 
+import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.in.document.DocumentReport;
 import java.util.List;
@@ -19,6 +20,11 @@ public interface PartitionStatuses {
   /// Cheap, as above.
   default ClockReport clock() {
     return ClockReport.NONE;
+  }
+
+  /// The replicas that are held back to protect data. Cheap, as above.
+  default List<ReplicaHold> holds() {
+    return List.of();
   }
 
   /// Whether the broker has started and the cluster has no partition for it.

@@ -1,5 +1,7 @@
 package io.skep.port.out;
 
+import io.skep.domain.cluster.admission.ReplicaHold;
+import org.jspecify.annotations.Nullable;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.domain.protocol.PeerCall.AppendEntries;
 import io.skep.port.out.backup.PartitionCopy;
@@ -57,6 +59,11 @@ public interface PartitionLog extends AutoCloseable {
 
   /// How far replication is, for monitoring.
   Progress progress();
+
+  /// Why this replica is held back to protect data, `null` if it is not. From any thread.
+  default @Nullable ReplicaHold hold() {
+    return null;
+  }
 
   /// If this member leads though another one should rather, and that one has caught up, hands it
   /// the lead soon. Does not wait for it. A log with one member has nothing to do.

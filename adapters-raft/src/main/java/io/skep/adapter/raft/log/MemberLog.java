@@ -9,6 +9,11 @@ public interface MemberLog extends PartitionLog {
   /// Has a follower that came back with an empty log catch up.
   default void writeNothing() {}
 
+  /// Stops the replica, whose data is of another history, and keeps its files. May be repeated.
+  ///
+  /// @param detail see [io.skep.domain.cluster.admission.ReplicaHold#detail]
+  default void stopAsForeign(String detail) {}
+
   /// A broker's process has ended. See [io.skep.adapter.raft.ratis.Succession#vanished].
   default void vanished(int nodeId, Collection<Integer> present) {}
 

@@ -1,5 +1,7 @@
 package io.skep.adapter.raft.log;
 
+import io.skep.port.out.LogException;
+import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.adapter.raft.log.Housekeeping.Cancellable;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.adapter.raft.state.LostState;
@@ -85,6 +87,7 @@ public final class SingleReplicaLog implements MemberLog {
   private long term;
   private long appliedTerm;
   private volatile long applied = -1;
+  private volatile ReplicaHold hold;
   private volatile boolean leading;
   private volatile boolean asleep;
   private volatile boolean checkpointDue;
@@ -443,6 +446,18 @@ public final class SingleReplicaLog implements MemberLog {
   }
 
   /// Stops the partition here, for good.
+  @Override
+  public void stopAsForeign(String detail) {
+    if (hold != null) return;
+    hold = new ReplicaHold(partitionId, ReplicaHold.Reason.OTHER_HISTORY, detail);
+    fail(new LogException(detail, null));
+  }
+
+  @Override
+  public ReplicaHold hold() {
+    return hold;
+  }
+
   private void fail(Throwable cause) {
     if (closed.get()) {
       LOG.warn("Partition {}: something failed while it was closed", partitionId, cause);

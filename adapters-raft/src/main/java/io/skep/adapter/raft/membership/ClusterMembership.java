@@ -1,5 +1,6 @@
 package io.skep.adapter.raft.membership;
 
+import io.skep.domain.cluster.admission.Lineage;
 import io.skep.adapter.raft.membership.Frame.MalformedException;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.domain.cluster.Address;
@@ -113,6 +114,15 @@ public final class ClusterMembership implements Membership, PeerAddresses {
     return byNode;
   }
 
+  /// The histories of the other brokers that are alive.
+  public synchronized List<Lineage> lineages() {
+    var lineages = new ArrayList<Lineage>();
+    claims()
+        .forEach(
+            (nodeId, said) -> lineages.add(new Lineage(nodeId, said, layouts.backupIdOf(nodeId))));
+    return lineages;
+  }
+
   /// Has it told that [#claims] may have changed, on the thread that brings news.
   public void onClaim(Runnable listener) {
     claimListener = listener;
@@ -221,7 +231,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
   private void hearLayout(Member member, BrokerProfile known, BrokerProfile profile) {
     LayoutReport before = layouts.own();
     try {
-      if (profile != null) layouts.heard(profile.nodeId(), ProfileCodec.layout(member.profile()));
+      if (profile != null) hearLayout(profile.nodeId(), member.profile());
       else if (known != null) layouts.gone(known.nodeId());
     } catch (MalformedException e) {
       LOG.warn(
@@ -231,6 +241,18 @@ public final class ClusterMembership implements Membership, PeerAddresses {
     }
     if (self == null) layouts.forgetUnsaid();
     else if (layouts.own() != before) publisher.accept(word());
+  }
+
+  private void hearLayout(int nodeId, byte[] profile) throws MalformedException {
+    LayoutReport word = ProfileCodec.layout(profile);
+    DataClaim said = ProfileCodec.claim(profile);
+    boolean isOfOtherHistory =
+        claim != null
+            && said != null
+            && layouts.belongsToCluster()
+            && new Lineage(self.nodeId(), claim, layouts.backupId())
+                .differsFrom(new Lineage(nodeId, said, word.backupId()));
+    layouts.heard(nodeId, word, isOfOtherHistory);
   }
 
   /// @return `null` if it says nothing, or may be dead

@@ -1,5 +1,6 @@
 package io.skep.adapter.raft.membership;
 
+import java.util.Collections;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.Founding;
 import io.skep.domain.cluster.layout.LayoutProgress;
@@ -45,8 +46,24 @@ final class KnownLayouts {
     own = new LayoutReport(own.layout(), progress);
   }
 
-  void heard(int nodeId, LayoutReport word) {
+  /// Of the backup that this member's cluster was restored from, 0 if there is none.
+  long backupId() {
+    return founding == null ? 0 : founding.backupId();
+  }
+
+  /// The same for another broker that is alive.
+  long backupIdOf(int nodeId) {
+    return others.getOrDefault(nodeId, LayoutReport.NONE).backupId();
+  }
+
+  boolean belongsToCluster() {
+    return founding != null;
+  }
+
+  /// @param isOfOtherHistory whether the broker's layout must not be followed, whatever it says
+  void heard(int nodeId, LayoutReport word, boolean isOfOtherHistory) {
     LayoutReport before = others.put(nodeId, word);
+    if (isOfOtherHistory) return;
     boolean isFirst = before == null || before.layout() == null;
     if (isFirst && word.layout() != null && isForeign(word.layout()))
       LOG.error(
@@ -63,10 +80,14 @@ final class KnownLayouts {
   }
 
   /// A gateway may outlive a cluster, and serve the next one: it knows what brokers say, and no
-  /// more.
+  /// more. If they were restored from different backups, it follows most of them.
   void forgetUnsaid() {
     own = LayoutReport.NONE;
-    others.values().forEach(word -> offer(word.layout()));
+    var counts = new TreeMap<Long, Integer>();
+    others.values().forEach(word -> counts.merge(word.backupId(), 1, Integer::sum));
+    int most = counts.isEmpty() ? 0 : Collections.max(counts.values());
+    for (LayoutReport word : others.values())
+      if (counts.getOrDefault(word.backupId(), 0) == most) offer(word.layout());
   }
 
   /// Of the others.

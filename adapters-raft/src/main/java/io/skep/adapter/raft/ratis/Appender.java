@@ -1,5 +1,7 @@
 package io.skep.adapter.raft.ratis;
 
+import io.skep.adapter.raft.storage.RaftNames;
+import java.io.InterruptedIOException;
 import io.skep.adapter.raft.ratis.fastpath.FastAppendPath;
 import io.skep.adapter.raft.ratis.fastpath.FastAppendPaths;
 import java.io.IOException;
@@ -22,13 +24,17 @@ final class Appender extends GrpcLogAppender {
   /// An open line wakes the thread when it is needed.
   private static final long REST_MS = 10_000;
 
+  private static final long TRUST_LOOK_MS = 20;
+
   private final long electionTimeoutMs;
   private final FastAppendPaths paths;
   private final FastAppendPath path;
+  private final Peers peers;
 
   Appender(
-      RaftServer.Division server, LeaderState state, FollowerInfo follower, FastAppendPaths paths) {
+      RaftServer.Division server, LeaderState state, FollowerInfo follower, FastAppendPaths paths, Peers peers) {
     super(server, state, follower);
+    this.peers = peers;
     electionTimeoutMs =
         RaftServerConfigKeys.Rpc.timeoutMin(server.getRaftServer().getProperties())
             .toLong(TimeUnit.MILLISECONDS);
@@ -38,11 +44,24 @@ final class Appender extends GrpcLogAppender {
 
   @Override
   public void run() throws IOException {
+    awaitTrust();
     paths.add(path);
     try {
       super.run();
     } finally {
       paths.remove(path);
+    }
+  }
+
+  /// A follower that has run for longer than this process may still trust this broker for the data
+  /// that it had before.
+  private void awaitTrust() throws InterruptedIOException {
+    int nodeId = RaftNames.nodeId(getFollowerId().toByteString());
+    try {
+      while (isRunning() && !peers.isTrusted(nodeId)) Thread.sleep(TRUST_LOOK_MS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("no longer a leader");
     }
   }
 

@@ -28,22 +28,24 @@ public final class PromisingRpc implements RpcType {
   private static final class Factory extends GrpcFactory {
     private final Promises promises;
     private final FastAppendPaths paths;
+    private final ReplicationGate gate;
 
     Factory(Parameters parameters) {
       super(parameters);
       promises = parameters.getNonNull(Promises.PARAMETER, Promises.class);
+      gate = parameters.getNonNull(ReplicationGate.PARAMETER, ReplicationGate.class);
       paths = parameters.getNonNull(FastAppendPaths.PARAMETER, FastAppendPaths.class);
     }
 
     @Override
     public GrpcServices newRaftServerRpc(RaftServer server) {
-      return new PromisingServices(super.newRaftServerRpc(server), promises);
+      return new PromisingServices(super.newRaftServerRpc(server), promises, gate);
     }
 
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-      return new Appender(server, state, follower, paths);
+      return new Appender(server, state, follower, paths, gate.peers());
     }
   }
 }

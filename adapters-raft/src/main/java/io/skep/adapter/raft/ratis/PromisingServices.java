@@ -26,8 +26,10 @@ final class PromisingServices implements GrpcServices {
 
   private final GrpcServices plain;
   private final Promises promises;
+  private final ReplicationGate gate;
 
-  PromisingServices(GrpcServices plain, Promises promises) {
+  PromisingServices(GrpcServices plain, Promises promises, ReplicationGate gate) {
+    this.gate = gate;
     this.plain = plain;
     this.promises = promises;
   }
@@ -38,6 +40,8 @@ final class PromisingServices implements GrpcServices {
 
   @Override
   public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+    if (!gate.mayAskForVote(request.getServerRequest()))
+      throw new IOException("this replica has no vote, or the broker may have another history");
     promises.keep(request.getServerRequest().getRaftGroupId().getId());
     if (request.getPreVote()) letLeaderBeHeard();
     return plain.requestVote(request);

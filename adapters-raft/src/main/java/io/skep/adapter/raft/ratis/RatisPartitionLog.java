@@ -1,5 +1,6 @@
 package io.skep.adapter.raft.ratis;
 
+import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.adapter.raft.log.CopiedPartition;
 import io.skep.adapter.raft.log.Housekeeping.Cancellable;
 import io.skep.adapter.raft.log.LogGuard;
@@ -57,7 +58,9 @@ public final class RatisPartitionLog implements MemberLog {
   private final HeartbeatGaps silence;
   private final AtomicBoolean closed = new AtomicBoolean();
   private final LogGuard guard;
+  private final ReplicaGuard replicaGuard;
   private final List<Cancellable> care;
+  private volatile Collection<Integer> members;
 
   /// See [io.skep.port.out.PartitionLogs#open].
   public static RatisPartitionLog open(
@@ -103,9 +106,11 @@ public final class RatisPartitionLog implements MemberLog {
             server.inspections(),
             settings.entriesKept(),
             this::leaveSoon);
+    members = partition.nodeIds();
+    replicaGuard = new ReplicaGuard(id, host.marker(), server.peers(), machine);
     server.paths().open(uuid, new FastAppendPaths.Partition(id, this::writeNothing));
     try {
-      group = server.join(ratisGroup, machine);
+      group = server.join(ratisGroup, machine, replicaGuard);
     } catch (IOException e) {
       throw refused(e);
     }
@@ -176,7 +181,7 @@ public final class RatisPartitionLog implements MemberLog {
   @Override
   public Progress progress() {
     var snapshot = store.getLatestSnapshot();
-    boolean healthy = leader() >= 0 && group.isRunning() && !watchdog.isAlarmed();
+    boolean healthy = leader() >= 0 && group.isRunning() && !watchdog.isAlarmed() && replicaGuard.mayVote();
     return new Progress(
         group.term(),
         group.committedIndex(),
@@ -186,12 +191,23 @@ public final class RatisPartitionLog implements MemberLog {
   }
 
   @Override
+  public ReplicaHold hold() {
+    return replicaGuard.hold(leader() >= 0, members);
+  }
+
+  @Override
+  public void stopAsForeign(String detail) {
+    replicaGuard.stop(detail);
+  }
+
+  @Override
   public void rebalance() {
     handover.hurry();
   }
 
   @Override
   public void prefer(Replicas candidates) {
+    members = candidates.nodeIds();
     handover.prefer(candidates);
     succession.prefer(candidates);
   }
@@ -232,7 +248,7 @@ public final class RatisPartitionLog implements MemberLog {
 
   @Override
   public void vanished(int nodeId, Collection<Integer> present) {
-    if (!closed.get() && !machine.hasFailed()) succession.vanished(nodeId, present);
+    if (!closed.get() && !machine.hasFailed() && replicaGuard.mayVote()) succession.vanished(nodeId, present);
   }
 
   private void look() {
@@ -244,6 +260,7 @@ public final class RatisPartitionLog implements MemberLog {
       if (group.leader() < 0) server.prolongFirstElections(electionTimeout.extraMs());
       long now = System.nanoTime();
       watchdog.look(now);
+      replicaGuard.look(now, group.leader() >= 0, members);
       if (machine.isLeading()) handover.balance(now);
       if (snapshots.isDue(now)) requestSnapshot();
       else snapshots.sweep(now, index -> machine.purge(index, 0));
@@ -256,6 +273,7 @@ public final class RatisPartitionLog implements MemberLog {
     if (machine.hasFailed()) return;
     try {
       guard.remember(group.synced());
+      replicaGuard.rememberCommitted();
     } catch (IOException e) {
       machine.fail(e);
     }

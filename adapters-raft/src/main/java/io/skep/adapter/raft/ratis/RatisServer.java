@@ -79,6 +79,7 @@ public final class RatisServer implements AutoCloseable {
     RatisProperties.storage(properties, partitions.resolve("none"));
     var parameters = new Parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(parameters, customizer);
+    parameters.put(ReplicationGate.PARAMETER, gate, ReplicationGate.class);
     parameters.put(Promises.PARAMETER, promises, Promises.class);
     parameters.put(FastAppendPaths.PARAMETER, paths, FastAppendPaths.class);
     RaftConfigKeys.Rpc.setType(properties, new PromisingRpc());
@@ -155,11 +156,11 @@ public final class RatisServer implements AutoCloseable {
   }
 
   /// Opens a group; creates it if it is not on disk. Returns when it takes part.
-  RatisGroup join(RaftGroup group, StateMachine machine) throws IOException {
+  RatisGroup join(RaftGroup group, StateMachine machine, ReplicaGuard guard) throws IOException {
     machines.put(group.getGroupId(), machine);
     try {
       server.groupManagement(GroupManagementRequest.newAdd(client, self, 0, group, false));
-      gate.admit(group.getGroupId());
+      gate.admit(group.getGroupId(), guard);
       return new RatisGroup(server, group.getGroupId());
     } finally {
       machines.remove(group.getGroupId());
@@ -181,6 +182,10 @@ public final class RatisServer implements AutoCloseable {
     if (extraMs <= firstElectionExtraMs) return;
     firstElectionExtraMs = extraMs;
     RatisProperties.firstElections(server.getProperties(), extraMs);
+  }
+
+  Peers peers() {
+    return gate.peers();
   }
 
   Promises promises() {

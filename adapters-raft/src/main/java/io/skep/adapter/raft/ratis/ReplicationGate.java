@@ -1,8 +1,11 @@
 package io.skep.adapter.raft.ratis;
 
+import java.util.Map;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import io.skep.adapter.raft.storage.RaftNames;
 import io.skep.port.in.DiskRoom;
 import java.io.IOException;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -24,17 +27,37 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 /// To the leader this looks like a follower that fails now and then: it tries again, up to ten
 /// times a second, from where the follower is. On a full disk heartbeats and votes pass, so that
 /// the follower does not stand for election and the others' majority stays what it is.
+///
+/// It also refuses all messages of brokers that are not known to have this one's history, and those
+/// that a [ReplicaGuard] objects to.
 public final class ReplicationGate {
-  private final DiskRoom room;
-  private final Set<ByteString> openGroups = ConcurrentHashMap.newKeySet();
+  /// What Ratis hands it on as.
+  static final String PARAMETER = "skep.gate";
 
-  public ReplicationGate(DiskRoom room) {
+  private final Peers peers;
+  private final DiskRoom room;
+  private final Map<ByteString, ReplicaGuard> openGroups = new ConcurrentHashMap<>();
+
+  public ReplicationGate(DiskRoom room, Peers peers) {
     this.room = room;
+    this.peers = peers;
+  }
+
+  Peers peers() {
+    return peers;
+  }
+
+  /// Whether this member may send a request for a vote.
+  boolean mayAskForVote(RaftRpcRequestProto request) {
+    ReplicaGuard guard = openGroups.get(request.getRaftGroupId().getId());
+    return guard != null
+        && guard.mayVote()
+        && peers.isTrusted(RaftNames.nodeId(request.getReplyId()));
   }
 
   /// To be called once Ratis has opened the group.
-  void admit(RaftGroupId id) {
-    openGroups.add(id.toByteString());
+  void admit(RaftGroupId id, ReplicaGuard guard) {
+    openGroups.put(id.toByteString(), guard);
   }
 
   /// To be called before Ratis closes the group.
@@ -51,20 +74,33 @@ public final class ReplicationGate {
         if (guarded.isRefused()) return;
         String problem = problemWith(message);
         if (problem == null) super.onMessage(message);
-        else guarded.refuse(problem, ofLeader(message).getCallId(), !takesRoom(message));
+        else guarded.refuse(problem, headOf(message).getCallId(), !takesRoom(message));
       }
     };
   }
 
   /// `null` if the message may pass.
   private String problemWith(Object message) {
-    RaftRpcRequestProto request = ofLeader(message);
+    RaftRpcRequestProto request = headOf(message);
     if (request == null) return null;
-    if (!openGroups.contains(request.getRaftGroupId().getId()))
+    ReplicaGuard guard = openGroups.get(request.getRaftGroupId().getId());
+    if (guard == null)
       return "Expected the partition's log to be open on this broker, but it is not";
+    if (!peers.isTrusted(RaftNames.nodeId(request.getRequestorId())))
+      return "Expected a broker that is known to have this one's history, but it is not";
+    if (!isAcceptedBy(guard, message))
+      return "Expected a replica that takes part, but this one is catching up or has stopped";
     if (!room.isEnoughToReplicate() && takesRoom(message))
       return "Expected room on this broker's disk, but there is too little";
     return null;
+  }
+
+  private static boolean isAcceptedBy(ReplicaGuard guard, Object message) {
+    return switch (message) {
+      case AppendEntriesRequestProto append -> guard.accepts(append);
+      case InstallSnapshotRequestProto install -> guard.accepts(install);
+      default -> guard.mayVote();
+    };
   }
 
   private static boolean takesRoom(Object message) {
@@ -75,11 +111,13 @@ public final class ReplicationGate {
     };
   }
 
-  /// The head of a heartbeat, of entries or of a piece of a snapshot; `null` for the rest.
-  private static RaftRpcRequestProto ofLeader(Object message) {
+  /// The head of a message that replicates or elects; `null` for the rest.
+  private static RaftRpcRequestProto headOf(Object message) {
     return switch (message) {
       case AppendEntriesRequestProto append -> append.getServerRequest();
       case InstallSnapshotRequestProto install -> install.getServerRequest();
+      case RequestVoteRequestProto vote -> vote.getServerRequest();
+      case StartLeaderElectionRequestProto start -> start.getServerRequest();
       default -> null;
     };
   }

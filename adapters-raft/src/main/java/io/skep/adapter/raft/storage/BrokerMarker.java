@@ -1,5 +1,8 @@
 package io.skep.adapter.raft.storage;
 
+import java.util.Collection;
+import java.util.Set;
+import java.util.TreeSet;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.disk.Disk;
 import io.skep.disk.DurableFiles;
@@ -45,15 +48,27 @@ public final class BrokerMarker implements AutoCloseable {
   private static final String DATA = "data";
   private static final String ADMITTED = "admitted";
   private static final String SEEN = "seen.";
+  private static final String MEMBER = "member.";
 
   private final Path file;
   private final Map<String, String> identity;
   private final Map<Integer, UUID> partitions = new TreeMap<>();
   private final Map<Integer, UUID> seen = new TreeMap<>();
   private final Map<Integer, UUID> dropped = new TreeMap<>();
+
+  /// The partitions in which this broker may have voted, also with a directory that is lost.
+  private final Set<Integer> memberOf = new TreeSet<>();
+
+  /// Those of them whose log is missing or incomplete.
+  private final Set<Integer> catchingUp = new TreeSet<>();
+
+  private volatile Runnable onCaughtUp = () -> {};
   private final FileChannel lockFile;
   private UUID data = UUID.randomUUID();
   private boolean admitted;
+
+  /// Whether an older release wrote the file, without [#memberOf].
+  private boolean isOutdated;
 
   /// `null` as long as the cluster is as it is configured.
   private ClusterLayout layout;
@@ -153,7 +168,18 @@ public final class BrokerMarker implements AutoCloseable {
     readIds(found, PARTITION, partitions);
     readIds(found, DROPPED, dropped);
     readIds(found, SEEN, seen);
+    for (String key : found.stringPropertyNames())
+      if (key.startsWith(MEMBER)) memberOf.add(Integer.valueOf(key.substring(MEMBER.length())));
+    memberOf.addAll(partitions.keySet());
+    for (int id : memberOf) {
+      Path log = logOf(groupOf(id));
+      if (!hasLog(log) || CatchUpMark.isIn(log)) catchingUp.add(id);
+    }
     checkData(found);
+  }
+
+  private static boolean hasLog(Path log) {
+    return Files.exists(log.resolve("current").resolve("raft-meta"));
   }
 
   private static void readIds(Properties found, String prefix, Map<Integer, UUID> into) {
@@ -176,7 +202,9 @@ public final class BrokerMarker implements AutoCloseable {
     // Markers of before there were ids are of brokers that have taken part.
     admitted = Boolean.parseBoolean(found.getProperty(ADMITTED, "true"));
     if (found.containsKey(DATA)) data = UUID.fromString(found.getProperty(DATA));
-    else save();
+    boolean hasMembers = memberOf.stream().allMatch(id -> found.containsKey(MEMBER + id));
+    if (!found.containsKey(DATA)) save();
+    else isOutdated = !hasMembers;
   }
 
   private void compare(String key, String expected, String found) {
@@ -226,8 +254,12 @@ public final class BrokerMarker implements AutoCloseable {
     int self = Integer.parseInt(identity.get("nodeId"));
     for (int id : List.copyOf(partitions.keySet())) {
       boolean stays = next.holders(id).contains(self) && next.partition(id).base() == baseOf(id);
-      if (!stays) dropped.put(id, partitions.remove(id));
+      if (stays) continue;
+      dropped.put(id, partitions.remove(id));
+      memberOf.remove(id);
     }
+    memberOf.removeIf(id -> !next.holders(id).contains(self));
+    catchingUp.retainAll(memberOf);
     layout = next;
     admit();
   }
@@ -263,7 +295,7 @@ public final class BrokerMarker implements AutoCloseable {
   public synchronized void expectLog(int partitionId, UUID group) {
     if (!partitions.containsKey(partitionId)) return;
     Path log = logOf(group);
-    if (Files.exists(log.resolve("current").resolve("raft-meta"))) return;
+    if (hasLog(log)) return;
     throw new LogException(
         ("Expected the log of partition %d in '%s', for this broker has held it, but it is not there. Restore it; or, if the"
                 + " partition's other replicas are complete, delete the line '%s' from '%s', and it is fetched from them")
@@ -274,10 +306,48 @@ public final class BrokerMarker implements AutoCloseable {
   /// From now on the partition's log must be there. To be called before anything in it is
   /// acknowledged.
   public synchronized void remember(int partitionId, UUID group) {
-    if (!group.equals(partitions.put(partitionId, group))) persist();
+    memberOf.add(partitionId);
+    if (!group.equals(partitions.put(partitionId, group)) || isOutdated) persist();
+    isOutdated = false;
   }
 
-  /// Whether this broker may vote and acknowledge.
+  /// Has the replicas of these partitions catch up before they vote. To be called before [#admit]
+  /// or [#keep], which store it.
+  public synchronized void expectCatchUp(Collection<Integer> partitionIds) {
+    memberOf.addAll(partitionIds);
+    catchingUp.addAll(partitionIds);
+  }
+
+  /// To be called before a replicated log is opened.
+  ///
+  /// @return whether the replica has no vote until [#caughtUp], also after a restart
+  public synchronized boolean beginCatchUp(int partitionId) {
+    if (!catchingUp.contains(partitionId)) return false;
+    CatchUpMark.put(logOf(groupOf(partitionId)));
+    return true;
+  }
+
+  /// From now on the replica votes.
+  public void caughtUp(int partitionId) {
+    synchronized (this) {
+      if (!catchingUp.contains(partitionId)) return;
+      CatchUpMark.remove(logOf(groupOf(partitionId)));
+      catchingUp.remove(partitionId);
+    }
+    onCaughtUp.run();
+  }
+
+  /// @param action called when [#claim] may have changed by [#caughtUp]
+  public void onCaughtUp(Runnable action) {
+    onCaughtUp = action;
+  }
+
+  /// See [DataClaim#asFirst]. To be called before [#admit] or [#keep], which store it.
+  public synchronized void markAsFirst() {
+    data = DataClaim.asFirst(data);
+  }
+
+  /// Whether this broker may open its partitions.
   public synchronized boolean isAdmitted() {
     return admitted;
   }
@@ -299,7 +369,7 @@ public final class BrokerMarker implements AutoCloseable {
 
   /// What others are to be told.
   public synchronized DataClaim claim() {
-    return new DataClaim(data, admitted, seen);
+    return new DataClaim(data, admitted && catchingUp.isEmpty(), seen);
   }
 
   private void persist() {
@@ -318,6 +388,7 @@ public final class BrokerMarker implements AutoCloseable {
         (key, value) -> text.append(key).append('=').append(escaped(value)).append('\n'));
     writeIds(text, PARTITION, partitions);
     writeIds(text, DROPPED, dropped);
+    for (int id : memberOf) text.append(MEMBER).append(id).append("=true\n");
     text.append(DATA).append('=').append(data).append('\n');
     text.append(ADMITTED).append('=').append(admitted).append('\n');
     writeIds(text, SEEN, seen);

@@ -1,5 +1,6 @@
 package io.skep.adapter.raft.storage;
 
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -11,6 +12,15 @@ public final class RaftNames {
 
   public static RaftPeerId peer(int nodeId) {
     return RaftPeerId.valueOf(Integer.toString(nodeId));
+  }
+
+  /// The node id in the name that [#peer] gives, -1 if it is no such name.
+  public static int nodeId(ByteString peer) {
+    try {
+      return Integer.parseInt(peer.toStringUtf8());
+    } catch (NumberFormatException _) {
+      return -1;
+    }
   }
 
   /// The id of a new partition's group, which is the name of its directory as well: the same on all

@@ -1,5 +1,7 @@
 package io.skep.domain.cluster.admission;
 
+import java.util.TreeMap;
+import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.BrokerProfile;
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.layout.ClusterLayout;
@@ -15,7 +17,8 @@ import java.util.UUID;
 /// directory has an id, and every broker remembers which one each other broker takes part with. An
 /// applicant opens no partition before it has heard from as many others as make a majority with it;
 /// if one of them has seen it with another directory, it is refused. In a new cluster nobody has
-/// seen anything.
+/// seen anything. Only a broker that has data counts as a witness. Empty ones found a cluster once
+/// all are present, or as a majority after [#ABSENCE_MS].
 ///
 /// By what it hears it also learns whether it founds a cluster, or has come to one that runs.
 /// Silence does not tell: whatever the replication factor, only broker 0 or a majority founds one
@@ -37,7 +40,47 @@ public record Applicant(
   /// configured with. So long they wait for the first broker, or for one that takes part.
   public static final long FOUNDING_MS = 5_000;
 
-  /// The verdict as of now.
+  /// How long a majority of empty brokers waits for the others, which may have the cluster's data.
+  public static final long ABSENCE_MS = 10_000;
+
+  /// The verdict as of now, which also considers the histories of the other brokers.
+  ///
+  /// @param lineages of the other brokers that are present
+  public Verdict decide(
+      Collection<Lineage> lineages,
+      Collection<BrokerProfile> others,
+      ClusterLayout published,
+      long waitedMs) {
+    if (Lineage.isDivided(lineages)) return new Verdict.Divided();
+    return decide(claimsOf(lineages), others, published, waitedMs);
+  }
+
+  /// Whether the directory is this broker's first one in the cluster, see [DataClaim#asFirst]. Not
+  /// without replication, where an empty directory may simply replace a lost one.
+  public boolean isFirst(Collection<Lineage> lineages) {
+    return replicationFactor > 1 && witnesses(claimsOf(lineages)).isEmpty();
+  }
+
+  /// Whether the replica of a partition has to catch up before it votes, once this broker takes
+  /// part. Only the replicas of a partition that has never had a leader vote with an empty log.
+  public boolean mustCatchUp(
+      int partitionId, Collection<Lineage> lineages, Collection<BrokerProfile> others) {
+    if (!witnesses(claimsOf(lineages)).isEmpty()) return true;
+    if (lineages.stream().anyMatch(other -> other.backupId() != 0)) return true;
+    for (BrokerProfile other : others)
+      for (PartitionState state : other.partitions())
+        if (other.nodeId() != nodeId && state.partitionId() == partitionId && state.term() > 0)
+          return true;
+    return false;
+  }
+
+  private static Map<Integer, DataClaim> claimsOf(Collection<Lineage> lineages) {
+    var claims = new TreeMap<Integer, DataClaim>();
+    for (Lineage each : lineages) claims.put(each.nodeId(), each.claim());
+    return claims;
+  }
+
+  /// The verdict as of now among brokers of one history.
   ///
   /// @param claims of the other brokers that are present, by node id
   /// @param others their profiles
@@ -58,6 +101,9 @@ public record Applicant(
     }
     int needed = !isShared ? 0 : readmit ? size - 1 : size / 2;
     if (claims.size() < needed) return new Verdict.AwaitWitnesses(needed);
+    long vouching = claims.values().stream().filter(DataClaim::admitted).count();
+    boolean isUnproven = holdsAny && vouching < needed && claims.size() < size - 1;
+    if (isUnproven && waitedMs < ABSENCE_MS) return new Verdict.AwaitFounding();
     if (running != null) {
       return running.brokers().contains(nodeId)
           ? new Verdict.Join(running)

@@ -9,11 +9,27 @@ import java.util.UUID;
 ///
 /// @param id tells its own one from any other that a broker of its number had or will have
 /// @param admitted whether what it votes and acknowledges rests on that directory; `false` while it
-///   is new and nobody has found that it may be
+///   is new or one of its replicas has not caught up
 /// @param seen the directories of the other brokers that it has known to be admitted, by node id
 public record DataClaim(UUID id, boolean admitted, Map<Integer, UUID> seen) {
+  private static final long VERSION_BITS = 0xF000;
+  private static final int FIRST_VERSION = 8;
+
   public DataClaim {
     seen = Collections.unmodifiableMap(new TreeMap<>(seen));
+  }
+
+  /// Turns a random id into that of a broker's first directory in a history, by founding or by a
+  /// restore. The mark is the UUID's version, because older releases store and relay ids unchanged
+  /// but cannot skip a new field of a claim.
+  public static UUID asFirst(UUID id) {
+    long high = (id.getMostSignificantBits() & ~VERSION_BITS) | (FIRST_VERSION << 12);
+    return new UUID(high, id.getLeastSignificantBits());
+  }
+
+  /// Whether the directory has an id from [#asFirst].
+  public boolean isFirst() {
+    return id.version() == FIRST_VERSION;
   }
 
   /// The directories that the broker of this claim remembers once it has heard others.

@@ -20,6 +20,9 @@ public sealed interface Verdict {
   /// @param witnesses the brokers that have seen it with that one
   record Refuse(SortedSet<Integer> witnesses) implements Verdict {}
 
+  /// It must not take part: the brokers that it hears have different histories.
+  record Divided() implements Verdict {}
+
   /// Too few brokers have spoken to rule out that its directory was lost.
   ///
   /// @param needed how many others have to
@@ -28,6 +31,6 @@ public sealed interface Verdict {
   /// Nobody has spoken who would know whether the cluster runs.
   record AwaitCluster() implements Verdict {}
 
-  /// It could found the cluster, but waits [Applicant#FOUNDING_MS] for word of one that runs.
+  /// It could found the cluster, but waits some seconds for word of one that runs.
   record AwaitFounding() implements Verdict {}
 }

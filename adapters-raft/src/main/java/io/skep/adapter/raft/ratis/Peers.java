@@ -1,0 +1,19 @@
+package io.skep.adapter.raft.ratis;
+
+import java.util.SortedSet;
+
+/// What replicas need to know about the data of the other brokers. Safe for use by any thread.
+public interface Peers {
+
+  /// Whether that broker is known to have the same history as this one.
+  boolean isTrusted(int nodeId);
+
+  /// The node ids of the running brokers that have another history.
+  SortedSet<Integer> foreign();
+
+  /// The node ids of the running brokers that have not caught up since they lost their data.
+  SortedSet<Integer> withoutData();
+
+  /// The highest term that a broker of the same history reports for a partition, 0 if none does.
+  long newestTerm(int partitionId);
+}
