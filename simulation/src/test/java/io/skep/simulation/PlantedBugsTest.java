@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import java.util.SplittableRandom;
 import io.skep.simulation.Simulation.Result;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +33,23 @@ class PlantedBugsTest {
       if (!result.isFailure() || !(result.failure() instanceof AssertionError)) continue;
       assertFalse(Simulation.run(seed, Set.of()).isFailure(), "without the bug all is well");
       return;
+    }
+    fail(bug + " was not found within " + MOST_SEEDS + " seeds");
+  }
+
+  @ParameterizedTest
+  @EnumSource(RecoveryBug.class)
+  void shouldFindItAfterADisaster(RecoveryBug bug) {
+    for (long seed = 1; seed <= MOST_SEEDS; seed++) {
+      try {
+        // when
+        Disasters.run(new SplittableRandom(seed), Set.of(bug));
+      } catch (AssertionError e) {
+        // then
+        if (!e.getMessage().startsWith(bug.symptom)) continue;
+        Disasters.run(new SplittableRandom(seed), Set.of());
+        return;
+      }
     }
     fail(bug + " was not found within " + MOST_SEEDS + " seeds");
   }

@@ -1,5 +1,6 @@
 package io.skep.simulation;
 
+import java.util.function.BooleanSupplier;
 import io.skep.port.out.CheckpointStore.Image;
 import io.skep.port.out.PartitionLog;
 import io.skep.port.out.Replica;
@@ -51,6 +52,8 @@ final class RaftMember implements PartitionLog {
 
   /// Whether it stands because the leader wanted it to.
   private boolean handedOver;
+
+  private BooleanSupplier mayStand = () -> true;
 
   private enum Role {
     FOLLOWER,
@@ -125,7 +128,19 @@ final class RaftMember implements PartitionLog {
 
   // ---- elections
 
+  /// Has it stand for election only while a condition holds.
+  void standOnlyIf(BooleanSupplier condition) {
+    mayStand = condition;
+  }
+
+  /// A follower may have lost what it had acknowledged beyond an index.
+  void doubt(int follower, long index) {
+    Peer peer = peers.get(follower);
+    peer.matchIndex = Math.min(peer.matchIndex, index);
+  }
+
   private void stand() {
+    if (!mayStand.getAsBoolean()) return;
     role = Role.CANDIDATE;
     handedOver = false;
     leader = -1;
