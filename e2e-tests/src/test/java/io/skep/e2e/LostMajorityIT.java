@@ -135,7 +135,8 @@ class LostMajorityIT {
     String series = "skep_replica_held{partition=\"1\",reason=\"%s\"} 1".formatted(reason);
     cluster.await(
         "broker %d to report %s".formatted(id, reason),
-        () -> page(broker, "/metrics").contains(series) && page(broker, "/health").contains(detail));
+        () ->
+            page(broker, "/metrics").contains(series) && page(broker, "/health").contains(detail));
     assertEquals(503, broker.page("/health").statusCode());
   }
 

@@ -1,8 +1,6 @@
 package io.skep.partition;
 
 import io.skep.domain.cluster.admission.ReplicaHold;
-import java.util.LinkedHashMap;
-import java.util.ArrayList;
 import io.skep.partition.resources.DiskWatch;
 import io.skep.partition.time.ClockChecks;
 import io.skep.port.in.ClockReport;
@@ -14,6 +12,8 @@ import io.skep.port.in.document.DocumentReport;
 import io.skep.port.in.threads.ThreadWatch;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
@@ -63,7 +63,12 @@ final class BrokerStatusUseCase implements NodeStatus {
     return new Report(
             Stream.concat(
                     Stream.of(ready(), start.check("brokerStartup"), threads.check()),
-                    Stream.of(well(), heldReplicas(), ClockChecks.of(clock()), documentTrouble(), pendingErasures())
+                    Stream.of(
+                            well(),
+                            heldReplicas(),
+                            ClockChecks.of(clock()),
+                            documentTrouble(),
+                            pendingErasures())
                         .flatMap(checks -> checks))
                 .toList())
         .and(directory.health());

@@ -2,8 +2,8 @@ package io.skep.partition;
 
 import static java.util.Objects.requireNonNull;
 
-import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.domain.cluster.PartitionRole;
+import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.protocol.DocumentRequest;
 import io.skep.domain.protocol.PartitionQuery;

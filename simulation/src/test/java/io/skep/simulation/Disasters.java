@@ -93,12 +93,14 @@ final class Disasters {
       cluster.run(CALM_MS);
     }
     await("all to take part", () -> all(directory -> directory.isAdmitted));
-    if (2 * lost.size() > size) restoreMajority();
+    if (2 * lost.size() < size) return;
+    drawBrokers(random.nextInt(size + 1)).forEach(cluster::crash);
+    calm();
+    restoreMajority();
   }
 
   /// "A lost majority": copies the best partition to as many brokers as a majority lacks.
   private void restoreMajority() {
-    cluster.run(CALM_MS);
     cluster.nodeIds().forEach(cluster::crash);
     List<RecoveryDirectory> all = cluster.nodeIds().stream().map(cluster::directory).toList();
     List<RecoveryDirectory> whole = all.stream().filter(each -> !each.isCatchingUp).toList();
@@ -173,7 +175,9 @@ final class Disasters {
   private void await(String what, BooleanSupplier condition) {
     long deadlineMs = cluster.timeline.nowMs() + PATIENCE_MS;
     while (!condition.getAsBoolean()) {
-      assertTrue(cluster.timeline.nowMs() < deadlineMs, "it waits in vain for " + what);
+      assertTrue(
+          cluster.timeline.nowMs() < deadlineMs,
+          () -> "it waits in vain for " + what + cluster.describe());
       cluster.nodeIds().forEach(cluster::start);
       cluster.run(1_000);
     }

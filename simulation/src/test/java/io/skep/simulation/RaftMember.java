@@ -1,6 +1,5 @@
 package io.skep.simulation;
 
-import java.util.function.BooleanSupplier;
 import io.skep.port.out.CheckpointStore.Image;
 import io.skep.port.out.PartitionLog;
 import io.skep.port.out.Replica;
@@ -14,6 +13,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /// One replica's part in replicating a partition: Raft as the paper has it, with what it promises
 /// and nothing more. In particular an old leader takes itself for the leader until it hears
@@ -140,7 +140,10 @@ final class RaftMember implements PartitionLog {
   }
 
   private void stand() {
-    if (!mayStand.getAsBoolean()) return;
+    if (!mayStand.getAsBoolean()) {
+      postponeElection();
+      return;
+    }
     role = Role.CANDIDATE;
     handedOver = false;
     leader = -1;

@@ -69,6 +69,25 @@ final class RecoveryCluster {
     return replica != null && replica.isStopped();
   }
 
+  /// A line for each broker.
+  String describe() {
+    var text = new StringBuilder();
+    for (int nodeId : nodeIds) {
+      RecoveryDirectory directory = directory(nodeId);
+      text.append(
+          "%nbroker %d: admitted %s, catching up %s, stopped %s, backup %d, term %d, %s"
+              .formatted(
+                  nodeId,
+                  directory.isAdmitted,
+                  directory.isCatchingUp,
+                  hasStopped(nodeId),
+                  directory.backupId,
+                  directory.disk.term,
+                  directory.mark));
+    }
+    return text.toString();
+  }
+
   void start(int nodeId) {
     if (running.containsKey(nodeId)) return;
     running.put(

@@ -24,6 +24,7 @@ final class RecoveryReplica implements Replica, RaftMember.LogObserver {
   private final RecoveryDirectory directory;
   private final Disk disk;
   private final CatchUp catchUp = new CatchUp();
+  private final CommitPoint atStart;
   private final RaftMember raft;
   private PartitionState state;
   private boolean isStopped;
@@ -33,6 +34,7 @@ final class RecoveryReplica implements Replica, RaftMember.LogObserver {
     this.cluster = cluster;
     directory = broker.directory;
     disk = directory.disk;
+    atStart = directory.mark;
     state = new PartitionState(1, PartitionRole.FOLLOWER, disk.term, true);
     raft =
         new RaftMember(
@@ -56,10 +58,18 @@ final class RecoveryReplica implements Replica, RaftMember.LogObserver {
     return isStopped;
   }
 
-  /// Ratis holds a pre-vote, so a broker that is shut out does not raise its term.
+  /// Ratis holds a pre-vote, so a broker without a majority of voters does not raise its term.
   private boolean mayStand() {
-    long voters = cluster.nodeIds().stream().filter(broker::trusts).count() + 1;
+    long voters = cluster.nodeIds().stream().filter(this::isOtherVoter).count() + 1;
     return !isStopped && !directory.isCatchingUp && 2 * voters > cluster.nodeIds().size();
+  }
+
+  private boolean isOtherVoter(int nodeId) {
+    RecoveryDirectory other = cluster.directory(nodeId);
+    return nodeId != broker.nodeId
+        && broker.trusts(nodeId)
+        && other.isAdmitted
+        && !other.isCatchingUp;
   }
 
   void stop() {
@@ -110,6 +120,7 @@ final class RecoveryReplica implements Replica, RaftMember.LogObserver {
   private boolean accepts(Append append) {
     long index = append.previousIndex();
     boolean differs = directory.mark.isContradictedBy(append.term(), append.previousTerm(), index);
+    differs |= atStart.isBeyond(append.term(), append.committedIndex(), disk.term);
     for (Disk.Entry entry : append.entries())
       differs |= directory.mark.isContradictedBy(append.term(), entry.term(), ++index);
     if (differs && !cluster.has(RecoveryBug.OTHER_HISTORY_TRUSTED)) {

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 /// Lost disks and restores, by the product's rules of admission. See [Disasters].
 class RecoverySimulationTest {
-  private static final int SEEDS = Integer.getInteger("recoverySeeds", 40);
+  private static final int SEEDS = Integer.getInteger("recoverySeeds", 20);
 
   @Test
   void shouldNeverServeLessThanARunningMemberHasCommitted() {

@@ -1,7 +1,5 @@
 package io.skep.adapter.http;
 
-import io.skep.domain.cluster.admission.ReplicaHold;
-import java.util.Locale;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -10,6 +8,7 @@ import io.micrometer.core.instrument.Tags;
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.PartitionState;
+import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.port.in.Access;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.NodeStatus.DiskReport;
@@ -19,6 +18,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.ToLongFunction;
 
 /// What is asked for at the time of a scrape rather than reported as it happens.

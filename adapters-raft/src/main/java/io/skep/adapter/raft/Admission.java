@@ -1,27 +1,27 @@
 package io.skep.adapter.raft;
 
-import io.skep.domain.cluster.admission.Lineage;
-import io.skep.domain.cluster.admission.HistoryCheck;
-import java.util.List;
-import java.util.HashMap;
-import java.util.stream.IntStream;
-import io.skep.domain.cluster.BrokerProfile;
-import io.skep.domain.engine.Engine;
-import io.skep.domain.cluster.layout.PartitionLayout;
 import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.adapter.raft.storage.BrokerMarker;
+import io.skep.domain.cluster.BrokerProfile;
 import io.skep.domain.cluster.admission.Applicant;
 import io.skep.domain.cluster.admission.DataClaim;
+import io.skep.domain.cluster.admission.HistoryCheck;
+import io.skep.domain.cluster.admission.Lineage;
 import io.skep.domain.cluster.admission.Verdict;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.Founding;
+import io.skep.domain.cluster.layout.PartitionLayout;
+import io.skep.domain.engine.Engine;
 import io.skep.port.out.LogException;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +43,11 @@ final class Admission {
   private volatile Runnable onNewDirectory = () -> {};
   private boolean abandoned;
 
-  Admission(InternalApiSettings settings, BrokerMarker marker, ClusterMembership membership, PeerHistories peers) {
+  Admission(
+      InternalApiSettings settings,
+      BrokerMarker marker,
+      ClusterMembership membership,
+      PeerHistories peers) {
     this.peers = peers;
     this.settings = settings;
     this.marker = marker;

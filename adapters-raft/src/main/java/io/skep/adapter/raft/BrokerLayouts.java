@@ -1,16 +1,16 @@
 package io.skep.adapter.raft;
 
-import io.skep.domain.cluster.layout.PartitionLayout;
-import java.util.List;
 import io.skep.adapter.raft.storage.BrokerMarker;
 import io.skep.disk.Directories;
 import io.skep.disk.Disk;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.LayoutProgress;
+import io.skep.domain.cluster.layout.PartitionLayout;
 import io.skep.port.out.Layouts;
 import io.skep.port.out.LogException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;

@@ -1,6 +1,5 @@
 package io.skep.adapter.raft;
 
-import java.util.List;
 import io.skep.adapter.raft.log.SingleReplicaLog;
 import io.skep.adapter.raft.ratis.RatisPartitionLog;
 import io.skep.adapter.raft.settings.InternalApiSettings;
@@ -13,6 +12,7 @@ import io.skep.port.out.PartitionLogs;
 import io.skep.port.out.Replica;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Optional;
 
 /// Opens this broker's partitions: in Ratis' server those that others have copies of, the rest

@@ -3,12 +3,12 @@ package io.skep.adapter.raft;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.cluster.admission.ReplicaHold;
-import io.skep.domain.cluster.admission.ReplicaHold.Reason;
 import io.skep.adapter.raft.RecordingReplica.Outcome;
 import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.PartitionDistribution;
+import io.skep.domain.cluster.admission.ReplicaHold;
+import io.skep.domain.cluster.admission.ReplicaHold.Reason;
 import io.skep.port.out.LogException;
 import io.skep.port.out.PartitionLog;
 import java.io.IOException;
@@ -121,7 +121,8 @@ class AdmissionTest {
         () ->
             nodes.values().stream()
                 .allMatch(
-                    node -> node.replica.state.contains(text) && node.membership.claim().admitted()));
+                    node ->
+                        node.replica.state.contains(text) && node.membership.claim().admitted()));
   }
 
   private void copy(String from, String to) throws IOException {
@@ -274,15 +275,17 @@ class AdmissionTest {
 
   @Test
   void shouldStopAReplicaThatHasCommittedMoreThanTheLeader() throws IOException {
-    // given: broker 2 has an entry that the copies of the others lack
+    // given: broker 2 has entries that the copies of the others lack
     startAll();
     commitOnAll("before");
     close();
     for (int id = 0; id < 2; id++) copy("broker-" + id, "copy-" + id);
     startAll();
+    for (int i = 0; i < 30; i++) commit("later " + i);
     commitOnAll("only on broker 2");
-    long term = nodes.get(2).log.join().progress().term();
+    PartitionLog longer = nodes.get(2).log.join();
     close();
+    long term = longer.progress().term();
     for (int id = 0; id < 2; id++) {
       loseDisk(id);
       copy("copy-" + id, "broker-" + id);
@@ -292,7 +295,7 @@ class AdmissionTest {
       close();
       List.of(new Node(0), new Node(1)).forEach(Node::awaitOpen);
       commit("another history");
-    } while (nodes.get(0).log.join().progress().term() <= term + 1);
+    } while (nodes.get(0).log.join().progress().term() < term);
 
     // when
     var ahead = new Node(2);

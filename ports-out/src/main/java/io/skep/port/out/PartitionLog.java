@@ -1,13 +1,13 @@
 package io.skep.port.out;
 
-import io.skep.domain.cluster.admission.ReplicaHold;
-import org.jspecify.annotations.Nullable;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
+import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.domain.protocol.PeerCall.AppendEntries;
 import io.skep.port.out.backup.PartitionCopy;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /// The replicated log of one partition, as seen by the broker's replica of it.
 public interface PartitionLog extends AutoCloseable {

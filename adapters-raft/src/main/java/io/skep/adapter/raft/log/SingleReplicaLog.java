@@ -1,7 +1,5 @@
 package io.skep.adapter.raft.log;
 
-import io.skep.port.out.LogException;
-import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.adapter.raft.log.Housekeeping.Cancellable;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.adapter.raft.state.LostState;
@@ -10,7 +8,9 @@ import io.skep.adapter.raft.state.Snapshots;
 import io.skep.disk.Disk;
 import io.skep.disk.FullDisk;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
+import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.port.in.threads.Arrivals;
+import io.skep.port.out.LogException;
 import io.skep.port.out.Replica;
 import io.skep.port.out.backup.PartitionCopy;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.skep.adapter.raft.membership;
 
-import io.skep.domain.cluster.admission.Lineage;
 import io.skep.adapter.raft.membership.Frame.MalformedException;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.domain.cluster.Address;
@@ -9,6 +8,7 @@ import io.skep.domain.cluster.ClusterView;
 import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.cluster.admission.DataClaim;
+import io.skep.domain.cluster.admission.Lineage;
 import io.skep.domain.cluster.gossip.Member;
 import io.skep.domain.cluster.gossip.MemberStatus;
 import io.skep.domain.cluster.layout.ClusterLayout;

@@ -1,9 +1,9 @@
 package io.skep.adapter.raft.membership;
 
-import java.util.Collections;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.Founding;
 import io.skep.domain.cluster.layout.LayoutProgress;
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.Logger;

@@ -1,10 +1,10 @@
 package io.skep.adapter.raft.ratis;
 
-import io.skep.adapter.raft.storage.RaftNames;
-import java.io.InterruptedIOException;
 import io.skep.adapter.raft.ratis.fastpath.FastAppendPath;
 import io.skep.adapter.raft.ratis.fastpath.FastAppendPaths;
+import io.skep.adapter.raft.storage.RaftNames;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
@@ -32,7 +32,11 @@ final class Appender extends GrpcLogAppender {
   private final Peers peers;
 
   Appender(
-      RaftServer.Division server, LeaderState state, FollowerInfo follower, FastAppendPaths paths, Peers peers) {
+      RaftServer.Division server,
+      LeaderState state,
+      FollowerInfo follower,
+      FastAppendPaths paths,
+      Peers peers) {
     super(server, state, follower);
     this.peers = peers;
     electionTimeoutMs =

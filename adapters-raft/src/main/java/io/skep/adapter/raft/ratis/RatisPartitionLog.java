@@ -1,6 +1,5 @@
 package io.skep.adapter.raft.ratis;
 
-import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.adapter.raft.log.CopiedPartition;
 import io.skep.adapter.raft.log.Housekeeping.Cancellable;
 import io.skep.adapter.raft.log.LogGuard;
@@ -12,6 +11,7 @@ import io.skep.adapter.raft.state.LostState;
 import io.skep.adapter.raft.state.SnapshotStore;
 import io.skep.adapter.raft.state.Snapshots;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
+import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.domain.protocol.PeerCall.AppendEntries;
 import io.skep.port.out.LogException;
 import io.skep.port.out.Replica;
@@ -181,7 +181,8 @@ public final class RatisPartitionLog implements MemberLog {
   @Override
   public Progress progress() {
     var snapshot = store.getLatestSnapshot();
-    boolean healthy = leader() >= 0 && group.isRunning() && !watchdog.isAlarmed() && replicaGuard.mayVote();
+    boolean healthy =
+        leader() >= 0 && group.isRunning() && !watchdog.isAlarmed() && replicaGuard.mayVote();
     return new Progress(
         group.term(),
         group.committedIndex(),
@@ -248,7 +249,8 @@ public final class RatisPartitionLog implements MemberLog {
 
   @Override
   public void vanished(int nodeId, Collection<Integer> present) {
-    if (!closed.get() && !machine.hasFailed() && replicaGuard.mayVote()) succession.vanished(nodeId, present);
+    if (!closed.get() && !machine.hasFailed() && replicaGuard.mayVote())
+      succession.vanished(nodeId, present);
   }
 
   private void look() {

@@ -32,6 +32,7 @@ final class ReplicaGuard {
   private final BrokerMarker marker;
   private final Path directory;
   private final CommitMark mark;
+  private final CommitPoint atStart;
   private final Peers peers;
   private final ReplicaStateMachine machine;
   private final CatchUp catchUp = new CatchUp();
@@ -49,6 +50,7 @@ final class ReplicaGuard {
     directory = marker.logOf(marker.groupOf(partitionId));
     isCatchingUp = marker.beginCatchUp(partitionId);
     mark = new CommitMark(directory);
+    atStart = mark.point();
   }
 
   private CommitPoint applied() {
@@ -78,6 +80,8 @@ final class ReplicaGuard {
   boolean accepts(AppendEntriesRequestProto append) {
     long term = append.getLeaderTerm();
     CommitPoint committed = mark.point().max(applied());
+    if (atStart.isBeyond(term, append.getLeaderCommit(), machine.currentTerm()))
+      stopFor(atStart, "has committed only up to entry " + append.getLeaderCommit());
     if (append.hasPreviousLog()) compare(committed, term, append.getPreviousLog());
     for (LogEntryProto entry : append.getEntriesList())
       compare(committed, term, entry.getTerm(), entry.getIndex());
@@ -103,13 +107,17 @@ final class ReplicaGuard {
   }
 
   private void compare(CommitPoint committed, long leaderTerm, long term, long index) {
-    if (!committed.isContradictedBy(leaderTerm, term, index)) return;
+    if (committed.isContradictedBy(leaderTerm, term, index))
+      stopFor(committed, "has entry %d of term %d".formatted(index, term));
+  }
+
+  private void stopFor(CommitPoint committed, String finding) {
     stop(
-        ("Expected the leader to have entry %d of term %d, which is committed in '%s', but the leader has entry %d"
-                + " of term %d: its log is of another history, for example from an older copy of the data directories."
+        ("Expected the leader to have entry %d of term %d, which is committed in '%s', but the leader %s:"
+                + " its log is of another history, for example from an older copy of the data directories."
                 + " The replica has stopped and keeps its files, which may be the only copy of acknowledged data."
                 + " See 'A replica from another history' in docs/cluster.md")
-            .formatted(committed.index(), committed.term(), directory, index, term));
+            .formatted(committed.index(), committed.term(), directory, finding));
   }
 
   /// Stops the replica because its data is of another history. May be repeated.

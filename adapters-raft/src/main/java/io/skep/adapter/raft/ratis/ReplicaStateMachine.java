@@ -199,6 +199,15 @@ final class ReplicaStateMachine extends BaseStateMachine {
 
   // ---- lead
 
+  /// The newest term that this member knows of. To be called only once the partition is open.
+  long currentTerm() {
+    try {
+      return storage.getMetadataFile().getMetadata().getTerm();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   boolean isLeading() {
     return leading;
   }

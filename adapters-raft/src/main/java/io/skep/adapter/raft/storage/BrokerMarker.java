@@ -1,8 +1,5 @@
 package io.skep.adapter.raft.storage;
 
-import java.util.Collection;
-import java.util.Set;
-import java.util.TreeSet;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.disk.Disk;
 import io.skep.disk.DurableFiles;
@@ -23,10 +20,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 
 /// A file beside the logs that says whose they are, and which partitions must be there.

@@ -1,10 +1,10 @@
 package io.skep.adapter.raft.storage;
 
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /// The names of brokers, groups and directories that Ratis and the single-replica log share.
 public final class RaftNames {

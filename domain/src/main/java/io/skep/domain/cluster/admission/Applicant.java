@@ -1,13 +1,13 @@
 package io.skep.domain.cluster.admission;
 
-import java.util.TreeMap;
-import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.BrokerProfile;
 import io.skep.domain.cluster.PartitionDistribution;
+import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import java.util.Collection;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 

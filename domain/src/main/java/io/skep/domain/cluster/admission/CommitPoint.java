@@ -12,6 +12,15 @@ public record CommitPoint(long term, long index) {
     return other.index > index ? other : this;
   }
 
+  /// Whether a leader has committed less than this in the same term, which then has had two
+  /// leaders. Holds only for a point from before the replica's start, as later messages overtake
+  /// each other.
+  ///
+  /// @param ownTerm the replica's current term; a deposed leader may well have committed less
+  public boolean isBeyond(long leaderTerm, long leaderCommittedIndex, long ownTerm) {
+    return leaderTerm == term && ownTerm == term && leaderCommittedIndex < index;
+  }
+
   /// Whether an entry of a leader's log proves that the leader lacks the committed entry. In one
   /// history every leader from [#term] on has it, and terms never decrease along a log.
   public boolean isContradictedBy(long leaderTerm, long entryTerm, long entryIndex) {

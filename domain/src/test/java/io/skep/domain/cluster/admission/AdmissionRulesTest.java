@@ -68,8 +68,7 @@ class AdmissionRulesTest {
   @Test
   void shouldStopTheMinorityAfterARestoreAlsoOfTheSameBackup() {
     for (long before : List.of(0L, 6L, 7L)) {
-      assertEquals(
-          Outcome.OUTNUMBERED, outcome(begunAgain(0, 7), old(1, before), old(2, before)));
+      assertEquals(Outcome.OUTNUMBERED, outcome(begunAgain(0, 7), old(1, before), old(2, before)));
       assertEquals(Outcome.CONTINUE, outcome(old(1, before), begunAgain(0, 7), old(2, before)));
       assertEquals(
           Outcome.OUTNUMBERED, outcome(old(2, before), begunAgain(0, 7), begunAgain(1, 7)));
@@ -98,6 +97,16 @@ class AdmissionRulesTest {
     assertFalse(catchUp.isReachedAt(new CommitPoint(3, 12)));
     assertFalse(catchUp.isReachedAt(new CommitPoint(4, 9)));
     assertTrue(catchUp.isReachedAt(new CommitPoint(4, 13)));
+  }
+
+  @Test
+  void shouldBeBeyondOnlyACurrentLeaderOfTheSameTerm() {
+    var point = new CommitPoint(4, 100);
+
+    assertTrue(point.isBeyond(4, 99, 4));
+    assertFalse(point.isBeyond(4, 100, 4));
+    assertFalse(point.isBeyond(4, 99, 5), "a deposed leader");
+    assertFalse(point.isBeyond(5, 99, 4), "a new leader does not know yet what is committed");
   }
 
   @Test
