@@ -95,9 +95,18 @@ public final class Draft {
     visit.children.values().forEach(this::forget);
   }
 
+  /// See [#unsettled].
+  public static final class UnsettledException extends MoveException {
+    private static final long serialVersionUID = 1L;
+
+    private UnsettledException(String message) {
+      super(message);
+    }
+  }
+
   /// For an instance that is between two states which the source tells.
   public static MoveException unsettled(String elementId, String what) {
-    return new MoveException(
+    return new UnsettledException(
         "Expected the instance at rest, but '%s' %s. Let the source finish that step, and run the import again"
             .formatted(elementId, what));
   }

@@ -93,9 +93,7 @@ final class RecordSource implements Source {
   private Reading read(long key) {
     try {
       return readTree(key);
-    } catch (MoveException.Unavailable | TypeCheck.MissingRecordsException e) {
-      throw e;
-    } catch (MoveException e) {
+    } catch (Draft.UnsettledException e) {
       throw new MoveException(e.getMessage() + typeWarnings.hint(), e);
     }
   }

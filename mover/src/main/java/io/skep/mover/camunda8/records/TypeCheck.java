@@ -31,15 +31,6 @@ import java.util.Set;
 /// Finds the value types whose absence changes one instance. Where its other records prove that
 /// records are missing, the instance is refused. Where they may be missing, that is noted as lost.
 final class TypeCheck {
-  /// A refusal that names the missing types and their settings.
-  static final class MissingRecordsException extends MoveException {
-    private static final long serialVersionUID = 1L;
-
-    MissingRecordsException(String message) {
-      super(message);
-    }
-  }
-
   private final ExportedTypes types;
   private final Notes notes;
 
@@ -76,7 +67,7 @@ final class TypeCheck {
   /// Checks the state that all events add up to.
   ///
   /// @param allowsGaps whether the instance moves although records are missing for certain
-  /// @throws MissingRecordsException if records are missing for certain, and that is not allowed
+  /// @throws MoveException if records are missing for certain, and that is not allowed
   void check(Draft draft, boolean allowsGaps) {
     for (Visit visit : draft.visits()) {
       Node node = draft.model.find(visit.elementId);
@@ -89,7 +80,7 @@ final class TypeCheck {
     checkProcess(draft);
     if (proofs.isEmpty()) return;
     if (!allowsGaps)
-      throw new MissingRecordsException(
+      throw new MoveException(
           "Expected all types of records of the instance, but: %s. %s. From 8.8 on, --from camunda8 needs no records. --allow-gaps moves the instance without them"
               .formatted(
                   String.join("; ", proofs.values()), ExportedTypes.remedy(proofs.keySet())));

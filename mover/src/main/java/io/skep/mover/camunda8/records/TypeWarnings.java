@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The summary's warnings about value types that the source may lack. Any thread may call.
 final class TypeWarnings {
-  /// Their absence can be why an instance is refused for another reason.
+  /// Their absence can be why an instance seems to be in the middle of a step.
   private static final List<RecordType> OF_UNFINISHED_STEPS =
-      List.of(RecordType.PROCESS, RecordType.JOB, RecordType.INCIDENT, RecordType.PROCESS_EVENT);
+      List.of(RecordType.JOB, RecordType.INCIDENT, RecordType.PROCESS_EVENT);
 
   private final ExportedTypes types;
   private final Set<RecordType> reported = ConcurrentHashMap.newKeySet();
@@ -27,7 +27,7 @@ final class TypeWarnings {
     reported.addAll(ofInstance);
   }
 
-  /// To be appended to the refusal of an instance; empty if no type is suspected.
+  /// To be appended to the refusal of such an instance; empty if no type is suspected.
   String hint() {
     List<RecordType> absent = OF_UNFINISHED_STEPS.stream().filter(types::lacks).toList();
     if (absent.isEmpty()) return "";

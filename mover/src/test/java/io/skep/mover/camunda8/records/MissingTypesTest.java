@@ -123,7 +123,7 @@ class MissingTypesTest {
           USER_TASK, refused, index.userTask
           INCIDENT, refused, index.incident
           VARIABLE, refused, index.variable
-          PROCESS, refused, index.process
+          PROCESS, summary, index.process
           TIMER, lost, index.timer
           PROCESS_MESSAGE_SUBSCRIPTION, lost, index.processMessageSubscription
           SIGNAL_SUBSCRIPTION, lost, index.signalSubscription
@@ -172,6 +172,18 @@ class MissingTypesTest {
       assertTrue(job.path("type").isMissingNode());
       assertTrue(reading.notes().of(Notes.Kind.LOST).toString().contains("JOB records of 'pay'"));
     }
+  }
+
+  @Test
+  void shouldNameTheTypesThatCanExplainAnElementThatWaitsForNothing() throws IOException {
+    // given: an output mapping has failed
+    log.records.removeIf(record -> record.path("intent").asText().equals("FAILED"));
+    log.records.forEach(record -> record.remove("sequence"));
+    log.step(log.enter("paid", "RECEIVE_TASK", root), "COMPLETING");
+    leaveOut("INCIDENT");
+
+    // when, then
+    assertReported(report(open()), "refused", "no records of the types [INCIDENT");
   }
 
   @Test
