@@ -18,19 +18,8 @@ public final class Seeds {
   /// @param tries how often
   /// @throws AssertionError that names the seed, if it does not hold
   public static void of(int tries, Property property) {
-    from(Long.getLong("firstSeed", System.nanoTime()), tries, property);
-  }
-
-  /// The same for draws so dear that few were ever tried: each build takes the same, unless
-  /// `-Dseeds=` asks for a search.
-  public static void pinned(int tries, Property property) {
-    if (Integer.getInteger("seeds") == null) from(1, tries, property);
-    else of(tries, property);
-  }
-
-  private static void from(long firstSeed, int tries, Property property) {
     Long repeated = Long.getLong("seed");
-    long first = repeated == null ? firstSeed : repeated;
+    long first = repeated == null ? Long.getLong("firstSeed", System.nanoTime()) : repeated;
     for (int i = 0; i < (repeated == null ? tries : 1); i++) {
       long seed = first + i;
       try {

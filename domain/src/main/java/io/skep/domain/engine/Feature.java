@@ -273,6 +273,10 @@ public enum Feature {
 
   /// The time of a partition can be set back.
   TIME_RESET(9),
+
+  /// An import takes one incident for the events that an element lacks, keeps an incident that
+  /// defers no event, and refuses `afterEndings` of an element that is not active yet.
+  IMPORTED_HOLDS(9),
   ;
 
   private final int sinceLogic;

@@ -29,13 +29,14 @@ class RandomTransfersTest {
   private static final int STEPS = 50;
   private static final int EXPORTS = 6;
   private static final int MUTANTS = 30;
+  private static final Duration JOB_DEADLINES = Duration.ofHours(1);
   private static final List<String> IDS = List.of("one", RandomModel.CALLED);
   private static final ImportOptions AGAIN =
       new ImportOptions(ImportOptions.Suspension.AS_WRITTEN, true, false);
 
   @Test
   void shouldInstallEachExportAsItWas() {
-    Seeds.pinned(
+    Seeds.of(
         SEEDS,
         random -> {
           // given
@@ -68,7 +69,7 @@ class RandomTransfersTest {
 
   @Test
   void shouldRefuseAChangedInstanceWithItsPlaceOrRunItWithoutAFault() {
-    Seeds.pinned(
+    Seeds.of(
         SEEDS,
         random -> {
           // given
@@ -168,6 +169,9 @@ class RandomTransfersTest {
     for (int round = 0; round < 5 && !isIdle(target); round++) {
       clients.forEach(RandomClient::cancelAll);
       target.settle();
+      // A listener's job that a worker of the source holds is handed out again after its deadline.
+      if (round == 1 && !isIdle(target))
+        for (int id = 1; id <= target.count(); id++) target.get(id).pass(JOB_DEADLINES);
     }
     assertFalse(target.ofKey(key).isRunning(key), "it can be canceled");
   }

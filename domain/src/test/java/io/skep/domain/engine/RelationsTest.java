@@ -71,7 +71,7 @@ class RelationsTest {
   @Test
   void shouldEndAlikeWithExportsAndImportsIntoOtherClusters() {
     var perhaps = EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION, MIGRATION, Interference.LEASES);
-    Seeds.pinned(SEEDS, random -> compare(EnumSet.of(Interference.TRANSFER), perhaps, random));
+    holds(EnumSet.of(Interference.TRANSFER), perhaps);
   }
 
   /// @param perhaps each of these interferes in half of the runs

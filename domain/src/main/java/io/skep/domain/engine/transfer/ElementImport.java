@@ -1,5 +1,6 @@
 package io.skep.domain.engine.transfer;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.AfterEndings;
 import io.skep.domain.engine.element.ElementCommand.CompleteElement;
@@ -246,7 +247,9 @@ final class ElementImport {
             ? List.of(AfterEndings.CONTINUE, AfterEndings.TERMINATE, AfterEndings.ASK_WORKER)
             : List.of(AfterEndings.CONTINUE, AfterEndings.TERMINATE);
     AfterEndings then = it.given.get("afterEndings").oneOf(possible);
-    if (then != null) turn.append(new ElementEvent.EndingsAwaited(it.key(), then));
+    if (then != null && it.stage == Stage.ACTIVATING && turn.has(Feature.IMPORTED_HOLDS))
+      it.given.get("afterEndings").expected("none for an element that is not active yet");
+    else if (then != null) turn.append(new ElementEvent.EndingsAwaited(it.key(), then));
   }
 
   private void interrupt(Imported it) {

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.transfer;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.element.ElementEvent.EventsDeferred;
 import io.skep.domain.engine.element.PartKind;
@@ -27,8 +28,9 @@ final class IncidentImport {
       boolean stops = it.isProcess() && it.stoppedBy == 0 && given.get("stopsSteps").flag();
       boolean defers =
           (given.get("defersEvents").flag() || !in.isExact) && !stops && deferredBy == 0;
-      defers &= !deferred.isEmpty();
-      if (!in.hasRoom(1) || (!stops && !defers && repeatsNothing(it))) {
+      defers &= !deferred.isEmpty() || defersNone(given, it);
+      boolean isHeldUp = deferredBy != 0 || it.incidents > 0;
+      if (!in.hasRoom(1) || (!stops && !defers && repeatsNothing(it, isHeldUp))) {
         if (in.isExact)
           given.fault("Expected an incident that holds something up, but it does not");
         given.workedOut("no incident: the element has all that it waits for");
@@ -41,17 +43,28 @@ final class IncidentImport {
       else it.incidents++;
     }
     // Without its incident a step is pending that opens them. No incident has the element's key.
-    if (!deferred.isEmpty())
+    if (!deferred.isEmpty() || deferredBy != 0)
       turn.append(
           new EventsDeferred(
               it.key(), deferredBy == 0 ? it.key() : deferredBy, List.copyOf(deferred)));
   }
 
-  private boolean repeatsNothing(Imported it) {
+  /// A migration or an interruption can leave such an incident without events. Its resolution must
+  /// still not repeat a step of the element.
+  private boolean defersNone(Given incident, Imported it) {
+    return turn.has(Feature.IMPORTED_HOLDS)
+        && incident.get("defersEvents").flag()
+        && it.self().isActive()
+        && it.element().hasOwnSteps();
+  }
+
+  /// @param isHeldUp whether it has an incident already, whose resolution opens what is missing
+  private boolean repeatsNothing(Imported it, boolean isHeldUp) {
     return it.self().isActive()
         && !it.element().hasOwnSteps()
         && (!in.isExact || it.self().part(PartKind.JOB) == 0)
-        && Subscriptions.missing(it.self(), turn.state().elements()).isEmpty();
+        && ((isHeldUp && turn.has(Feature.IMPORTED_HOLDS))
+            || Subscriptions.missing(it.self(), turn.state().elements()).isEmpty());
   }
 
   /// Makes one incident.
