@@ -20,10 +20,14 @@ import org.junit.jupiter.api.io.TempDir;
 /// the move and after each further step both copies have the state of the original, up to their
 /// ends.
 ///
-/// `-Dseed=` and `-Dseeds=` draw others.
+/// `-Dseed=` gives the first seed, and `-Dseeds=` how many are drawn.
 @Tag("slow")
 class Camunda8MoveTest {
   private static final int SEEDS_AT_ONCE = 40;
+
+  /// A seed is part of a process id, so it is short and not negative.
+  private static final long SEED_RANGE = 1_000_000_000L;
+
   private static final int LAST_MOVED_STEP = 12;
   private static final int MAX_STEPS = 40;
   private static final long BEGIN_MS = 4_000_000_000_000L;
@@ -53,13 +57,17 @@ class Camunda8MoveTest {
 
   @Test
   void shouldLeaveTheOutcomeAsItIs() throws IOException {
-    long first = Long.getLong("seed", 0);
+    long first =
+        Long.getLong(
+            "seed", Math.floorMod(Long.getLong("firstSeed", System.nanoTime()), SEED_RANGE));
     int seeds = Integer.getInteger("seeds", 12);
     int moved = 0;
-    for (int done = 0; done < seeds; done += SEEDS_AT_ONCE) {
+    int done = 0;
+    // By chance, most instances of a small draw may end before their move. Then more are drawn.
+    while (done < seeds || (moved < seeds && done < 3 * seeds)) {
+      int count = Math.min(SEEDS_AT_ONCE, done < seeds ? seeds - done : seeds);
       var runs = new ArrayList<Run>();
-      for (int i = done; i < Math.min(seeds, done + SEEDS_AT_ONCE); i++)
-        runs.add(new Run(first + i));
+      for (int i = 0; i < count; i++) runs.add(new Run(first + done + i));
       Path own = directory.resolve("from-" + done);
       try (var source = new MovingBroker(own.resolve("source"), 2, true);
           var byRecords = new MovingBroker(own.resolve("records"), 1, false);
@@ -68,6 +76,7 @@ class Camunda8MoveTest {
         drive(runs, source, front, byRecords, bySearches);
       }
       moved += runs.stream().mapToInt(run -> run.copies.size()).sum();
+      done += count;
     }
     assertTrue(failures.isEmpty(), () -> String.join("\n", failures));
     assertTrue(moved >= seeds, "Most instances have ended before their move");
@@ -130,7 +139,9 @@ class Camunda8MoveTest {
   /// The states between steps that the manual names as refused.
   private static boolean isUntold(String state, String kind) {
     if (kind.equals("records")) return state.contains("interruptedBy");
-    return state.contains("TERMINATING") || state.contains("event=\"COMPLETING\"");
+    return state.contains("TERMINATING")
+        || state.contains("event=\"COMPLETING\"")
+        || state.contains("action=\"assign\", event=\"ASSIGNING\"");
   }
 
   private void fail(Run run, String kind, String expected, String actual) {

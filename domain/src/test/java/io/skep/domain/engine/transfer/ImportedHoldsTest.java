@@ -34,7 +34,10 @@ class ImportedHoldsTest {
   @ParameterizedTest
   @CsvSource({"8, false", "9, true"})
   void shouldKeepAnIncidentThatDefersNoEvent(int logicVersion, boolean isKept) {
-    partition.deploy(order().userTask("check", new Assignment(null, null, null, null, null, null, null)).end("end"));
+    partition.deploy(
+        order()
+            .userTask("check", new Assignment(null, null, null, null, null, null, null))
+            .end("end"));
     partition.follow(logicVersion);
 
     long key =

@@ -160,14 +160,28 @@ final class InstanceSearch {
     if (state.equals("COMPLETING"))
       throw Draft.unsettled(
           visit.elementId, "is being completed, with variables that are not told");
+    ObjectNode attributes = Task.attributesOf(item);
+    ObjectNode change = state.endsWith("ING") ? change(state, visit) : null;
+    if (change != null && state.equals("ASSIGNING")) restoreAssignee(attributes, change, visit);
     visit.task =
         new Task(
             item.path("userTaskKey").asLong(),
             createdAtMs == 0 ? visit.startedAtMs : createdAtMs,
             item.path("formKey").asLong(-1),
             item.path("externalFormReference").asText(""),
-            Task.attributesOf(item),
-            state.endsWith("ING") ? change(state, visit) : null);
+            attributes,
+            change);
+  }
+
+  /// A search may show the new assignee before the listeners have agreed. The task must still get
+  /// its former assignee back if one of them denies the assignment.
+  private static void restoreAssignee(ObjectNode attributes, ObjectNode change, Visit visit) {
+    if (!attributes.path("assignee").equals(change.at("/to/assignee"))) return;
+    // Only the first assignment, which the model makes, has no action.
+    if (!change.path("action").asText().isEmpty())
+      throw Draft.unsettled(
+          visit.elementId, "is being assigned, and its former assignee is not told");
+    attributes.remove("assignee");
   }
 
   /// The headers of a listener's job have the task as it is to be.
