@@ -5,12 +5,15 @@ import io.skep.adapter.bpmn.feel.Feel;
 import io.skep.adapter.bpmn.feel.FeelSyntaxException;
 import io.skep.adapter.bpmn.model.BpmnFile;
 import io.skep.adapter.bpmn.model.UnreadableModelException;
+import io.skep.adapter.bpmn.model.VersionTagScan;
+import io.skep.domain.engine.deployment.Resource;
 import io.skep.domain.engine.deployment.ResourceKind;
 import io.skep.domain.engine.deployment.ResourceNames;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.StaticText;
 import jakarta.inject.Inject;
+import java.util.Optional;
 
 /// Picks the language by the ending of the file's name.
 final class ResourceReader implements ProcessReader {
@@ -29,6 +32,11 @@ final class ResourceReader implements ProcessReader {
       case "rpa" -> JsonDocument.read(ResourceKind.FILE, content);
       default -> new Document(ResourceKind.FILE, resourceName, "");
     };
+  }
+
+  @Override
+  public Optional<String> scanVersionTag(Resource file, String bpmnProcessId) {
+    return VersionTagScan.of(file.content(), bpmnProcessId);
   }
 
   @Override

@@ -19,10 +19,13 @@ import io.skep.adapter.history.store.Schema;
 import io.skep.adapter.history.store.StoredValues;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Event;
+import io.skep.domain.engine.deployment.DeploymentEvent.ProcessDeployed;
 import io.skep.domain.engine.history.HistoryEvent;
 import io.skep.domain.engine.purge.PurgeEvent;
+import io.skep.domain.engine.timer.StartTimerEvent.StartTimerCreated;
 import io.skep.domain.engine.variable.VariableEvent.Assignment;
 import io.skep.domain.engine.variable.VariableEvent.ItemUpdated;
+import io.skep.domain.limit.Footprint;
 import io.skep.domain.search.HistoryGap;
 import io.skep.port.out.history.HistoryFeed.Backfill;
 import java.io.IOException;
@@ -40,6 +43,9 @@ import org.jspecify.annotations.Nullable;
 final class IndexWriter implements AutoCloseable {
   /// So many items of a survey are gathered before they are written.
   private static final int SURVEYED_AT_ONCE = 10_000;
+
+  /// So many bytes of definitions are gathered: they stay in memory until they are written.
+  private static final int MOST_DEFINITION_BYTES = 1 << 20;
 
   /// Turns that cannot be indexed share a gap if they follow each other within so many
   /// milliseconds. A bug that hits every instance would else make a gap for each.
@@ -73,6 +79,9 @@ final class IndexWriter implements AutoCloseable {
 
   /// Of the variables in the batch.
   private long variableBytes;
+
+  /// Of the definitions that the batch refers to.
+  private long definitionBytes;
 
   /// Whether a transaction is open, with variables that were written ahead.
   private boolean isWriting;
@@ -143,6 +152,11 @@ final class IndexWriter implements AutoCloseable {
     return batch.size();
   }
 
+  /// Whether the batch refers to so many deployed files that it should be written.
+  boolean hasLargeDefinitions() {
+    return definitionBytes >= MOST_DEFINITION_BYTES;
+  }
+
   /// Whether a transaction has begun, which [#write] ends.
   boolean isWriting() {
     return isWriting;
@@ -210,6 +224,7 @@ final class IndexWriter implements AutoCloseable {
   /// go into the transaction of the rest, so nobody sees a part of a turn.
   private boolean index(Event event, long timeMs, long number) throws SQLException {
     if (!indexer.apply(event, timeMs, number)) return false;
+    definitionBytes += Footprint.ofDeployed(event);
     if (event instanceof Assignment set && !(event instanceof ItemUpdated))
       variableBytes += VARIABLE_ROW_BYTES + set.document().length(set.member());
     if (variableBytes >= MOST_VARIABLE_BYTES) writeVariables();
@@ -296,7 +311,7 @@ final class IndexWriter implements AutoCloseable {
   /// Takes some of what is missing.
   void survey() {
     boolean isMore = true;
-    while (isMore && !isWriting && batch.size() < SURVEYED_AT_ONCE)
+    while (isMore && !isWriting && batch.size() < SURVEYED_AT_ONCE && !hasLargeDefinitions())
       isMore = requireNonNull(survey).next(this::surveyed);
     if (isMore) return;
     surveyedUpTo = requireNonNull(survey).position();
@@ -313,6 +328,8 @@ final class IndexWriter implements AutoCloseable {
   }
 
   private void surveyed(Event event) {
+    if (event instanceof StartTimerCreated(var timer))
+      definitionBytes += Footprint.ofDeployed(new ProcessDeployed(timer.definition()));
     try {
       index(event, Row.UNKNOWN_TIME, 0);
     } catch (SQLException e) {
@@ -324,7 +341,7 @@ final class IndexWriter implements AutoCloseable {
   ///
   /// @param durably whether it is to be on the disk when this returns
   void write(boolean durably) throws SQLException {
-    if (isClean() && batch.size() == 0 && !isWriting && !durably) return;
+    if (isClean() && batch.size() == 0 && !isWriting && !durably && definitionBytes == 0) return;
     // How to sync cannot be changed within a transaction.
     if (durably && isWriting) write(false);
     if (durably) execute("PRAGMA synchronous = FULL");
@@ -353,6 +370,7 @@ final class IndexWriter implements AutoCloseable {
     unindexed.clear();
     batch.clear();
     variableBytes = 0;
+    definitionBytes = 0;
     isWriting = false;
     written = gathered;
     writtenMs = Math.max(writtenMs, lastMs);

@@ -369,7 +369,7 @@ final class PartitionIndex {
   private void take(Turn turn, IndexWriter writer) throws SQLException {
     if (turn.copy() == null) {
       writer.take(turn);
-      if (writer.size() >= MOST_GATHERED) write(writer);
+      if (writer.size() >= MOST_GATHERED || writer.hasLargeDefinitions()) write(writer);
       return;
     }
     write(writer);

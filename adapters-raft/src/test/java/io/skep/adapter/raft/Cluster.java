@@ -70,6 +70,9 @@ public final class Cluster implements AutoCloseable {
   /// What has a broker's disk keep names in a directory, by its node id.
   public IntFunction<Promises.Sync> sync = _ -> Disk.REAL::syncDirectory;
 
+  /// See [RecordingReplica#maxUnstored]; for the brokers that start from now on.
+  int maxUnstored = Integer.MAX_VALUE;
+
   public Cluster(Path directory, int size, int partitionCount) {
     this.directory = directory;
     this.size = size;
@@ -185,6 +188,7 @@ public final class Cluster implements AutoCloseable {
       for (Replicas partition :
           PartitionDistribution.roundRobin(size, partitionCount, size).of(nodeId)) {
         var replica = new RecordingReplica();
+        replica.maxUnstored = maxUnstored;
         replicas.put(partition.partitionId(), replica);
         all.add(replica);
         logs.put(partition.partitionId(), open(partition, replica));

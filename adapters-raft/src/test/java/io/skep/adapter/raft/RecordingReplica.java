@@ -56,6 +56,13 @@ public class RecordingReplica implements Replica {
   public volatile Semaphore applies = new Semaphore(Integer.MAX_VALUE);
 
   public volatile boolean wantsCheckpoint;
+
+  /// How many texts may be in memory that no checkpoint has stored.
+  volatile int maxUnstored = Integer.MAX_VALUE;
+
+  /// How many there were at most.
+  volatile int mostUnstored;
+
   private volatile Archive archive;
 
   /// Where the first texts are stored.
@@ -84,6 +91,7 @@ public class RecordingReplica implements Replica {
     String text = new String(content, StandardCharsets.UTF_8);
     if (text.equals(poison)) RecordingReplica.<RuntimeException>fail(poisoned);
     state.add(text);
+    mostUnstored = Math.max(mostUnstored, state.size() - places.size());
     if (text.equals(ERASURE)) erasedIndex = index;
     applied.add(text);
     indices.add(index);
@@ -171,6 +179,11 @@ public class RecordingReplica implements Replica {
   @Override
   public boolean wantsCheckpoint() {
     return wantsCheckpoint;
+  }
+
+  @Override
+  public boolean needsCheckpoint() {
+    return state.size() - places.size() >= maxUnstored;
   }
 
   @Override

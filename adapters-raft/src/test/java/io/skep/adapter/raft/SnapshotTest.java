@@ -160,6 +160,28 @@ class SnapshotTest {
   }
 
   @Test
+  void shouldReplayNoMoreOfTheLogAtOnceThanTheReplicaHasRoomFor() throws IOException {
+    // given
+    cluster.entriesBetweenSnapshots = Long.MAX_VALUE;
+    Broker broker = startAndLead();
+    commit(broker, 30);
+    var state = List.copyOf(broker.replica().state);
+    broker.stop();
+    // A stop may have written a snapshot. Without it the whole log is replayed.
+    for (Path snapshot : snapshotFiles()) Files.delete(snapshot);
+
+    // when
+    cluster.maxUnstored = 10;
+    Broker again = startAndLead();
+
+    // then
+    assertEquals(state, again.replica().state);
+    assertEquals(10, again.replica().mostUnstored);
+    again.stop();
+    assertEquals(state, startAndLead().replica().state);
+  }
+
+  @Test
   void shouldDropTheLogBehindTheOlderSnapshotAndKeepTwoSnapshots() throws IOException {
     // given
     Broker broker = startAndLead();

@@ -8,7 +8,7 @@ import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.json.JsonSyntaxException;
 
 /// Makes an engine of what checkpoints have stored: the newest head, then every aggregate in force,
-/// in any order. All but process definitions are left where they are; the indexes learn of them.
+/// in any order. They are left where they are; the indexes learn of them.
 public final class EngineRestore {
   private final Engine engine;
   private final StateContents contents;
@@ -41,8 +41,7 @@ public final class EngineRestore {
           engine.state().beginTurn();
           Aggregate aggregate = aggregates.restore(key, place, bytes);
           contents.index(aggregate);
-          if (aggregate.kind().isDefinition()) aggregates.stay(aggregate);
-          else aggregates.leave(aggregate);
+          aggregates.leave(aggregate);
         });
   }
 
@@ -55,10 +54,10 @@ public final class EngineRestore {
         () -> {
           contents.restored();
           state.beginTurn();
-          state.startSubscriptions().restored(state.processes());
-          state.startTimers().restored(state.processes());
+          state.startSubscriptions().restored();
+          state.startTimers().restored();
+          state.jobs().indexed(state.processes()::deployed);
         });
-    state.jobs().indexed(state.processes()::resident);
     state.beginTurn();
     return engine;
   }

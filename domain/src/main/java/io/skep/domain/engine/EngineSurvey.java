@@ -50,6 +50,8 @@ public final class EngineSurvey {
   private final long lastKey;
   private long[] keys;
   private int next;
+  private long[] timerKeys = {};
+  private int nextTimer;
 
   public EngineSurvey(Engine engine) {
     state = engine.state();
@@ -64,10 +66,16 @@ public final class EngineSurvey {
       keys = state.aggregates().sortedKeys();
       for (ClusterVariable variable : state.clusterVariables().all())
         events.accept(new ClusterVariableEvent.ClusterVariableSet(variable.key(), variable));
-      for (StartTimer timer : state.startTimers().all())
-        if (timer.key() <= lastKey) events.accept(new StartTimerEvent.StartTimerCreated(timer));
+      timerKeys = state.startTimers().keys();
       for (RunningBatch batch : state.batches().all())
         events.accept(new BatchEvent.BatchFound(batch.key(), batch));
+    }
+    // One at a time, because each loads its definition.
+    if (nextTimer < timerKeys.length) {
+      StartTimer timer = state.startTimers().get(timerKeys[nextTimer++]);
+      if (timer != null && timer.key() <= lastKey)
+        events.accept(new StartTimerEvent.StartTimerCreated(timer));
+      return true;
     }
     if (next == keys.length) return false;
     state.beginTurn();

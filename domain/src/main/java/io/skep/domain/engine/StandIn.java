@@ -8,8 +8,8 @@ import io.skep.domain.engine.element.model.ProcessModel;
 import java.util.AbstractList;
 import java.util.List;
 
-/// What stands for a process definition that is not there yet when an instance of it is restored.
-/// Nothing looks at elements until the instance comes back to memory, with the definition itself.
+/// What stands for a process definition while an instance of it is restored. Nothing looks at
+/// elements until the instance comes back to memory, with the definition itself.
 final class StandIn {
   private static final Resource NO_FILE = new Resource("", new byte[0]);
   private static final ProcessModel NO_MODEL =

@@ -167,8 +167,8 @@ public final class State {
     compensations = new CompensationTable(elements);
     conditions = new ConditionTable(journal, elements);
     mailboxes = new MailboxTable(journal);
-    startSubscriptions = new StartSubscriptionTable(journal);
-    startTimers = new StartTimerTable(journal, due);
+    startSubscriptions = new StartSubscriptionTable(journal, processes);
+    startTimers = new StartTimerTable(journal, due, processes);
     messages = new MessageTable(journal, aggregates, fingerprints, due);
     messageSubscriptions = new MessageSubscriptionTable(journal, aggregates, fingerprints);
     processSubscriptions = new ProcessSubscriptionTable(elements);

@@ -23,7 +23,7 @@ final class StateContents implements Aggregates.Contents {
 
   private final State state;
 
-  /// Whether definitions may come after their instances.
+  /// Whether aggregates are loaded only to be indexed. Definitions are not parsed for that.
   private boolean restoring;
 
   StateContents(State state) {
@@ -41,7 +41,7 @@ final class StateContents implements Aggregates.Contents {
   void restored() {
     restoring = false;
     for (long key : state.elements().instantiated()) {
-      if (state.processes().resident(key) != null) continue;
+      if (state.processes().has(key)) continue;
       throw new CorruptStateException(
           "Expected process definition %d, of which there are instances, but there is none"
               .formatted(key));
@@ -105,7 +105,7 @@ final class StateContents implements Aggregates.Contents {
   @Override
   public void load(Aggregate aggregate, byte[] bytes) {
     var in = new StateReader(bytes);
-    int layout = in.readByte() >> 4;
+    int layout = Aggregate.layoutOf(in.readByte());
     if (layout > layoutOf(aggregate.kind())) {
       throw new CorruptStateException(
           "Expected a %s in a layout that this version knows, but it is %d: it was written by a newer version"
@@ -117,8 +117,11 @@ final class StateContents implements Aggregates.Contents {
       case RECEIPT -> state.receipts().load(aggregate, in);
       case MESSAGE_SUBSCRIPTION -> state.messageSubscriptions().load(aggregate, in);
       case INSTANCE -> loadInstance(aggregate, layout, in);
-      case DEFINITION -> state.processes().load(aggregate, layout, in);
-      case RESOURCE -> state.resources().load(aggregate, in);
+      case DEFINITION -> {
+        if (restoring) state.processes().index(layout, in);
+        else state.processes().load(aggregate, layout, in);
+      }
+      case RESOURCE -> state.resources().load(aggregate, in, !restoring);
     }
     if (!in.atEnd())
       throw new CorruptStateException("Expected the end of an aggregate, but there is more");
@@ -141,9 +144,7 @@ final class StateContents implements Aggregates.Contents {
   }
 
   private ProcessDefinition definition(long key) {
-    if (!restoring) return state.processes().ofInstance(key);
-    ProcessDefinition there = state.processes().resident(key);
-    return there == null ? StandIn.of(key) : there;
+    return restoring ? StandIn.of(key) : state.processes().ofInstance(key);
   }
 
   private void loadElement(
@@ -167,7 +168,8 @@ final class StateContents implements Aggregates.Contents {
         state.elements().indexRoot(root(aggregate));
         walk(root(aggregate), state.elements()::index);
       }
-      case DEFINITION -> state.processes().index(aggregate.key());
+      // Indexed while it was read, because it has no row.
+      case DEFINITION -> {}
       case RESOURCE -> state.resources().index(aggregate.key());
     }
   }

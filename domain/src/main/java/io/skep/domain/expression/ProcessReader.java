@@ -1,8 +1,13 @@
 package io.skep.domain.expression;
 
+import io.skep.domain.engine.deployment.ProcessSummary;
+import io.skep.domain.engine.deployment.Resource;
 import io.skep.domain.engine.deployment.ResourceKind;
 import io.skep.domain.engine.element.model.ProcessModel;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /// Turns a deployed file into models that the engine can run, or says what else it is. A pure
 /// function: the same bytes give the same.
@@ -11,6 +16,32 @@ public interface ProcessReader {
 
   /// @param resourceName the file's name, whose ending tells the language
   Reading read(String resourceName, byte[] content);
+
+  /// Returns a file that equals the given one. A reader that several partitions use returns the
+  /// same copy to all of them.
+  default Resource share(Resource file) {
+    return file;
+  }
+
+  /// Parses a file without keeping its models.
+  ///
+  /// @return the summaries of its processes by id; empty if it has none or cannot be read
+  default Map<String, ProcessSummary> summarize(Resource file) {
+    var summaries = new HashMap<String, ProcessSummary>();
+    if (read(file.name(), file.content()) instanceof Readable readable) {
+      for (ProcessModel model : readable.processes())
+        summaries.putIfAbsent(model.bpmnProcessId(), ProcessSummary.of(model));
+    }
+    return summaries;
+  }
+
+  /// Finds the version tag of a deployed process at a fraction of the cost of [#read].
+  ///
+  /// @return the tag that the model has, which is the empty string if it has none. No result if the
+  ///   process may have inbound connectors, or if only [#read] can tell
+  default Optional<String> scanVersionTag(Resource file, String bpmnProcessId) {
+    return Optional.empty();
+  }
 
   /// Reads a value as it may stand in a model.
   ///

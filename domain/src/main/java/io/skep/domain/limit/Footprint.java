@@ -6,6 +6,8 @@ import io.skep.domain.engine.condition.ConditionCommand.EvaluateConditional;
 import io.skep.domain.engine.decision.DecisionCommand.EvaluateDecision;
 import io.skep.domain.engine.decision.DecisionEvent.DecisionEvaluated;
 import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.deployment.DeploymentEvent.ProcessDeployed;
+import io.skep.domain.engine.deployment.DeploymentEvent.VersionDeployed;
 import io.skep.domain.engine.deployment.Resource;
 import io.skep.domain.engine.element.adhoc.AdHocCommand.ActivateActivities;
 import io.skep.domain.engine.element.adhoc.AdHocCommand.Activity;
@@ -63,7 +65,43 @@ public final class Footprint {
 
   private static final int SEARCH_VALUE_BYTES = 200;
 
+  /// What stays of an XML element in a parsed model.
+  private static final int PARSED_ELEMENT_BYTES = 150;
+
+  /// The rows and handles of a deployed file, on a few partitions.
+  private static final int FILE_BYTES = 2_000;
+
+  /// A model and its file, as a multiple of the file, where a closer look would take too long.
+  private static final int MODEL_COPIES = 3;
+
   private Footprint() {}
+
+  /// What a deployed file takes while it is in memory, without its models.
+  public static long ofFile(Resource file) {
+    return FILE_BYTES + (long) file.content().length;
+  }
+
+  /// What the models of a BPMN or DMN file take once it is parsed. Reads the whole file.
+  public static long ofModels(Resource file) {
+    var counts = new XmlCounts(file.content());
+    return file.content().length
+        + (long) PARSED_ELEMENT_BYTES * counts.elements
+        + (long) TERM_BYTES / 2 * counts.terms;
+  }
+
+  /// What the versions take that the events of a turn have deployed; 0 if there are none.
+  public static long ofDeployed(List<Event> events) {
+    long bytes = 0;
+    for (int i = 0; i < events.size(); i++) bytes += ofDeployed(events.get(i));
+    return bytes;
+  }
+
+  /// What the version takes that an event has deployed; 0 for other events.
+  public static long ofDeployed(Event event) {
+    if (event instanceof ProcessDeployed deployed)
+      return MODEL_COPIES * ofFile(deployed.definition().deployed().resource());
+    return event instanceof VersionDeployed deployed ? ofFile(deployed.resource().resource()) : 0;
+  }
 
   /// What a client's command takes until it is answered; 0 if it has no variables or files.
   public static long of(Command command) {
@@ -107,6 +145,7 @@ public final class Footprint {
       if (content instanceof Command command) bytes += of(command) / COPIES;
       else if (content instanceof Assignment set && documentOf(set) != null)
         bytes += set.document().length(set.member());
+      else if (content instanceof Event event) bytes += ofDeployed(event);
     }
     return bytes;
   }
@@ -116,6 +155,7 @@ public final class Footprint {
     long bytes = (long) EVENT_BYTES * events.size();
     JsonObject last = null;
     for (int i = 0; i < events.size(); i++) {
+      bytes += ofDeployed(events.get(i));
       JsonObject document = documentOf(events.get(i));
       if (document == null || isSame(document, last)) continue;
       bytes += document.text().length;

@@ -90,7 +90,7 @@ class DefinitionCheckpointTest {
     long instance = create("a");
     deploy("a");
     leaveMemory();
-    assertEquals(1, processes().residentCount());
+    assertEquals(0, processes().residentCount());
 
     // when
     process(new CancelProcessInstance(instance));
@@ -181,7 +181,8 @@ class DefinitionCheckpointTest {
     older[0] &= 0x0F;
 
     // when
-    var restore = restore();
+    var restore =
+        new EngineRestore(new Engine(1, 1, resources, false), memory.head(), resources, _ -> older);
     restore.aggregate(definition, 0, older);
     ProcessDefinition restored =
         restore.end().state().processes().latest("a", EngineFixture.TENANT);

@@ -40,8 +40,8 @@ class ReadsBackTest {
     // when
     publish("1");
 
-    // then: the subscription, and the instance that has ended with it
-    assertEquals(2, memory.reads());
+    // then: the subscription, the instance that has ended with it, and its definition
+    assertEquals(3, memory.reads());
     int definitionsAndMessages = 2;
     assertEquals(
         2 * (MANY - 1) + definitionsAndMessages, engine.state().aggregates().sortedKeys().length);
@@ -61,8 +61,8 @@ class ReadsBackTest {
     // when
     process(EngineFixture.createCommand("order", "{\"id\":\"1\"}"));
 
-    // then
-    assertEquals(1, memory.reads());
+    // then: the definition and one message
+    assertEquals(2, memory.reads());
     assertEquals(0, engine.state().elements().size());
     assertEquals(MANY + 2, engine.state().messages().count());
   }

@@ -3,7 +3,6 @@ package io.skep.partition.jobs;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Tenants;
-import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.quota.Quotas;
 import io.skep.domain.protocol.PartitionQuery.FindJobTenants;
 import io.skep.domain.protocol.PartitionQuery.ReadDefinition;
@@ -17,10 +16,11 @@ import java.util.TreeSet;
 public final class WorkerQueries {
   private WorkerQueries() {}
 
-  /// Loads nothing: the definition of a job that was just handed out is in memory.
+  /// Reads the file from disk if its definition is not in memory, and does not parse it.
   public static PartitionResponse answer(ReadDefinition query, State state) {
-    ProcessDefinition definition = state.processes().resident(query.processDefinitionKey());
-    if (definition != null) return new DefinitionRead(definition.deployed().resource().content());
+    long key = query.processDefinitionKey();
+    if (state.processes().has(key))
+      return new DefinitionRead(state.processes().deployed(key).resource().content());
     return new Rejection(
         Rejection.Reason.NOT_FOUND,
         "Expected process definition '%d' to be in use on partition %d, but it is not"

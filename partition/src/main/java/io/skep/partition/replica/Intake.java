@@ -5,6 +5,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.condition.ConditionCommand.EvaluateConditional;
+import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.job.JobCommand.EndJobStream;
@@ -325,6 +326,12 @@ final class Intake {
       case PublishMessage _, ImportMessage _, BroadcastSignal _ when !heap.messages().isEnough() ->
           "%s: partition %d takes no messages and signals until there is room"
               .formatted(heap.messages().shortage(), partitionId);
+      case DeployResources _ when !heap.instances().isEnough() ->
+          "%s: partition %d takes no deployments until there is room"
+              .formatted(heap.instances().shortage(), partitionId);
+      case DeployResources _ when large.isFullOfUndeliveredFiles() ->
+          "Expected all partitions to have received earlier deployments, but too many files still wait on partition %d: check that each partition has a leader, and try again"
+              .formatted(partitionId);
       default -> null;
     };
   }

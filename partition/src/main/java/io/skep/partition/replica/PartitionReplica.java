@@ -606,6 +606,11 @@ public final class PartitionReplica implements Replica {
   }
 
   @Override
+  public boolean needsCheckpoint() {
+    return turns.needsCheckpoint();
+  }
+
+  @Override
   public long erasedIndex() {
     return erasure.logIndex();
   }

@@ -38,6 +38,7 @@ public final class HeapRoom {
   private final AtomicLong largeState = new AtomicLong();
 
   private final StateSize state;
+  private final SharedDefinitions definitions;
 
   /// With less the collector is busy with nothing but finding room.
   private final Limit instances = new Limit(15, 16 << 20, "instances are created");
@@ -73,6 +74,7 @@ public final class HeapRoom {
     this.log = log;
     commands = new CommandRoom(heap.maxBytes(), commandSize);
     state = new StateSize(heap);
+    definitions = new SharedDefinitions(heap.maxBytes() / 8);
   }
 
   /// How large the heap may grow.
@@ -95,6 +97,11 @@ public final class HeapRoom {
     return commandSize;
   }
 
+  /// The deployed files and parsed models of all partitions: an eighth of the heap.
+  public SharedDefinitions definitions() {
+    return definitions;
+  }
+
   public void largeStateChanged(long byBytes) {
     largeState.addAndGet(byBytes);
   }
@@ -115,7 +122,7 @@ public final class HeapRoom {
     return wantsEviction() && largeState.get() + footprint > heap.maxBytes() / 3;
   }
 
-  /// What there has to be for instances to be created.
+  /// What there has to be for instances to be created and deployments to be taken.
   public Limit instances() {
     return instances;
   }
@@ -136,7 +143,11 @@ public final class HeapRoom {
 
   private void look() {
     if (!instances.isEnough()) state.refusing();
+    definitions.tick();
+    if (state.hasRefused()) definitions.release();
     long used = state.look(commands.takePeakBytes(), instances.mostBytes());
+    // Once before anything is refused: what the cache holds may make the difference.
+    if (instances.shortLooks == 0 && used > instances.mostBytes()) definitions.release();
     instances.look(used);
     messages.look(used);
   }

@@ -94,7 +94,12 @@ public final class StateSize {
     return used - passingBytes;
   }
 
-  /// Definitions have come that may stay in memory for good.
+  /// Whether a large command was refused since the last full collection.
+  synchronized boolean hasRefused() {
+    return hasRefused;
+  }
+
+  /// Definitions have come that stay in memory until they are evicted.
   public synchronized void deployed(long bytes) {
     deployedBytes += bytes;
   }

@@ -6,8 +6,10 @@ import io.skep.domain.engine.EngineRestore;
 import io.skep.domain.engine.EngineSurvey;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.store.Archive;
+import io.skep.domain.engine.store.ArchiveException;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.partition.resources.HeapRoom;
+import io.skep.partition.resources.SharedDefinitions;
 import io.skep.port.in.PartitionSettings;
 import io.skep.port.out.Checkpoint;
 import io.skep.port.out.Clock;
@@ -34,6 +36,9 @@ public final class EngineTurns {
   /// How long a survey may keep the engine from its work at once.
   private static final long SURVEY_NANOS = 500_000;
 
+  /// What a small instance takes while it is in memory.
+  private static final long RESIDENT_BYTES = 2_000;
+
   private final int partitionId;
   private final PartitionOrigin origin;
   private final PartitionSettings settings;
@@ -46,6 +51,13 @@ public final class EngineTurns {
   private final Lock turn = new ReentrantLock(true);
 
   private final ResidentBytes large;
+  private final SharedDefinitions definitions;
+
+  /// This partition's share of the heap.
+  private final long shareBytes;
+
+  /// Whether a restore has failed and left a part of a state.
+  private boolean isIncomplete;
 
   private Engine engine;
   private ResidentLimit residents;
@@ -64,7 +76,10 @@ public final class EngineTurns {
     this.partitionId = origin.partitionId();
     this.origin = origin;
     this.settings = settings;
-    this.reader = reader;
+    definitions = heap.definitions();
+    this.reader = definitions.caching(reader);
+    long replicas = (long) settings.partitionCount() * settings.replicationFactor();
+    shareBytes = heap.maxBytes() / Math.ceilDiv(replicas, settings.clusterSize());
     this.clock = clock;
     this.metrics = metrics;
     this.recordSink = recordSink;
@@ -123,7 +138,7 @@ public final class EngineTurns {
     var aggregates = engine.state().aggregates();
     wantsCheckpoint = aggregates.presentCount() > checkpointAt;
     large.loaded(aggregates.large());
-    large.applied(aggregates.presentCount());
+    large.applied(engine.state(), engine.partitionCount());
   }
 
   /// What large turns have left in memory.
@@ -134,6 +149,16 @@ public final class EngineTurns {
   /// See [io.skep.port.out.Replica#wantsCheckpoint].
   public boolean wantsCheckpoint() {
     return wantsCheckpoint || large.wantsEviction();
+  }
+
+  /// See [io.skep.port.out.Replica#needsCheckpoint].
+  public boolean needsCheckpoint() {
+    return large.needsEviction(shareBytes) || (wantsCheckpoint && hasTooManyResidents());
+  }
+
+  private boolean hasTooManyResidents() {
+    int excess = read(_ -> engine.state().aggregates().presentCount() - checkpointAt);
+    return excess * RESIDENT_BYTES > shareBytes / 8;
   }
 
   /// See [io.skep.port.out.Replica#checkpoint].
@@ -201,7 +226,7 @@ public final class EngineTurns {
     public boolean next(Consumer<Event> events) {
       return step(
           () -> {
-            if (engine.position() < from) return true;
+            if (isIncomplete || engine.position() < from) return true;
             if (begun == null) begun = new Backfill();
             return begun.nextInTurn(events) || begun.surveyed != engine;
           });
@@ -218,6 +243,7 @@ public final class EngineTurns {
     private final EngineSurvey survey = new EngineSurvey(surveyed);
     private final long timeMs = surveyed.nowMs();
     private long position;
+    private long generation = definitions.generation();
 
     @Override
     public boolean next(Consumer<Event> events) {
@@ -231,6 +257,9 @@ public final class EngineTurns {
       // Another state has taken its place, and is surveyed anew.
       while (isMore && clock.nanoTime() < endNanos)
         isMore = surveyed == engine && survey.next(events);
+      // Surveyed instances load their definitions, and no checkpoint may come to evict them.
+      if (generation != definitions.generation()) surveyed.state().aggregates().evictDefinitions();
+      generation = definitions.generation();
       return isMore;
     }
 
@@ -273,18 +302,36 @@ public final class EngineTurns {
 
   /// See [io.skep.port.out.Replica#restore].
   public void restore(StoredState stored) throws IOException {
+    // Readers wait meanwhile, because the engine has only a part of its state.
+    turn.lock();
     try {
-      var restore = new EngineRestore(newEngine(), stored.head(), reader, stored.archive());
-      stored.forEach(restore::aggregate);
-      Engine restored = restore.end();
-      restoredPosition = restored.position();
-      inTurn(
-          () -> {
-            use(restored);
-            large.loaded(restored.state().aggregates().large());
-          });
-    } catch (CorruptStateException e) {
+      replaceState(stored);
+    } catch (CorruptStateException | ArchiveException e) {
       throw new IOException(e.getMessage(), e);
+    } finally {
+      turn.unlock();
     }
+  }
+
+  private void replaceState(StoredState stored) throws IOException {
+    boolean wasEmpty = engine.position() == origin.base();
+    Engine restored = newEngine();
+    var restore = new EngineRestore(restored, stored.head(), reader, stored.archive());
+    // The former state goes first: the heap of a follower may have no room for both.
+    use(restored);
+    isIncomplete = true;
+    try {
+      stored.forEach(restore::aggregate);
+      restore.end();
+      isIncomplete = false;
+    } finally {
+      // At a start, an older snapshot or the log is tried next. Otherwise the replica stops.
+      if (isIncomplete && wasEmpty) {
+        use(newEngine());
+        isIncomplete = false;
+      }
+    }
+    restoredPosition = restored.position();
+    large.loaded(restored.state().aggregates().large());
   }
 }

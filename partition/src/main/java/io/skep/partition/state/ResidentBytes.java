@@ -2,7 +2,9 @@ package io.skep.partition.state;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Event;
+import io.skep.domain.engine.State;
 import io.skep.domain.engine.deployment.DeploymentCommand;
+import io.skep.domain.engine.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.store.LargeAggregates;
 import io.skep.domain.limit.Footprint;
 import io.skep.partition.resources.HeapRoom;
@@ -23,6 +25,10 @@ public final class ResidentBytes {
   private static final int FEW_JOBS = 32;
 
   private final HeapRoom heap;
+  private final UndeliveredFiles undelivered = new UndeliveredFiles();
+
+  /// The generation of the broker's shared definitions when this partition last evicted all of its.
+  private volatile long generation;
 
   /// Since the checkpoint under way, or else the last one, began.
   private long ofInstances;
@@ -41,6 +47,7 @@ public final class ResidentBytes {
 
   ResidentBytes(HeapRoom heap) {
     this.heap = heap;
+    generation = heap.definitions().generation();
   }
 
   /// After each turn.
@@ -50,9 +57,15 @@ public final class ResidentBytes {
     if (command.itself() instanceof DeploymentCommand) {
       ofDefinitions += footprint / KEPT_PART_OF_FILES;
       heap.state().deployed(footprint / KEPT_PART_OF_FILES);
+      undelivered.expect();
       return;
     }
-    add(Math.max(footprint / KEPT_PART, Footprint.ofEvents(events) - Footprint.ORDINARY_BYTES));
+    // Definitions from partition 1 count as if they were not shared: when the log is replayed, the
+    // partitions do not reach them at the same time.
+    long received = command instanceof ReceiveMessages ? Footprint.ofDeployed(events) : 0;
+    ofDefinitions += received;
+    long made = Footprint.ofEvents(events) - received;
+    add(Math.max(footprint / KEPT_PART, made - Footprint.ORDINARY_BYTES));
   }
 
   /// Counts what was loaded from disk, and notes what could be.
@@ -85,8 +98,10 @@ public final class ResidentBytes {
 
   /// After each entry.
   ///
-  /// @param residents how many instances and messages are in memory
-  void applied(int residents) {
+  /// @param partitionCount how many partitions the cluster has
+  void applied(State state, int partitionCount) {
+    undelivered.measure(state, partitionCount);
+    int residents = state.aggregates().presentCount();
     // Those that have ended take nothing.
     ofInstances = Math.min(ofInstances, residents * largestTurn);
     count(ofInstances + ofDefinitions + evicting);
@@ -94,7 +109,23 @@ public final class ResidentBytes {
 
   /// Whether there should be a checkpoint that evicts all that it can.
   boolean wantsEviction() {
-    return counted > 0 && heap.wantsEviction();
+    return (counted > 0 && heap.wantsEviction()) || generationsBehind() > 0;
+  }
+
+  private long generationsBehind() {
+    return heap.definitions().generation() - generation;
+  }
+
+  /// Whether so much waits to be evicted that no further entry should be applied before.
+  ///
+  /// @param shareBytes this partition's share of the heap
+  boolean needsEviction(long shareBytes) {
+    return (counted > shareBytes / 4 && heap.wantsEviction()) || generationsBehind() > 1;
+  }
+
+  /// Whether deployments have to wait until other partitions have received earlier ones.
+  public boolean isFullOfUndeliveredFiles() {
+    return undelivered.bytes() > heap.maxBytes() / 32;
   }
 
   /// Whether a command that is not ordinary has to wait for that.
@@ -111,7 +142,9 @@ public final class ResidentBytes {
   Kept checkpointBegins(int usual) {
     if (!wantsEviction()) return new Kept(usual, usual);
     // Definitions in use would have to be parsed again, so they go only if they are the cause.
-    boolean evictsDefinitions = ofDefinitions >= ofInstances;
+    long current = heap.definitions().generation();
+    boolean evictsDefinitions = ofDefinitions >= ofInstances || current != generation;
+    generation = current;
     evicting += ofInstances + (evictsDefinitions ? ofDefinitions : 0);
     ofInstances = 0;
     largestTurn = 0;
@@ -129,6 +162,8 @@ public final class ResidentBytes {
   void clear() {
     ofInstances = 0;
     ofDefinitions = 0;
+    generation = heap.definitions().generation();
+    undelivered.expect();
     checkpointed();
   }
 

@@ -50,6 +50,19 @@ class FullHeapTest {
   }
 
   @Test
+  void shouldRefuseDeployments() {
+    // when
+    heap.usedMb = 900;
+    world.time.pass(TO_NOTICE_MS);
+
+    // then
+    Asker asker = partition.submit(partition.deployment(oneTask()));
+    assertEquals(
+        "Expected at most 850 MB of a heap of 1000 MB to be in use, but there are 900: partition 1 takes no deployments until there is room",
+        assertInstanceOf(Refused.class, asker.reply()).message());
+  }
+
+  @Test
   void shouldLetGoOnWhatHasBegun() {
     // given
     partition.run(create("order"));

@@ -67,6 +67,13 @@ public interface Replica {
   /// Whether so much has changed that a checkpoint should not wait for its time. From any thread.
   boolean wantsCheckpoint();
 
+  /// Whether memory is so short that the next entry should wait until a checkpoint is stored. To be
+  /// asked between entries that are replayed or replicated, which cannot be refused as commands
+  /// can.
+  default boolean needsCheckpoint() {
+    return false;
+  }
+
   /// The index of the last entry that has ordered an erasure, -1 if none has. Files of the log up
   /// to it, and stored records that had ended by then, have to go soon. From any thread.
   default long erasedIndex() {

@@ -13,7 +13,7 @@ abstract sealed class QuickFeel implements ParsedFeel permits QuickPath, QuickCo
   private final String text;
 
   /// Made when it is first needed. Several threads may make one each, which are alike.
-  private FeelExpression full;
+  private volatile FeelExpression full;
 
   QuickFeel(String text) {
     this.text = text;

@@ -18,7 +18,7 @@ final class QuickMappings implements Expression {
   private final Supplier<FeelExpression> make;
 
   /// Made when it is first needed. Several threads may make one each, which are alike.
-  private FeelExpression full;
+  private volatile FeelExpression full;
 
   private QuickMappings(List<Mapping> mappings, Supplier<FeelExpression> make) {
     this.mappings = List.copyOf(mappings);

@@ -19,7 +19,7 @@ import org.camunda.bpm.model.xml.instance.DomElement;
 /// Finds the elements that connectors are meant to serve. It refuses nothing: the engine runs them
 /// as plain tasks and events.
 final class ConnectorReader {
-  private static final String INBOUND_TYPE = "inbound.type";
+  static final String INBOUND_TYPE = "inbound.type";
 
   private ConnectorReader() {}
 

@@ -2,6 +2,7 @@ package io.skep.adapter.raft.log;
 
 import io.skep.adapter.raft.log.Housekeeping.Cancellable;
 import io.skep.adapter.raft.settings.InternalApiSettings;
+import io.skep.adapter.raft.settings.LogCache;
 import io.skep.adapter.raft.state.LostState;
 import io.skep.adapter.raft.state.SnapshotStore;
 import io.skep.adapter.raft.state.Snapshots;
@@ -184,7 +185,7 @@ public final class SingleReplicaLog implements MemberLog {
     appliedTerm = Math.max(appliedTerm, found.term());
     // Ratis has entries of its own, which are not applied.
     applied = next - 1;
-    return LogWriter.open(files.log(), disk, found, next, settings.segmentBytes());
+    return LogWriter.open(files.log(), disk, found, next, LogCache.of(settings).segmentBytes());
   }
 
   private void lead() {
@@ -203,6 +204,9 @@ public final class SingleReplicaLog implements MemberLog {
   private boolean replay(long entryTerm, long index, byte[] content) {
     apply(entryTerm, index, content, null);
     replica.committed(index);
+    // The log is being read, so it is left to a later checkpoint to drop its files.
+    if (snapshots.isUrgent())
+      snapshots.makeRoom(TermIndex.valueOf(entryTerm, index), _ -> {}, this::fail);
     return !isEnding();
   }
 
@@ -413,7 +417,8 @@ public final class SingleReplicaLog implements MemberLog {
 
   @Override
   public PartitionCopy copy(long index, PartitionCopy.Addition records) throws IOException {
-    return CopiedPartition.make(directory, group, index, settings.segmentBytes(), records);
+    return CopiedPartition.make(
+        directory, group, index, LogCache.of(settings).segmentBytes(), records);
   }
 
   private void look() {

@@ -7,6 +7,7 @@ import io.skep.adapter.raft.log.LogHost;
 import io.skep.adapter.raft.log.MemberLog;
 import io.skep.adapter.raft.ratis.fastpath.FastAppendPaths;
 import io.skep.adapter.raft.settings.InternalApiSettings;
+import io.skep.adapter.raft.settings.LogCache;
 import io.skep.adapter.raft.state.LostState;
 import io.skep.adapter.raft.state.SnapshotStore;
 import io.skep.adapter.raft.state.Snapshots;
@@ -229,7 +230,7 @@ public final class RatisPartitionLog implements MemberLog {
   public PartitionCopy copy(long index, PartitionCopy.Addition records) throws IOException {
 
     return CopiedPartition.make(
-        host.marker().logOf(uuid), uuid, index, settings.segmentBytes(), records);
+        host.marker().logOf(uuid), uuid, index, LogCache.of(settings).segmentBytes(), records);
   }
 
   /// Ratis believes what a follower acknowledged to this leader in its former life: asked by

@@ -2,6 +2,7 @@ package io.skep.adapter.raft.ratis;
 
 import io.skep.adapter.raft.log.LogTail;
 import io.skep.adapter.raft.settings.InternalApiSettings;
+import io.skep.adapter.raft.settings.LogCache;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -80,13 +81,7 @@ public final class RatisProperties {
     RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
     // Costs a thread hop on followers.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
-    long replicas = (long) settings.partitionCount() * settings.replicationFactor();
-    var cache =
-        LogCache.of(
-            Runtime.getRuntime().maxMemory(),
-            (int) Math.ceilDiv(replicas, settings.clusterSize()),
-            settings.segmentBytes(),
-            settings.writeBufferBytes());
+    var cache = LogCache.of(settings);
     RaftServerConfigKeys.Log.setSegmentSizeMax(
         properties, SizeInBytes.valueOf(cache.segmentBytes()));
     // Filled with zeros before use, by each partition at once.

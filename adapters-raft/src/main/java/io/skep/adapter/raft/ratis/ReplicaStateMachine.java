@@ -166,6 +166,9 @@ final class ReplicaStateMachine extends BaseStateMachine {
       if (context.getStateMachineContext() instanceof Pending pending) {
         apply(entry, pending.content(), pending.applied());
       } else {
+        if (snapshots.isUrgent())
+          snapshots.makeRoom(
+              getLastAppliedTermIndex(), index -> purge(index, entriesKept), this::fail);
         var content = context.getStateMachineLogEntry().getLogData();
         if (!content.isEmpty()) apply(entry, content.toByteArray(), null);
       }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -21,6 +22,8 @@ public final class Snapshots {
 
   /// After a failed attempt, for instance for want of disk space.
   private static final long RETRY_NANOS = 10_000_000_000L;
+
+  private static final long LOOK_NANOS = 1_000_000;
 
   private final SnapshotStore store;
   private final Scrubbing scrubbing;
@@ -77,6 +80,28 @@ public final class Snapshots {
         || bytes >= Math.max(bytesBetween, lastBytes)
         || now - takenAt >= intervalNanos
         || now - takenAt >= restNanos && replica.wantsCheckpoint();
+  }
+
+  /// Whether [#makeRoom] should be called before the next entry is applied.
+  public boolean isUrgent() {
+    return replica.needsCheckpoint()
+        && !closed
+        && System.nanoTime() - notBefore >= 0
+        && !replica.postponesCheckpoint();
+  }
+
+  /// Waits until a checkpoint has evicted what the replica has too much of, or has failed. A log is
+  /// replayed or replicated faster than regular checkpoints follow. Otherwise like [#take].
+  public void makeRoom(TermIndex at, LongConsumer saved, Consumer<Exception> broken) {
+    awaitWriter();
+    if (!isUrgent()) return;
+    take(at, saved, broken);
+    awaitWriter();
+  }
+
+  private void awaitWriter() {
+    while (busy.get() && !closed && !Thread.currentThread().isInterrupted())
+      LockSupport.parkNanos(LOOK_NANOS);
   }
 
   /// Takes a checkpoint, unless one is being written. On the apply thread, between two entries.

@@ -56,8 +56,13 @@ final class Deletions {
   }
 
   private static void delete(ProcessDefinition definition, int running, Turn turn) {
-    boolean isLatest = Deployments.isLatest(definition, turn);
+    if (!Deployments.isLatest(definition, turn)) {
+      turn.append(new ProcessDeleted(definition, running));
+      return;
+    }
+    // Looked up first, because the subscriptions load their definition by its key.
+    var waiting = StartSubscriptions.of(definition, turn);
     turn.append(new ProcessDeleted(definition, running));
-    if (isLatest) StartSubscriptions.renew(definition, true, turn);
+    waiting.renew(true, turn);
   }
 }

@@ -39,6 +39,11 @@ public record DeployedProcess(
     return new DeployedProcess(bpmnProcessId, version, key, resource, tenantId, true, namesSecrets);
   }
 
+  DeployedProcess with(Resource file) {
+    return new DeployedProcess(
+        bpmnProcessId, version, key, file, tenantId, duplicate, namesSecrets);
+  }
+
   /// Without the file's content, for those who only want to know of it.
   DeployedProcess withoutContent() {
     return new DeployedProcess(

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.deployment;
 
 import io.skep.domain.encoding.RecordForm;
+import io.skep.domain.expression.ProcessReader;
 import java.util.List;
 
 /// A version of a deployed file that is no process. Stored and sent by the rule of
@@ -45,6 +46,10 @@ public record DeployedResource(
 
   DeployedResource asDuplicate() {
     return with(resource, true);
+  }
+
+  DeployedResource sharedBy(ProcessReader reader) {
+    return with(reader.share(resource), duplicate);
   }
 
   private DeployedResource with(Resource resource, boolean duplicate) {

@@ -1,15 +1,11 @@
 package io.skep.domain.engine.deployment;
 
-import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.DeploymentCommand.*;
 import io.skep.domain.engine.deployment.DeploymentEvent.*;
-import io.skep.domain.engine.element.model.ProcessModel;
-import io.skep.domain.expression.ProcessReader;
-import io.skep.domain.expression.ProcessReader.Readable;
 import java.util.List;
 
 /// Deploys files on every partition.
@@ -89,7 +85,7 @@ public final class Deployments {
 
   static void add(ProcessDefinition definition, Turn turn) {
     turn.append(new ProcessDeployed(definition));
-    if (isLatest(definition, turn)) StartSubscriptions.renew(definition, false, turn);
+    if (isLatest(definition, turn)) StartSubscriptions.of(definition, turn).renew(false, turn);
   }
 
   static boolean isLatest(ProcessDefinition definition, Turn turn) {
@@ -107,28 +103,14 @@ public final class Deployments {
   private static void take(DistributeDeployment deployment, Turn turn) {
     for (DeployedProcess process : deployment.processes()) {
       if (turn.state().processes().get(process.key()) == null)
-        add(define(process, deployment.deploymentKey(), turn.reader()), turn);
+        add(new StoredProcess(process, deployment.deploymentKey()).parse(turn.reader()), turn);
     }
   }
 
   private static void take(List<DeployedResource> resources, Turn turn) {
     for (DeployedResource resource : resources) {
-      if (turn.state().resources().get(resource.key()) == null) add(resource, turn);
+      if (turn.state().resources().get(resource.key()) == null)
+        add(resource.sharedBy(turn.reader()), turn);
     }
-  }
-
-  /// The definition of a process that was deployed before, read again from its file.
-  static ProcessDefinition define(
-      DeployedProcess process, long deploymentKey, ProcessReader reader) {
-    Resource resource = process.resource();
-    if (reader.read(resource.name(), resource.content()) instanceof Readable(var models, _, _)) {
-      for (ProcessModel model : models) {
-        if (model.bpmnProcessId().equals(process.bpmnProcessId()))
-          return new ProcessDefinition(process, model, deploymentKey);
-      }
-    }
-    throw new CorruptStateException(
-        "Expected resource '%s' to hold process '%s', which was deployed from it as version %d, but it does not"
-            .formatted(resource.name(), process.bpmnProcessId(), process.version()));
   }
 }

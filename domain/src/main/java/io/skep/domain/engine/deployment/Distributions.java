@@ -10,7 +10,6 @@ import io.skep.domain.engine.outbox.Mail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.LongStream;
 
 /// Brings to every partition what partition 1 has decided, and answers once they have it.
 public final class Distributions {
@@ -80,23 +79,27 @@ public final class Distributions {
   public static long share(int partitionId, long afterKey, Turn turn) {
     ProcessTable processes = turn.state().processes();
     ResourceTable resources = turn.state().resources();
-    long[] keys =
-        LongStream.concat(processes.keys(), resources.keys())
-            .filter(key -> key > afterKey)
-            .sorted()
-            .limit(SHARED_AT_ONCE)
-            .toArray();
-    for (long key : keys) {
-      ProcessDefinition process = processes.get(key);
-      DeployedResource resource = resources.get(key);
+    long last = 0;
+    for (int i = 0; i < SHARED_AT_ONCE; i++) {
+      long after = i == 0 ? afterKey : last;
+      long processKey = processes.keyAbove(after);
+      long key = Math.min(processKey, resources.keyAbove(after));
+      if (key == Long.MAX_VALUE) break;
       Mail.send(
           partitionId,
-          process != null
-              ? new DistributeDeployment(process.deploymentKey(), List.of(process.deployed()))
-              : new DistributeResources(resource.deploymentKey(), List.of(resource)),
+          key == processKey ? messageOf(processes.stored(key)) : messageOf(resources.get(key)),
           turn);
+      last = key;
     }
-    return keys.length == 0 ? 0 : keys[keys.length - 1];
+    return last;
+  }
+
+  private static Command messageOf(StoredProcess process) {
+    return new DistributeDeployment(process.deploymentKey(), List.of(process.deployed()));
+  }
+
+  private static Command messageOf(DeployedResource resource) {
+    return new DistributeResources(resource.deploymentKey(), List.of(resource));
   }
 
   static void noteDelivery(int partitionId, long upToNumber, Turn turn) {

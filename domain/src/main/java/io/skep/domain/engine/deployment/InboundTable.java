@@ -89,16 +89,17 @@ public final class InboundTable implements Journal.Undoable {
     }
   }
 
-  /// Makes a version known, and tells whether it has inbound connectors.
-  boolean load(ProcessDefinition definition) {
+  private boolean load(ProcessDefinition definition) {
     List<ConnectorElement> inbound =
         definition.model().connectors().stream().filter(ConnectorElement::isInbound).toList();
+    return load(definition.deployed(), definition.deploymentKey(), inbound);
+  }
+
+  /// Makes a version known, and tells whether it has inbound connectors.
+  boolean load(DeployedProcess process, long deploymentKey, List<ConnectorElement> inbound) {
     if (inbound.isEmpty()) return false;
-    DeployedProcess process = definition.deployed();
     int fileHash = Arrays.hashCode(process.resource().content());
-    byKey.put(
-        definition.key(),
-        new Entry(process.withoutContent(), definition.deploymentKey(), fileHash, inbound));
+    byKey.put(process.key(), new Entry(process.withoutContent(), deploymentKey, fileHash, inbound));
     return true;
   }
 

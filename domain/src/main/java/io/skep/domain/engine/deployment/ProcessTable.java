@@ -16,12 +16,11 @@ import io.skep.domain.engine.store.Table;
 import io.skep.domain.expression.ProcessReader;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 
 /// All versions of all processes. Only [io.skep.domain.engine.State#apply] calls apply.
 ///
-/// Each version is an aggregate of its own. A newest one stays in memory; older ones leave when
-/// nobody asks for them, and are read from their files again when somebody does.
+/// Each version is an aggregate of its own. It is evicted when it is not used or memory is short,
+/// and is parsed again when it is needed. A restored partition has none in memory.
 public final class ProcessTable implements Journal.Undoable {
   /// By key, also those that were deleted while instances of them run.
   private final Table<Definition> rows;
@@ -77,10 +76,31 @@ public final class ProcessTable implements Journal.Undoable {
     return row.definition;
   }
 
-  /// The definition if it is in memory, as all are after a restart; else `null`.
+  /// The definition if it is in memory; else `null`.
   public ProcessDefinition resident(long key) {
     Definition row = rows.resident(key);
     return row == null ? null : row.definition;
+  }
+
+  /// Whether there is a version with this key, which may have been deleted. Loads nothing.
+  public boolean has(long key) {
+    return retired.containsKey(key) || versions.keyAbove(key - 1) == key;
+  }
+
+  /// A version that [#has] finds, with its file. It is not parsed and does not stay in memory.
+  public DeployedProcess deployed(long key) {
+    return stored(key).deployed();
+  }
+
+  StoredProcess stored(long key) {
+    ProcessDefinition resident = resident(key);
+    if (resident != null) return new StoredProcess(resident.deployed(), resident.deploymentKey());
+    var in = new StateReader(aggregates.bytesOf(key));
+    return StoredProcess.read(Aggregate.layoutOf(in.readByte()), in);
+  }
+
+  ProcessSummary summarize(StoredProcess process) {
+    return process.summarize(reader);
   }
 
   /// The newest version, or `null` if there is none.
@@ -115,9 +135,10 @@ public final class ProcessTable implements Journal.Undoable {
     return versions.next(Tenants.qualify(bpmnProcessId, tenantId));
   }
 
-  /// The keys of all that were not deleted, in no particular order.
-  LongStream keys() {
-    return versions.keys();
+  /// The lowest key above the given one of those that were not deleted, [Long#MAX_VALUE] if there
+  /// is none.
+  long keyAbove(long key) {
+    return versions.keyAbove(key);
   }
 
   /// How many there are that were not deleted.
@@ -189,16 +210,16 @@ public final class ProcessTable implements Journal.Undoable {
   }
 
   private static Version versionOf(ProcessDefinition definition) {
-    return new Version(
-        nameOf(definition),
-        definition.version(),
-        definition.key(),
-        definition.model().versionTag(),
-        definition.deploymentKey());
+    return versionOf(
+        definition.deployed(), definition.model().versionTag(), definition.deploymentKey());
   }
 
-  private static String nameOf(ProcessDefinition definition) {
-    return Tenants.qualify(definition.bpmnProcessId(), definition.tenantId());
+  private static Version versionOf(DeployedProcess process, String tag, long deploymentKey) {
+    return new Version(nameOf(process), process.version(), process.key(), tag, deploymentKey);
+  }
+
+  private static String nameOf(DeployedProcess process) {
+    return Tenants.qualify(process.bpmnProcessId(), process.tenantId());
   }
 
   private void retire(long key, int running) {
@@ -213,17 +234,26 @@ public final class ProcessTable implements Journal.Undoable {
     else retired.put(key, (Integer) before);
   }
 
-  /// Whether new instances are made of it: then it stays in memory.
+  /// Whether new instances are made of it: then it stays in memory while there is room.
   public boolean isLatest(long key) {
-    return versions.latest(nameOf(rows.get(key).definition)) == key;
+    return versions.latest(nameOf(rows.get(key).definition.deployed())) == key;
   }
 
-  /// Makes one that was loaded known.
-  public void index(long key) {
-    if (retired.containsKey(key)) return;
-    ProcessDefinition definition = rows.get(key).definition;
-    versions.load(versionOf(definition));
-    inbound.load(definition);
+  /// Enters a stored version into the indexes without loading it. Its file is parsed only if a scan
+  /// is not enough.
+  ///
+  /// @param layout as for [#load]
+  public void index(int layout, StateReader in) {
+    StoredProcess stored = StoredProcess.read(layout, in);
+    DeployedProcess process = stored.deployed();
+    if (retired.containsKey(process.key())) return;
+    String tag = reader.scanVersionTag(process.resource(), process.bpmnProcessId()).orElse(null);
+    if (tag == null) {
+      ProcessSummary summary = summarize(stored);
+      tag = summary.versionTag();
+      inbound.load(process, stored.deploymentKey(), summary.inbound());
+    }
+    versions.load(versionOf(process, tag, stored.deploymentKey()));
   }
 
   public void forget(long key) {
@@ -238,10 +268,7 @@ public final class ProcessTable implements Journal.Undoable {
 
   /// @param layout 0 if it does not know its deployment, else 1
   public void load(Aggregate owner, int layout, StateReader in) {
-    DeployedProcess deployed = DeployedProcess.read(in);
-    long deploymentKey = layout == 0 ? 0 : in.readLong();
-    rows.load(
-        owner.key(), owner, new Definition(Deployments.define(deployed, deploymentKey, reader)));
+    rows.load(owner.key(), owner, new Definition(StoredProcess.read(layout, in).parse(reader)));
   }
 
   /// Writes what no version knows of itself.

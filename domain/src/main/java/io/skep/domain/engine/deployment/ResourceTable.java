@@ -20,7 +20,6 @@ import io.skep.domain.expression.ProcessReader;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.LongConsumer;
-import java.util.stream.LongStream;
 
 /// All versions of deployed files that are no processes: decisions, forms, and any others. Only
 /// [io.skep.domain.engine.State#apply] calls apply.
@@ -149,9 +148,11 @@ public final class ResourceTable {
     return decisionVersions.next(Tenants.qualify(decisionId, tenantId));
   }
 
-  /// The keys of all versions, in no particular order.
-  LongStream keys() {
-    return versions.values().stream().flatMapToLong(Versions::keys);
+  /// The lowest key of a version above the given one, [Long#MAX_VALUE] if there is none.
+  long keyAbove(long key) {
+    long lowest = Long.MAX_VALUE;
+    for (Versions each : versions.values()) lowest = Math.min(lowest, each.keyAbove(key));
+    return lowest;
   }
 
   /// How many versions there are.
@@ -210,7 +211,7 @@ public final class ResourceTable {
     return Tenants.qualify(resource.id(), resource.tenantId());
   }
 
-  /// Whether it is asked for without its key: then it stays in memory.
+  /// Whether it is asked for without its key: then it stays in memory while there is room.
   public boolean isLatest(long key) {
     DeployedResource resource = rows.get(key).resource;
     return versions.get(resource.kind()).latest(nameOf(resource)) == key;
@@ -239,8 +240,10 @@ public final class ResourceTable {
     DeployedResource.FORM.write(rows.get(key).resource, out);
   }
 
-  public void load(Aggregate owner, StateReader in) {
-    DeployedResource resource = DeployedResource.FORM.read(in);
+  /// @param stays whether it is loaded to be used, and not only to be indexed
+  public void load(Aggregate owner, StateReader in, boolean stays) {
+    DeployedResource stored = DeployedResource.FORM.read(in);
+    DeployedResource resource = stays ? stored.sharedBy(reader) : stored;
     rows.load(owner.key(), owner, new ResourceRow(resource));
     for (DeployedDecision decision : resource.decisions())
       decisions.load(decision.key(), owner, new DecisionRow(decision));

@@ -5,6 +5,7 @@ import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.deployment.DeploymentEvent.*;
+import io.skep.domain.engine.deployment.ProcessSummary.Start;
 import io.skep.domain.engine.element.event.SubscribedStartEvent.Trigger;
 import io.skep.domain.engine.store.Journal;
 import io.skep.domain.engine.store.KeyIndex;
@@ -16,28 +17,24 @@ import java.util.TreeMap;
 /// Start events that wait, by subscription key. Only [io.skep.domain.engine.State#apply] calls
 /// apply.
 public final class StartSubscriptionTable implements Journal.Undoable {
-  private final Map<Long, StartSubscription> byKey;
+  private final Map<Long, Waiting> byKey = new TreeMap<>();
   private final KeyIndex<Subject> bySubject;
   private final KeyIndex<String> byProcess;
   private final Journal journal;
+  private final ProcessTable processes;
 
   /// Those that wait for their definitions to be restored.
   private final List<Unread> unread = new ArrayList<>();
 
-  public StartSubscriptionTable(Journal journal) {
-    this(new TreeMap<>(), new KeyIndex<>(journal), new KeyIndex<>(journal), journal);
+  public StartSubscriptionTable(Journal journal, ProcessTable processes) {
+    bySubject = new KeyIndex<>(journal);
+    byProcess = new KeyIndex<>(journal);
+    this.journal = journal;
+    this.processes = processes;
   }
 
-  private StartSubscriptionTable(
-      Map<Long, StartSubscription> byKey,
-      KeyIndex<Subject> bySubject,
-      KeyIndex<String> byProcess,
-      Journal journal) {
-    this.byKey = byKey;
-    this.bySubject = bySubject;
-    this.byProcess = byProcess;
-    this.journal = journal;
-  }
+  /// Refers to its definition by key, so that the definition can be evicted.
+  private record Waiting(long definitionKey, int startEvent) {}
 
   private record Unread(long key, long definitionKey, int startEvent) {}
 
@@ -49,12 +46,18 @@ public final class StartSubscriptionTable implements Journal.Undoable {
 
   /// Those that wait for a message or a signal, in the order of their keys.
   public List<StartSubscription> of(Trigger trigger, String name, String tenantId) {
-    return bySubject.at(new Subject(trigger, name, tenantId)).stream().map(byKey::get).toList();
+    return bySubject.at(new Subject(trigger, name, tenantId)).stream().map(this::load).toList();
   }
 
   /// Those of a process, in the order of their keys.
   public List<StartSubscription> of(String bpmnProcessId, String tenantId) {
-    return byProcess.at(Tenants.qualify(bpmnProcessId, tenantId)).stream().map(byKey::get).toList();
+    return byProcess.at(Tenants.qualify(bpmnProcessId, tenantId)).stream().map(this::load).toList();
+  }
+
+  private StartSubscription load(long key) {
+    Waiting waiting = byKey.get(key);
+    return new StartSubscription(
+        key, processes.ofInstance(waiting.definitionKey), waiting.startEvent);
   }
 
   public void apply(DeploymentEvent event) {
@@ -76,41 +79,43 @@ public final class StartSubscriptionTable implements Journal.Undoable {
   }
 
   private void insert(StartSubscription subscription) {
-    byKey.put(subscription.key(), subscription);
-    journal.note(this, subscription.key(), null);
-    bySubject.add(subjectOf(subscription), subscription.key(), subscription.key());
-    byProcess.add(processOf(subscription), subscription.key(), subscription.key());
+    insert(
+        subscription.key(),
+        subscription.definition().deployed(),
+        new Start(subscription.startEvent(), subscription.trigger(), subscription.name()));
+  }
+
+  private void insert(long key, DeployedProcess process, Start start) {
+    byKey.put(key, new Waiting(process.key(), start.element()));
+    journal.note(this, key, null);
+    bySubject.add(new Subject(start.trigger(), start.name(), process.tenantId()), key, key);
+    byProcess.add(processOf(process), key, key);
   }
 
   private void remove(StartSubscription subscription) {
-    byKey.remove(subscription.key());
-    journal.note(this, subscription.key(), subscription);
-    bySubject.remove(subjectOf(subscription), subscription.key());
-    byProcess.remove(processOf(subscription), subscription.key());
+    long key = subscription.key();
+    DeployedProcess process = subscription.definition().deployed();
+    journal.note(this, key, byKey.remove(key));
+    bySubject.remove(
+        new Subject(subscription.trigger(), subscription.name(), process.tenantId()), key);
+    byProcess.remove(processOf(process), key);
   }
 
-  private static Subject subjectOf(StartSubscription subscription) {
-    return new Subject(
-        subscription.trigger(), subscription.name(), subscription.definition().tenantId());
-  }
-
-  private static String processOf(StartSubscription subscription) {
-    return Tenants.qualify(subscription.bpmnProcessId(), subscription.definition().tenantId());
+  private static String processOf(DeployedProcess process) {
+    return Tenants.qualify(process.bpmnProcessId(), process.tenantId()).intern();
   }
 
   @Override
   public void undo(long key, Object value) {
     if (value == null) byKey.remove(key);
-    else byKey.put(key, (StartSubscription) value);
+    else byKey.put(key, (Waiting) value);
   }
 
   public void write(StateWriter out) {
     out.writeInt(byKey.size());
-    for (StartSubscription subscription : byKey.values()) {
-      out.writeLong(subscription.key())
-          .writeLong(subscription.definition().key())
-          .writeInt(subscription.startEvent());
-    }
+    byKey.forEach(
+        (key, waiting) ->
+            out.writeLong(key).writeLong(waiting.definitionKey).writeInt(waiting.startEvent));
   }
 
   /// To be followed by [#restored].
@@ -120,17 +125,27 @@ public final class StartSubscriptionTable implements Journal.Undoable {
       unread.add(new Unread(in.readLong(), in.readLong(), in.readInt()));
   }
 
-  /// @param processes all that were stored
-  public void restored(ProcessTable processes) {
+  /// Completes the table after all definitions were restored.
+  public void restored() {
     for (Unread subscription : unread) {
-      ProcessDefinition definition = processes.resident(subscription.definitionKey);
-      if (definition == null) {
+      if (!processes.has(subscription.definitionKey)) {
         throw new CorruptStateException(
             "Expected process definition %d, whose start event waits, but there is none"
                 .formatted(subscription.definitionKey));
       }
-      insert(new StartSubscription(subscription.key, definition, subscription.startEvent));
+      StoredProcess process = processes.stored(subscription.definitionKey);
+      insert(subscription.key, process.deployed(), startOf(subscription, process));
+      // The journal would otherwise keep an entry for each subscription.
+      journal.begin();
     }
     unread.clear();
+  }
+
+  private Start startOf(Unread subscription, StoredProcess process) {
+    for (Start start : processes.summarize(process).starts())
+      if (start.element() == subscription.startEvent) return start;
+    throw new CorruptStateException(
+        "Expected element %d of process definition %d to be a start event that waits, but it is not"
+            .formatted(subscription.startEvent, subscription.definitionKey));
   }
 }

@@ -86,7 +86,13 @@ record Versioning(long deploymentKey, String tenantId, Turn turn) {
     int version = turn.state().processes().nextVersion(id, tenantId);
     var deployed =
         new DeployedProcess(
-            id, version, turn.nextKey(), process.file(), tenantId, false, namesSecrets(process));
+            id,
+            version,
+            turn.nextKey(),
+            turn.reader().share(process.file()),
+            tenantId,
+            false,
+            namesSecrets(process));
     Deployments.add(new ProcessDefinition(deployed, process.model(), deploymentKey), turn);
     return deployed;
   }
@@ -104,7 +110,7 @@ record Versioning(long deploymentKey, String tenantId, Turn turn) {
             model == null ? "" : model.name(),
             model == null ? "" : model.namespace(),
             resource.versionTag(),
-            resource.file(),
+            turn.reader().share(resource.file()),
             tenantId,
             deploymentKey,
             decisions,

@@ -3,10 +3,10 @@ package io.skep.domain.engine.deployment;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.store.Journal;
+import io.skep.domain.engine.store.SortedKeys;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 
 /// The versions of all deployed resources of one kind, by id. Their numbers are not used again.
 ///
@@ -17,6 +17,7 @@ final class Versions implements Journal.Undoable {
   /// The highest version that was deleted, by id.
   private final Map<String, Integer> lastDeleted = new TreeMap<>();
 
+  private final SortedKeys keys = new SortedKeys();
   private final Journal journal;
   private int size;
 
@@ -27,7 +28,13 @@ final class Versions implements Journal.Undoable {
   /// @param number counts from 1 for each id
   /// @param tag empty if it has none
   /// @param deploymentKey 0 if it is not known
-  record Version(String id, int number, long key, String tag, long deploymentKey) {}
+  record Version(String id, int number, long key, String tag, long deploymentKey) {
+    Version {
+      // One copy for all versions and partitions, whether they were deployed or restored.
+      id = id.intern();
+      tag = tag.intern();
+    }
+  }
 
   private sealed interface Change {}
 
@@ -40,9 +47,9 @@ final class Versions implements Journal.Undoable {
     return size;
   }
 
-  /// The keys of all, in no particular order.
-  LongStream keys() {
-    return byId.values().stream().flatMap(each -> each.values().stream()).mapToLong(Version::key);
+  /// The lowest key above the given one, [Long#MAX_VALUE] if there is none.
+  long keyAbove(long key) {
+    return keys.above(key, Long.MAX_VALUE);
   }
 
   /// The key of the newest version, 0 if there is none.
@@ -97,6 +104,7 @@ final class Versions implements Journal.Undoable {
   /// Makes one known that was there before.
   void load(Version version) {
     byId.computeIfAbsent(version.id, _ -> new TreeMap<>()).put(version.number, version);
+    keys.add(version.key);
     size++;
   }
 
@@ -104,6 +112,7 @@ final class Versions implements Journal.Undoable {
     var versions = byId.get(version.id);
     versions.remove(version.number);
     if (versions.isEmpty()) byId.remove(version.id);
+    keys.remove(version.key);
     size--;
   }
 

@@ -1,7 +1,7 @@
 package io.skep.domain.engine.job;
 
 import io.skep.domain.engine.Tenants;
-import io.skep.domain.engine.deployment.ProcessDefinition;
+import io.skep.domain.engine.deployment.DeployedProcess;
 import io.skep.domain.engine.permission.OnlyProcesses;
 import io.skep.domain.engine.store.Journal;
 import io.skep.domain.engine.store.SortedKeys;
@@ -58,10 +58,10 @@ final class ActivatableJobs {
   /// Only now is it known whose jobs they are: a definition may be loaded after its instances.
   ///
   /// @param definitions by key
-  void indexed(LongFunction<ProcessDefinition> definitions) {
+  void indexed(LongFunction<DeployedProcess> definitions) {
     loaded.forEach(
         (alike, keys) -> {
-          ProcessDefinition definition = definitions.apply(alike.definitionKey());
+          DeployedProcess definition = definitions.apply(alike.definitionKey());
           String processId = definition.bpmnProcessId();
           String queue = Tenants.qualify(alike.type(), definition.tenantId());
           Shared shared = shared(alike.isLeased() ? Leases.queueOf(queue) : queue, processId);

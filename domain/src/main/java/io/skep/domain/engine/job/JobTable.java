@@ -1,7 +1,7 @@
 package io.skep.domain.engine.job;
 
 import io.skep.domain.encoding.StateReader;
-import io.skep.domain.engine.deployment.ProcessDefinition;
+import io.skep.domain.engine.deployment.DeployedProcess;
 import io.skep.domain.engine.element.ElementEvent.ElementMigrated;
 import io.skep.domain.engine.element.ElementInstanceTable;
 import io.skep.domain.engine.element.PartKind;
@@ -211,7 +211,7 @@ public final class JobTable {
   /// All that were loaded are indexed.
   ///
   /// @param definitions by key, of all that have instances
-  public void indexed(LongFunction<ProcessDefinition> definitions) {
+  public void indexed(LongFunction<DeployedProcess> definitions) {
     activatable.indexed(definitions);
     quotas.indexed(definitions);
   }

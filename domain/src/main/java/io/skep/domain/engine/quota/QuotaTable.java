@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
-import io.skep.domain.engine.deployment.ProcessDefinition;
+import io.skep.domain.engine.deployment.DeployedProcess;
 import io.skep.domain.engine.job.JobOrigin;
 import io.skep.domain.engine.jobtype.JobLimit;
 import io.skep.domain.engine.jobtype.JobTypeEvent;
@@ -152,7 +152,7 @@ public final class QuotaTable {
   /// All jobs that were loaded are counted.
   ///
   /// @param definitions by key, of all that have instances
-  public void indexed(LongFunction<ProcessDefinition> definitions) {
+  public void indexed(LongFunction<DeployedProcess> definitions) {
     for (Quota quota : all()) quota.jobs.indexed(definitions);
   }
 

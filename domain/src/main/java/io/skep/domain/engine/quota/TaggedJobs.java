@@ -2,7 +2,7 @@ package io.skep.domain.engine.quota;
 
 import static java.util.Objects.requireNonNull;
 
-import io.skep.domain.engine.deployment.ProcessDefinition;
+import io.skep.domain.engine.deployment.DeployedProcess;
 import io.skep.domain.engine.job.JobOrigin;
 import io.skep.domain.engine.store.SortedPairs;
 import java.util.ArrayList;
@@ -94,7 +94,7 @@ final class TaggedJobs {
     loaded.computeIfAbsent(alike, _ -> LongStream.builder()).add(group).add(job.key());
   }
 
-  void indexed(LongFunction<ProcessDefinition> definitions) {
+  void indexed(LongFunction<DeployedProcess> definitions) {
     loaded.forEach(
         (alike, numbers) -> {
           var part =

@@ -53,6 +53,11 @@ public final class Aggregate {
     }
   }
 
+  /// The version of a stored aggregate's layout, from its first byte.
+  public static int layoutOf(int firstByte) {
+    return firstByte >> 4;
+  }
+
   /// Of the message, the subscription, or the process instance: given by this partition.
   public long key() {
     return key;

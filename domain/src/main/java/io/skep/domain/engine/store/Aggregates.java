@@ -73,7 +73,7 @@ public final class Aggregates implements Journal.Undoable {
     /// Gives all keys by which it may be asked for, except its own.
     void forEachKey(Aggregate aggregate, LongConsumer keys);
 
-    /// Whether a definition must stay in memory.
+    /// Whether a definition stays in memory while it is not used, unless there are too many.
     boolean isNeeded(Aggregate definition);
   }
 
@@ -249,7 +249,7 @@ public final class Aggregates implements Journal.Undoable {
   }
 
   /// Takes over what was stored before this process began. The caller enters it into the indexes,
-  /// and then lets it go with [#leave] or keeps it with [#stay].
+  /// and then lets it go with [#leave].
   public Aggregate restore(long key, long place, byte[] bytes) {
     var aggregate = new Aggregate(key, contents.kindOf(bytes));
     aggregate.place = place;
@@ -261,7 +261,7 @@ public final class Aggregates implements Journal.Undoable {
   }
 
   /// Lets it stay in memory as it was stored.
-  public void stay(Aggregate aggregate) {
+  private void stay(Aggregate aggregate) {
     if (aggregate.kind().isDefinition()) lasting.add(aggregate);
     else unchanged.add(aggregate);
   }
@@ -363,13 +363,18 @@ public final class Aggregates implements Journal.Undoable {
   private boolean definitionLeaves(int limit) {
     Aggregate oldest = lasting.first();
     if (oldest == null || isInUse(oldest, definitions, limit)) return false;
-    if (contents.isNeeded(oldest)) {
+    if (definitions <= limit && contents.isNeeded(oldest)) {
       if (oldest.usedIn == checkpoints) return false;
       used(oldest);
     } else {
       leave(oldest);
     }
     return true;
+  }
+
+  /// Evicts all definitions that are stored. Between two turns.
+  public void evictDefinitions() {
+    for (Aggregate next; (next = lasting.first()) != null; ) leave(next);
   }
 
   /// The checkpoint has told of everything it has stored.
@@ -402,8 +407,9 @@ public final class Aggregates implements Journal.Undoable {
     Aggregate aggregate = present.get(key);
     if (aggregate == null) return;
     look.accept(aggregate);
-    if (!wasAbsent || aggregate.kind().isDefinition()) return;
+    if (!wasAbsent) return;
     leave(aggregate);
+    if (aggregate.kind().isDefinition()) return;
     // It was not missed.
     left--;
     returned--;

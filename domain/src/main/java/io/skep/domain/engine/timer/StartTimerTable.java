@@ -4,7 +4,7 @@ import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Tenants;
-import io.skep.domain.engine.deployment.ProcessDefinition;
+import io.skep.domain.engine.deployment.DeployedProcess;
 import io.skep.domain.engine.deployment.ProcessTable;
 import io.skep.domain.engine.store.Journal;
 import io.skep.domain.engine.timer.DueIndex.Kind;
@@ -16,7 +16,7 @@ import java.util.TreeSet;
 
 /// Timers that start processes, by key. Only [io.skep.domain.engine.State#apply] calls apply.
 public final class StartTimerTable implements Journal.Undoable {
-  private final TreeMap<Long, StartTimer> byKey = new TreeMap<>();
+  private final TreeMap<Long, Waiting> byKey = new TreeMap<>();
 
   /// The processes whose start timers are paused, by [Tenants#qualify].
   private final TreeSet<String> paused = new TreeSet<>();
@@ -25,14 +25,21 @@ public final class StartTimerTable implements Journal.Undoable {
   private final Journal.Undoable resuming = (_, process) -> paused.add((String) process);
   private final Journal journal;
   private final DueIndex due;
+  private final ProcessTable processes;
 
   /// Those that wait for their definitions to be restored.
   private final List<Unread> unread = new ArrayList<>();
 
-  public StartTimerTable(Journal journal, DueIndex due) {
+  public StartTimerTable(Journal journal, DueIndex due, ProcessTable processes) {
     this.journal = journal;
     this.due = due;
+    this.processes = processes;
   }
+
+  /// Refers to its definition by key, so that the definition can be evicted.
+  ///
+  /// @param process by [Tenants#qualify]
+  private record Waiting(long definitionKey, String process, Timer.Start start, boolean isPaused) {}
 
   private record Unread(long key, long definitionKey, Timer.Start start) {
     Unread withRegularTime(long atMs) {
@@ -46,19 +53,28 @@ public final class StartTimerTable implements Journal.Undoable {
 
   /// The timer, or `null` if there is none.
   public StartTimer get(long key) {
-    return byKey.get(key);
+    Waiting waiting = byKey.get(key);
+    if (waiting == null) return null;
+    return new StartTimer(
+        key, processes.ofInstance(waiting.definitionKey), waiting.start, waiting.isPaused);
   }
 
-  /// All of them, in the order of their keys.
+  /// The keys of all timers, ascending.
+  public long[] keys() {
+    return byKey.keySet().stream().mapToLong(Long::longValue).toArray();
+  }
+
+  /// All of them, in the order of their keys. Loads their definitions.
   public List<StartTimer> all() {
-    return List.copyOf(byKey.values());
+    return byKey.keySet().stream().map(this::get).toList();
   }
 
   /// Those of a process, in the order of their keys.
   public List<StartTimer> of(String bpmnProcessId, String tenantId) {
-    return byKey.values().stream()
-        .filter(timer -> timer.definition().bpmnProcessId().equals(bpmnProcessId))
-        .filter(timer -> Tenants.same(timer.definition().tenantId(), tenantId))
+    String process = Tenants.qualify(bpmnProcessId, tenantId);
+    return byKey.entrySet().stream()
+        .filter(timer -> timer.getValue().process.equals(process))
+        .map(timer -> get(timer.getKey()))
         .toList();
   }
 
@@ -81,39 +97,44 @@ public final class StartTimerTable implements Journal.Undoable {
   public void apply(StartTimerEvent event) {
     switch (event) {
       case StartTimerCreated(StartTimer timer) -> insert(timer);
-      case StartTimerTriggered(StartTimer timer) -> remove(timer);
-      case StartTimerCanceled(StartTimer timer) -> remove(timer);
+      case StartTimerTriggered(StartTimer timer) -> remove(timer.key());
+      case StartTimerCanceled(StartTimer timer) -> remove(timer.key());
       case StartTimerEvent.StartTimerPaused _, StartTimerEvent.StartTimerResumed _ -> {
-        remove(byKey.get(event.key()));
+        remove(event.key());
         insert(event.timer());
       }
     }
   }
 
   private void insert(StartTimer timer) {
-    byKey.put(timer.key(), timer);
-    journal.note(this, timer.key(), null);
-    if (!timer.isPaused()) due.add(timer.start().dueAtMs(), Kind.START, timer.key());
+    insert(timer.key(), timer.definition().deployed(), timer.start(), timer.isPaused());
   }
 
-  private void remove(StartTimer timer) {
-    byKey.remove(timer.key());
-    journal.note(this, timer.key(), timer);
-    if (!timer.isPaused()) due.remove(timer.start().dueAtMs(), Kind.START, timer.key());
+  private void insert(long key, DeployedProcess process, Timer.Start start, boolean isPaused) {
+    String name = Tenants.qualify(process.bpmnProcessId(), process.tenantId()).intern();
+    byKey.put(key, new Waiting(process.key(), name, start, isPaused));
+    journal.note(this, key, null);
+    if (!isPaused) due.add(start.dueAtMs(), Kind.START, key);
+  }
+
+  private void remove(long key) {
+    Waiting timer = byKey.remove(key);
+    journal.note(this, key, timer);
+    if (!timer.isPaused) due.remove(timer.start.dueAtMs(), Kind.START, key);
   }
 
   @Override
   public void undo(long key, Object value) {
     if (value == null) byKey.remove(key);
-    else byKey.put(key, (StartTimer) value);
+    else byKey.put(key, (Waiting) value);
   }
 
   public void write(StateWriter out) {
     out.writeInt(byKey.size());
-    for (StartTimer timer : byKey.values()) {
-      Timer.Start start = timer.start();
-      out.writeLong(timer.key())
-          .writeLong(timer.definition().key())
+    for (var timer : byKey.entrySet()) {
+      Timer.Start start = timer.getValue().start;
+      out.writeLong(timer.getKey())
+          .writeLong(timer.getValue().definitionKey)
           .writeInt(start.element())
           .writeLong(start.dueAtMs())
           .writeInt(start.repetitions())
@@ -136,7 +157,7 @@ public final class StartTimerTable implements Journal.Undoable {
   public byte[] controls() {
     var out = new StateWriter().writeInt(paused.size());
     paused.forEach(out::writeText);
-    for (StartTimer timer : byKey.values()) out.writeLong(timer.start().regularAtMs());
+    for (Waiting timer : byKey.values()) out.writeLong(timer.start().regularAtMs());
     return out.toBytes();
   }
 
@@ -148,18 +169,16 @@ public final class StartTimerTable implements Journal.Undoable {
   }
 
   /// Completes the table after the state was read.
-  ///
-  /// @param processes all that were stored
-  public void restored(ProcessTable processes) {
+  public void restored() {
     for (Unread timer : unread) {
-      ProcessDefinition definition = processes.resident(timer.definitionKey);
-      if (definition == null) {
+      if (!processes.has(timer.definitionKey)) {
         throw new CorruptStateException(
             "Expected process definition %d, which a timer starts, but there is none"
                 .formatted(timer.definitionKey));
       }
-      boolean isPaused = isPaused(definition.bpmnProcessId(), definition.tenantId());
-      insert(new StartTimer(timer.key, definition, timer.start, isPaused));
+      DeployedProcess process = processes.deployed(timer.definitionKey);
+      insert(
+          timer.key, process, timer.start, isPaused(process.bpmnProcessId(), process.tenantId()));
     }
     unread.clear();
   }

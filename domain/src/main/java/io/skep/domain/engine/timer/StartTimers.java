@@ -11,6 +11,7 @@ import io.skep.domain.engine.timer.StartTimerEvent.*;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.json.Json;
 import java.time.DateTimeException;
+import java.util.List;
 
 /// Processes that start by themselves when a time has come: the newest version of each, on the
 /// partition where it was deployed and on no other.
@@ -19,12 +20,12 @@ public final class StartTimers {
 
   /// Another version has become the newest, or there is none any more.
   ///
+  /// @param before the timers of the version that was the newest
   /// @param latest `null` if there is none
   /// @param again whether it was the newest before: then dates that are past are not made up for
   public static void renew(
-      String bpmnProcessId, String tenantId, ProcessDefinition latest, boolean again, Turn turn) {
-    for (StartTimer timer : turn.state().startTimers().of(bpmnProcessId, tenantId))
-      turn.append(new StartTimerCanceled(timer));
+      List<StartTimer> before, ProcessDefinition latest, boolean again, Turn turn) {
+    for (StartTimer timer : before) turn.append(new StartTimerCanceled(timer));
     if (latest == null || Routing.ofKey(latest.key()) != turn.state().partitionId()) return;
     for (Element element : latest.model().elements()) {
       if (!(element instanceof TimerStartEvent event)) continue;

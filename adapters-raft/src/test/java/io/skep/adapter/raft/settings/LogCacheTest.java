@@ -1,4 +1,4 @@
-package io.skep.adapter.raft.ratis;
+package io.skep.adapter.raft.settings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,20 +1,31 @@
-package io.skep.adapter.raft.ratis;
+package io.skep.adapter.raft.settings;
 
 import io.skep.port.in.CommandSizeLimit;
 
 /// How much of one partition's log Ratis keeps on the heap. It holds all entries of the file that
-/// it writes, so a small heap needs small files.
+/// it writes, so a small heap needs small files. A partition with one replica writes files of the
+/// same size, because Ratis loads them when the partition gets a second replica.
 ///
 /// @param segmentBytes size of a file of the log
 /// @param cacheBytes beyond this, entries of closed files leave the heap; the open file counts, too
 /// @param segments how many closed files may be on the heap, 1 or 2
-record LogCache(int segmentBytes, int cacheBytes, int segments) {
+public record LogCache(int segmentBytes, int cacheBytes, int segments) {
   /// For the logs of all partitions together.
   private static final int PART_OF_HEAP = 5;
 
   private static final int MAX_CACHE_BYTES = 32 << 20;
 
   private static final int SMALL_SEGMENT_BYTES = 1 << 20;
+
+  /// For a broker with these settings and the heap of this process.
+  public static LogCache of(InternalApiSettings settings) {
+    long replicas = (long) settings.partitionCount() * settings.replicationFactor();
+    return of(
+        Runtime.getRuntime().maxMemory(),
+        (int) Math.ceilDiv(replicas, settings.clusterSize()),
+        settings.segmentBytes(),
+        settings.writeBufferBytes());
+  }
 
   /// @param partitions how many this broker holds, 1 or more
   /// @param maxSegmentBytes the configured size of a file

@@ -1,0 +1,38 @@
+package io.skep.partition.resources;
+
+import io.skep.domain.engine.deployment.ProcessSummary;
+import io.skep.domain.engine.deployment.Resource;
+import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.ProcessReader;
+import java.util.Map;
+import java.util.Optional;
+
+/// The reader that engines get: it returns what another partition has parsed, if it is cached.
+record CachingReader(ProcessReader reader, SharedDefinitions definitions, SharedSummaries summaries)
+    implements ProcessReader {
+
+  @Override
+  public Reading read(String resourceName, byte[] content) {
+    return definitions.read(new Resource(resourceName, content), reader);
+  }
+
+  @Override
+  public Resource share(Resource file) {
+    return definitions.share(file);
+  }
+
+  @Override
+  public Map<String, ProcessSummary> summarize(Resource file) {
+    return summaries.of(file, reader);
+  }
+
+  @Override
+  public Optional<String> scanVersionTag(Resource file, String bpmnProcessId) {
+    return reader.scanVersionTag(file, bpmnProcessId);
+  }
+
+  @Override
+  public Expression readExpression(String text) {
+    return reader.readExpression(text);
+  }
+}

@@ -1,0 +1,54 @@
+package io.skep.partition.state;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.State;
+import io.skep.domain.engine.deployment.DeploymentCommand.DistributeDeployment;
+import io.skep.domain.engine.deployment.DeploymentCommand.DistributeResources;
+import io.skep.domain.engine.outbox.Mailbox;
+import io.skep.domain.limit.Footprint;
+
+/// Measures the files of answered deployments that other partitions have not acknowledged. They
+/// cannot be evicted, and a checkpoint and a restart have a copy for each of those partitions.
+final class UndeliveredFiles {
+  /// Whether the mailboxes may have files. Nearly no entry has to look at them.
+  private boolean mayExist = true;
+
+  private volatile long bytes;
+
+  /// A deployment was run, or the state was replaced. In turn.
+  void expect() {
+    mayExist = true;
+  }
+
+  /// After each entry, in turn.
+  void measure(State state, int partitionCount) {
+    if (!mayExist) return;
+    long sum = 0;
+    for (int partition = 1; partition <= partitionCount; partition++) {
+      Mailbox mailbox = state.mailboxes().get(partition);
+      for (int i = 0; i < mailbox.unacknowledgedCount(); i++)
+        sum += bytesOf(mailbox.unacknowledged(i), state);
+    }
+    bytes = sum;
+    mayExist = sum > 0 || state.distributions().sortedKeys().length > 0;
+  }
+
+  private static long bytesOf(Command message, State state) {
+    return switch (message) {
+      case DistributeDeployment(long key, var processes) when isAnswered(key, state) ->
+          processes.stream().mapToLong(each -> Footprint.ofFile(each.resource())).sum();
+      case DistributeResources(long key, var resources) when isAnswered(key, state) ->
+          resources.stream().mapToLong(each -> Footprint.ofFile(each.resource())).sum();
+      default -> 0;
+    };
+  }
+
+  private static boolean isAnswered(long deploymentKey, State state) {
+    return state.distributions().get(deploymentKey) == null;
+  }
+
+  /// As of the last entry. From any thread.
+  long bytes() {
+    return bytes;
+  }
+}
