@@ -24,7 +24,8 @@ public record ProcessSummary(
   /// Summarizes a model.
   public static ProcessSummary of(ProcessModel model) {
     return new ProcessSummary(
-        model.versionTag(),
+        // The same copy as in the index of versions.
+        model.versionTag().intern(),
         model.connectors().stream().filter(ConnectorElement::isInbound).toList(),
         model.triggeredStarts().stream()
             .map(index -> (SubscribedStartEvent) model.element(index))
