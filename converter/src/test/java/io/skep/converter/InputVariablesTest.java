@@ -114,6 +114,11 @@ class InputVariablesTest {
           x | v | | | not(x > 7) | {'v':5} | true
           x | v | | | x > 7, 5 | {'v':5} | true
           x | v | | | x.n | {'v':{'n':5}} | false
+          age | v | | | count(ps[age > 3]) = 1 | {'v':1,'ps':[{'age':5}]} | true
+          item | v | | | count(ps[item > 3]) = 1 | {'v':1,'ps':[1,5]} | true
+          x | v | | | count(ps[item > x]) = 1 | {'v':1,'ps':[1,5]} | true
+          l | v | | | count(l[item > 1]) = 1 | {'v':[1,2]} | true
+          l | v | | | l[1] = 1 | {'v':[1,2]} | true
           date | v | | | date(date) > date("2020-01-01") | {'v':'2024-01-01'} | true
           string | v | | | string length(string) > 1 | {'v':'ab'} | true
           list | v | | | list contains(list, 1) | {'v':[1]} | true

@@ -18,8 +18,11 @@ record InputVariable(String name, boolean isBoolean) {
   static final Feel INPUT = Feel.any("?");
 
   private static final Pattern NEGATION = Pattern.compile("not *\\((.*)\\)", Pattern.DOTALL);
+
+  /// A filter counts too: it declares `item` and the members of each item.
   private static final Pattern DECLARES_OR_BRANCHES =
-      Pattern.compile("[{:]|\\b(in|function|if|instance)\\b");
+      Pattern.compile("[{:]|\\b(in|function|if|instance)\\b|[\\p{L}\\p{N}_`)\\]]\\s*+\\[");
+
   private static final Pattern CONDITION =
       Pattern.compile(
           "[^<>=!,][^,]*?([<>=]|\\bbetween\\b)[^,]*+|(starts with|ends with|contains|list contains|matches) *\\(\\)");
