@@ -34,8 +34,11 @@ final class TypeCheck {
   private final ExportedTypes types;
   private final Notes notes;
 
-  /// Keys of the elements that have a record of a job or a user task.
+  /// Keys of the elements that have a record of their own job or user task, not only of a listener.
   private final Set<Long> haveWork = new HashSet<>();
+
+  /// Keys of the elements that have had the job of a task listener, which proves a user task.
+  private final Set<Long> haveTaskListener = new HashSet<>();
 
   /// Keys of the elements whose job has failed for good or thrown an error, with no incident since.
   private final Set<Long> expectIncident = new HashSet<>();
@@ -54,13 +57,19 @@ final class TypeCheck {
   /// Takes each event of the instance, in order.
   void see(Event event) {
     long element = event.number("elementInstanceKey");
-    if (event.is("JOB", "CREATED") || event.type().equals("USER_TASK")) haveWork.add(element);
+    if (event.type().equals("USER_TASK")) haveWork.add(element);
+    if (event.is("JOB", "CREATED")) {
+      String kind = event.text("jobKind");
+      if (kind.equals("TASK_LISTENER")) haveTaskListener.add(element);
+      else if (!kind.equals("EXECUTION_LISTENER")) haveWork.add(element);
+    }
     if (event.is("JOB", "ERROR_THROWN")
         || (event.is("JOB", "FAILED") && event.number("retries") <= 0)) expectIncident.add(element);
     if (event.is("INCIDENT", "CREATED")) expectIncident.remove(element);
     wasMigrated |= event.is("PROCESS_INSTANCE", "ELEMENT_MIGRATED");
     if (!event.endsElement()) return;
     haveWork.remove(event.key());
+    haveTaskListener.remove(event.key());
     expectIncident.remove(event.key());
   }
 
@@ -104,7 +113,9 @@ final class TypeCheck {
                 || node.kind().equals("userTask"))
             && !visit.type.equals(Visit.AD_HOC_ACTIVATION);
     boolean isHeldBeforeWork = visit.incidents.values().stream().anyMatch(e -> e.jobKey() <= 0);
-    if (visit.state == State.ACTIVE && !haveWork.contains(visit.key) && !isHeldBeforeWork) {
+    boolean hasBegunWork =
+        (visit.state == State.ACTIVE && !isHeldBeforeWork) || haveTaskListener.contains(visit.key);
+    if (hasBegunWork && !haveWork.contains(visit.key)) {
       if (isNative)
         prove(USER_TASK, visit, "its assignee, candidates and dates would come from the model");
       if (hasJob) prove(JOB, visit, "its job would lose its retries, back-off and priority");

@@ -151,6 +151,32 @@ class MissingTypesTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "EXECUTION_LISTENER, START, false",
+    "TASK_LISTENER, COMPLETING, false",
+    "TASK_LISTENER, CANCELING, true"
+  })
+  void shouldNotTakeTheJobOfAListenerForTheRecordsOfAUserTask(
+      String kind, String event, boolean isTerminating) throws IOException {
+    // given
+    long check =
+        log.records.stream()
+            .filter(record -> record.path("valueType").asText().equals("USER_TASK"))
+            .mapToLong(record -> record.at("/value/elementInstanceKey").asLong())
+            .findFirst()
+            .orElseThrow();
+    if (isTerminating) log.step(check, "TERMINATING");
+    long job = log.key();
+    log.job("CREATED", job, check).put("jobKind", kind).put("jobListenerEventType", event);
+    if (kind.equals("EXECUTION_LISTENER"))
+      log.job("COMPLETED", job, check).put("jobKind", kind).put("jobListenerEventType", event);
+    leaveOut("USER_TASK");
+
+    // when, then
+    assertReported(report(open()), "refused", "The USER_TASK records of 'check' are missing");
+  }
+
   @Test
   void shouldReportNothingWithoutTheTypesThatItDoesNotRead() throws IOException {
     leaveOut("JOB_BATCH");
