@@ -21,13 +21,17 @@ public final class RetryAfter {
   private static final Duration LONGEST = Duration.ofDays(36_500);
   private static final Pattern SECONDS = Pattern.compile("\\d+(\\.\\d+)?");
 
-  /// The three forms of RFC 9110, 5.6.7, without their weekday.
+  /// Where a proxy has joined repeated headers. The comma of a date follows a letter.
+  private static final Pattern BETWEEN_VALUES = Pattern.compile("(?<=\\d) *+,");
+
+  /// The three forms of RFC 9110, 5.6.7, without their weekday, and ISO 8601, which some APIs send.
   private static final List<DateTimeFormatter> DATES =
       List.of(
           DateTimeFormatter.RFC_1123_DATE_TIME,
           inUtc("d MMM yyyy HH:mm:ss 'UTC'"),
           inUtc("d-MMM-yy HH:mm:ss 'GMT'"),
-          inUtc("MMM d HH:mm:ss yyyy"));
+          inUtc("MMM d HH:mm:ss yyyy"),
+          DateTimeFormatter.ISO_OFFSET_DATE_TIME);
 
   private RetryAfter() {}
 
@@ -45,8 +49,10 @@ public final class RetryAfter {
     Instant serverNow = sent == null ? null : date(sent.getValue());
     Duration longest = null;
     for (Header header : response.getHeaders("Retry-After")) {
-      Duration pause = parse(header.getValue().strip(), serverNow == null ? now : serverNow);
-      if (pause != null && (longest == null || pause.compareTo(longest) > 0)) longest = pause;
+      for (String value : BETWEEN_VALUES.split(header.getValue(), -1)) {
+        Duration pause = parse(value.strip(), serverNow == null ? now : serverNow);
+        if (pause != null && (longest == null || pause.compareTo(longest) > 0)) longest = pause;
+      }
     }
     return longest;
   }

@@ -43,6 +43,18 @@ class RetryAfterTest {
   }
 
   @Test
+  void shouldReadTheLongestOfSecondsThatAProxyHasJoined() {
+    assertEquals(Duration.ofSeconds(12), read("12, 12"));
+    assertEquals(Duration.ofSeconds(30), read("5,30, 7"));
+  }
+
+  @Test
+  void shouldReadATimestampOfIso8601() {
+    assertEquals(Duration.ofSeconds(12), read("2026-03-01T00:00:12Z"));
+    assertEquals(Duration.ofMillis(12_500), read("2026-03-01T01:00:12.500+01:00"));
+  }
+
+  @Test
   void shouldGiveNoNegativePauseWhateverTheHeaderSays() {
     List<String> pieces =
         List.of("Sun, ", "06 ", "Nov ", "1994 ", "08:49:37 ", "GMT", "-", "9", ".");
