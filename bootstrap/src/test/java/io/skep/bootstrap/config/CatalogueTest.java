@@ -133,6 +133,7 @@ class CatalogueTest {
     if (key.equals(AuthenticationKeys.METHOD)) return "basic";
     if (key.name().endsWith(".client-authentication-method")) return "private_key_jwt";
     if (key.name().endsWith(".id-token-algorithm")) return "ES256";
+    if (key.name().equals("skep.personalData.overwrite")) return "REJECT";
     if (key.name().equals("skep.tracing.protocol")) return "grpc";
     if (key.name().equals("skep.tracing.link")) return "https://sample/{traceId}";
     if (key.name().endsWith(".proxy.scheme")) return "https";
