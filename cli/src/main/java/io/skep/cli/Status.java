@@ -2,6 +2,7 @@ package io.skep.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -21,15 +22,23 @@ final class Status implements Runnable {
         answer.path("replicationFactor").asInt(),
         answer.path("gatewayVersion").asText());
     var table = new Table("BROKER", "ADDRESS", "VERSION", "LEADS", "FOLLOWS", "NOT WELL");
+    var leaderless = new LinkedHashSet<String>();
+    for (int id = 1; id <= answer.path("partitionsCount").asInt(); id++)
+      leaderless.add(Integer.toString(id));
+    boolean isAnyUnhealthy = false;
     for (JsonNode broker : answer.path("brokers")) {
       var leads = new ArrayList<String>();
       var follows = new ArrayList<String>();
       var unwell = new ArrayList<String>();
       for (JsonNode partition : broker.path("partitions")) {
         String id = partition.path("partitionId").asText();
-        (partition.path("role").asText().equals("leader") ? leads : follows).add(id);
+        String role = partition.path("role").asText();
+        if (role.equals("leader")) leads.add(id);
+        if (role.equals("follower")) follows.add(id);
         if (!partition.path("health").asText().equals("healthy")) unwell.add(id);
       }
+      leads.forEach(leaderless::remove);
+      isAnyUnhealthy |= !unwell.isEmpty();
       table.row(
           broker.path("nodeId").asText(),
           broker.path("host").asText() + ":" + broker.path("port").asText(),
@@ -39,6 +48,13 @@ final class Status implements Runnable {
           String.join(" ", unwell));
     }
     output.table(table);
+    // The topology calls a follower healthy even if it has no leader to follow.
+    if (!leaderless.isEmpty())
+      output.say(
+          "Partitions without a leader: %s. Run 'skep cluster' for details.",
+          String.join(", ", leaderless));
+    else if (isAnyUnhealthy)
+      output.say("Some replicas are unhealthy. Run 'skep cluster' for details.");
     int away = answer.path("clusterSize").asInt() - answer.path("brokers").size();
     if (away > 0)
       output.say(
