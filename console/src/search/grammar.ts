@@ -14,9 +14,11 @@ const COMPARISON = /^("(?:[^"\\]|\\.)*"\p{Z}*|[^=!<>~≠≤≥"]*)([=!<>~≠≤�
 const QUOTED_TEXT = /^(\*?)("(?:[^"\\]|\\.)*")(\*?)$/s;
 const STRING_OR_SPACE = /("(?:[^"\\]|\\.)*")|[ \t\r\n]+/gs;
 const SUSPECT_NAME =
-  /[\p{Cc}\p{Cf}'`´‘’‚“”„«»,;&|*()[\]{}]|(^|\p{Z})(and|or|not|where)\p{Z}|\p{Z}(and|or|not|is|in)$/iu;
+  /[\p{Cc}\p{Cf}'`´‘’‚“”„«»,;&|*()[\]{}]|(^|\p{Z})(and|or|not|where)\p{Z}|\p{Z}(and|or|not|is|in)$|^\$|^-?[\d.]+$/iu;
 const PATH = /^[^.\\]+(\.[^.\\]+)+$/;
 const NUMBER = /^-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d{1,9})?$/;
+/** `1.500` is 1500 in much of Europe. */
+const THOUSANDS = /^-?[1-9]\d{0,2}\.\d\d0$/;
 const ORDERS: Record<string, string> = { '>': '$gt', '>=': '$gte', '<': '$lt', '<=': '$lte' };
 const QUOTE_IT = ' If it is meant literally, put it in double quotes.';
 
@@ -75,6 +77,8 @@ function comparison(operator: string, value: string, refusal: Refusal): Record<s
   if (value === '*' && !order) return { $exists: operator === '=' };
   const [isConstant, isContainer] = [/^(true|false|null)$/.test(value), /^[[{]/.test(value)];
   if (order && (isConstant || isContainer)) throw refusal(`a number or a text after ${operator}`);
+  if (operator !== '=' && THOUSANDS.test(value))
+    throw refusal('a number that cannot be read as thousands, such as 1500 or 1.5');
   // 8001 may mean the number or the text.
   if (isConstant || NUMBER.test(value)) return oneOf(value, JSON.stringify(value));
   if (isContainer) return oneOf(compact(value, refusal));

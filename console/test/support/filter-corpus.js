@@ -5,12 +5,16 @@ import { describeVariable } from '../../src/search/reading.ts';
 export const CORPUS = new URL('../../../cli/src/test/resources/filter-corpus.jsonl', import.meta.url);
 
 const words = (text) => text.split('¦');
-const NAMES = words('a.b¦a..b¦a\\.b¦first name¦not a¦a is¦"a or b"¦"a" ¦""¦"a¦\'a¦(a¦a[0]¦größe¦ a ¦¦a,b¦or¦a\u200b');
+const NAMES = words(
+  'a.b¦a..b¦a\\.b¦first name¦not a¦a is¦"a or b"¦"a" ¦""¦"a¦\'a¦(a¦a[0]¦größe¦ a ¦¦a,b¦or¦a\u200b¦100¦$.a',
+);
 const OPERATORS = words('=¦!=¦>¦>=¦<¦<=¦==¦<>¦=>¦=<¦===¦!==¦~¦≠¦ = ¦= =¦! =¦');
 const VALUES = words(
   "paid¦New York¦O'Brien¦AT&T¦OR¦5¦-1.5e3¦007¦+5¦.5¦5.¦1,000¦1'000¦1\u00a0000¦1_000¦2,5¦1.000.000¦10k¦1e9999999999¦" +
     'true¦True¦null¦*¦8?*¦"a, b"¦"a*"*¦*"a"¦""¦"\\q"¦"a¦\'a\'¦“a”¦‘a’¦[1, "a b"]¦{"b": 1.0}¦[1,]¦[01]¦{"b":1,"b":2}¦2026-03-01¦' +
-    '09:30¦x?b=c¦YQ==¦https://x/?a=1&b=2¦(a)¦a (b)¦a)¦$A¦%A%¦\\a¦é😀¦a\nb¦¦a and b¦a, b¦a&b=1',
+    '09:30¦x?b=c¦YQ==¦https://x/?a=1&b=2¦(a)¦a (b)¦a)¦$A¦%A%¦\\a¦é😀¦a\nb¦¦a and b¦a, b¦a&b=1¦' +
+    'Today¦now()¦Nowak¦last week¦May 1¦P7D¦f(x)¦2026-3-1¦2026-13¦2026-W09¦2026-03-01 12:00¦2026-03-01T12:00Z¦1.500¦1.125¦' +
+    'EUR 5¦5€¦$5¦5%¦1..5¦a except b¦a --yes¦a # b¦^a¦/a/¦/a/b¦a%¦「a」',
 );
 const JOINTS = words(' and ¦ OR ¦\u00a0and\u00a0¦,¦;¦ && ¦&¦|¦ ¦+¦"¦\'¦*¦\\¦\t¦\n¦\u2028¦=¦>¦.¦(¦)¦');
 

@@ -51,6 +51,61 @@ test('should say what is not understood', () => {
     assert.throws(() => readTerm(text), /Expected .*, but got/, text);
 });
 
+test('should refuse dates, amounts and phrases that would be compared as mere text', () => {
+  const dates = [
+    'today',
+    'now()',
+    'now-7d',
+    'last week',
+    'March 1',
+    'P7D',
+    '2026-3-1',
+    '2026-13-45',
+    '2026-03-01 12:00',
+  ];
+  const amounts = ['1.000', '12.500', 'EUR100', '100 EUR', '$100', '100€', '10%', '10k', '100..200'];
+  const phrases = [
+    'paid except vip',
+    'paid but not vip',
+    'paid amount gt 100',
+    'paid --yes',
+    'paid # old',
+    '/paid/',
+    'paid%',
+  ];
+  for (const text of [
+    ...dates.map((value) => `due<${value}`),
+    ...amounts.flatMap((value) => [`amount>${value}`, `amount!=${value}`]),
+    ...phrases.map((value) => `state!=${value}`),
+    'due!=today',
+    '100<amount',
+    '$.state!=*',
+    'state!=「paid」',
+  ])
+    assert.throws(() => variableFilter(text), /Expected .*, but got/, text);
+  for (const text of [
+    'rate>1.125',
+    'rate>0.500',
+    'price=1.500',
+    'name>=M',
+    'name<Nowak',
+    'id>ORD-100',
+    'due<"today"',
+    'due<2026',
+    'due<2026-03',
+    'due<2026-W09',
+    'due<2026-03-01T12:00:00.5+01:00',
+    'at>09:30',
+    'city!=New York',
+    'state!=not started',
+    'street!=10 Downing Street',
+    'path!=/tmp/a',
+    'plan=10k',
+    '"100"<5',
+  ])
+    assert.doesNotThrow(() => variableFilter(text), text);
+});
+
 test('should understand or refuse any text, and find any text in quotes', () => {
   const seed = Number(process.env.SEED ?? 1);
   let state = seed;

@@ -16,6 +16,8 @@ final class UnquotedValues {
   private static final Set<String> UNEQUAL = Set.of("!=");
   private static final String ONE_CONDITION =
       "one condition with one value; enter further conditions separately, and all must hold";
+  private static final String DATE =
+      "a date or a time as it is stored, such as 2026-03-01 or 2026-03-01T12:00";
 
   private record Rule(Set<String> operators, Pattern suspect, String expected) {
     Rule(Set<String> operators, String suspect, String expected) {
@@ -35,7 +37,7 @@ final class UnquotedValues {
               "a number without separators and with a decimal point, such as 1000 or 2.5"),
           new Rule(
               ANY,
-              "[\"“”„«»]|(^|\\p{Z})['`´‘’‚‹›]|['`´‘’‚‹›]$",
+              "[\"“”„«»＂「」]|(^|\\p{Z})['`´‘’‚‹›]|['`´‘’‚‹›]$",
               "straight double quotes around the whole value, or no quotes"),
           new Rule(ANY, "^[=!~]", "one of the operators = != > >= < <="),
           new Rule(
@@ -60,7 +62,25 @@ final class UnquotedValues {
           new Rule(
               ORDER,
               "^(?!\\p{L}|\\d{4}-[\\dWQ]|\\d\\d:\\d\\d)",
-              "a number such as 1000 or 2.5, a date such as 2026-03-01, or a word"));
+              "a number such as 1000 or 2.5, a date such as 2026-03-01, or a word"),
+          new Rule(
+              WIDE,
+              "\\p{Z}(but|except|without|nor|und|oder|eq|ne|gt|ge|lt|le)\\p{Z}|\\p{Z}(--[a-z]|#\\p{Z})",
+              ONE_CONDITION),
+          new Rule(WIDE, "^\\^|^/[^/]+/i?$|\\p{L}%$", "a value, not a pattern"),
+          new Rule(
+              WIDE,
+              "^([$€£¥]|eur|usd|chf|gbp)\\p{Z}?-?\\d[\\d.]*$|^-?\\d[\\d.]*\\p{Z}?(([$€£¥]|eur|usd|chf|gbp)|[%k])$|^-?\\d[\\d.]*\\.\\.-?\\d[\\d.]*$",
+              "one number without a unit, such as 1000 or 2.5"),
+          new Rule(WIDE, "^(now|today|yesterday|tomorrow)($|[-+(\\p{Z}])", DATE),
+          new Rule(
+              ORDER,
+              "^(last|next|this)\\p{Z}|^(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*\\.?\\p{Z}\\d|^pt?\\d+[ymwdhs]|\\(",
+              DATE),
+          new Rule(
+              ORDER,
+              "^(?=\\d{4}-)(?!\\d{4}-(Q[1-4]|W\\d\\d(-\\d)?|(0[1-9]|1[0-2])(-(0[1-9]|[12]\\d|3[01])(T\\d\\d\\P{Z}*)?)?)$)",
+              DATE));
 
   private UnquotedValues() {}
 

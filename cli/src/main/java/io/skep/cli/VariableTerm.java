@@ -24,11 +24,15 @@ final class VariableTerm {
       Pattern.compile("^[\\t-\\r\\p{Z}]+|[\\t-\\r\\p{Z}]+\\z");
   private static final Pattern SUSPECT_NAME =
       Pattern.compile(
-          "[\\p{Cc}\\p{Cf}'`´‘’‚“”„«»,;&|*()\\[\\]{}]|(^|\\p{Z})(and|or|not|where)\\p{Z}|\\p{Z}(and|or|not|is|in)$",
+          "[\\p{Cc}\\p{Cf}'`´‘’‚“”„«»,;&|*()\\[\\]{}]|(^|\\p{Z})(and|or|not|where)\\p{Z}|\\p{Z}(and|or|not|is|in)$|^\\$|^-?[\\d.]+$",
           Pattern.CASE_INSENSITIVE);
   private static final Pattern PATH = Pattern.compile("[^.\\\\]+(\\.[^.\\\\]+)+");
   private static final Pattern NUMBER =
       Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][-+]?\\d{1,9})?");
+
+  /// `1.500` is 1500 in much of Europe.
+  private static final Pattern THOUSANDS = Pattern.compile("-?[1-9]\\d{0,2}\\.\\d\\d0");
+
   private static final Map<String, String> ORDERS =
       Map.of(">", "$gt", ">=", "$gte", "<", "$lt", "<=", "$lte");
   private static final String QUOTE_IT = " If it is meant literally, put it in double quotes.";
@@ -72,6 +76,8 @@ final class VariableTerm {
     if (value.isEmpty()) throw refusal("a value after the operator, or \"\" for an empty text", "");
     if (value.equals("*") && !ORDERS.containsKey(operator))
       return JsonNodeFactory.instance.objectNode().put("$exists", operator.equals("="));
+    if (!operator.equals("=") && THOUSANDS.matcher(value).matches())
+      throw refusal("a number that cannot be read as thousands, such as 1500 or 1.5", "");
     if (NUMBER.matcher(value).matches()) return literal(operator, value, true);
     if (value.matches("true|false|null")) return literal(operator, value, false);
     if (value.startsWith("{") || value.startsWith("[")) return container(operator, value);
