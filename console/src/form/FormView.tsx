@@ -9,8 +9,10 @@ export interface FormHandle {
   /**
    * Uploads the files that were picked, and gives what to send. Null if a field is invalid, which then has the focus.
    * Throws if an upload fails, or the form could not be drawn.
+   *
+   * @param tenantId the only tenant that gets the files. Not needed in a task
    */
-  submit(): Promise<Submission | null>;
+  submit(tenantId?: string): Promise<Submission | null>;
 }
 
 export interface FormViewProps {
@@ -41,7 +43,7 @@ export function FormView(props: FormViewProps) {
   const filling = useRef<Promise<Filling> | null>(null);
   const [outcome, setOutcome] = useState<{ problem?: string } | null>(null);
   latest.current = props;
-  if (handle) handle.current = { submit: async () => (await filling.current)?.submit() ?? null };
+  if (handle) handle.current = { submit: async (tenantId) => (await filling.current)?.submit(tenantId) ?? null };
 
   useLayoutEffect(() => {
     const end = new AbortController();

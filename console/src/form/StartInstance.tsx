@@ -38,7 +38,7 @@ export function StartInstance({ definition, embedded, onClose }: StartProps) {
   schema.current ??= form?.schema;
 
   async function start(dialog: HTMLFormElement) {
-    const variables = schema.current ? (await filled.current?.submit())?.variables : variablesIn(dialog);
+    const variables = schema.current ? (await filled.current?.submit(tenantId))?.variables : variablesIn(dialog);
     if (!variables) return false;
     const { processInstanceKey } = await post<{ processInstanceKey: string }>('process-instances', {
       processDefinitionKey,

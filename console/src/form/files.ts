@@ -33,8 +33,10 @@ const documents = () => (task ? `tasks/${task}/documents` : 'documents');
 /** So that a second try at a command does not send its files again. */
 const uploaded = new WeakMap<File, DocumentReference>();
 
-export async function upload(file: File) {
+/** @param tenantId the only tenant that gets the file. That of a task's file is known to the server */
+export async function upload(file: File, tenantId?: string) {
   const body = new FormData();
+  if (tenantId) body.append('metadata', JSON.stringify({ tenantId }));
   body.append('file', file, file.name);
   const reference =
     uploaded.get(file) ??

@@ -125,8 +125,8 @@ export class Filling {
     markInvalid(this.#container, signal);
   }
 
-  /** What to send, or null if a field is invalid. */
-  async submit(): Promise<Submission | null> {
+  /** What to send, or null if a field is invalid. Picked files are uploaded, for `tenantId` if it is given. */
+  async submit(tenantId?: string): Promise<Submission | null> {
     const focused = document.activeElement;
     // A field hands on what was typed last when it is left.
     if (focused instanceof HTMLElement && focused.matches('input, textarea') && this.#container.contains(focused))
@@ -144,7 +144,11 @@ export class Filling {
     for (const { path, field } of shown.filter(({ field }) => field.key)) {
       const value = valueAt(data, path);
       const picked = field.type === 'filepicker' && typeof value === 'string' && files.get(value);
-      fields.push({ path, field, value: picked ? await Promise.all(picked.map(upload)) : value });
+      fields.push({
+        path,
+        field,
+        value: picked ? await Promise.all(picked.map((file) => upload(file, tenantId))) : value,
+      });
     }
     const lists = shown.filter(({ field }) => field.isRepeating).map(({ path }) => path);
     const ids = shown.map(({ field }) => field.id);

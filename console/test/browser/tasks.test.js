@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { describe, test } from 'node:test';
 import { deploy, expectAccessible, PASSWORD, screenshots, until, useConsole } from '../support/console.js';
+import { form as formOf, withStartForm } from '../support/forms.js';
 
 const NOTE = 'Amounts < 100 need no receipt.\nAsk <boss@example.com> about the rest.';
 
@@ -384,5 +385,24 @@ describe('with accounts', () => {
       await page.locator('.crumbs').getByRole('link', { name: 'Notes' }).getAttribute('href'),
       /tenant=blue/,
     );
+  });
+
+  test('should give the file of a start form to the tenant of its process only', async () => {
+    const fields = [{ type: 'filepicker', key: 'passport', label: 'Passport' }];
+    await deploy(skep.broker, { 'visa.form': formOf('visa', fields), 'visa.bpmn': withStartForm('visa') }, 'green');
+    const page = await skep.open('#/processes', { user: 'admin' });
+    await page.getByRole('row', { name: 'visa' }).getByRole('button', { name: 'Start' }).click();
+
+    await page
+      .getByRole('dialog')
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from('1') });
+    await page.getByRole('dialog').getByRole('button', { name: 'Start' }).click();
+
+    const filter = { name: 'passport' };
+    const { value } = await until(async () => (await skep.broker.api('POST', 'variables/search', { filter })).items[0]);
+    const read = (tenant) => skep.broker.api('GET', `documents/${JSON.parse(value)[0].documentId}?tenantId=${tenant}`);
+    assert.equal(await read('green'), 1);
+    await assert.rejects(read('blue'), /: 404 /);
   });
 });
