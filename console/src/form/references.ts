@@ -20,6 +20,8 @@ export interface Reference {
 }
 
 const LETTER = String.raw`\p{L}\p{N}_$`;
+/** `get value(this, "name")` is `this.name`. */
+const GET_VALUE = /get value\(\s*([\w.]+)\s*,\s*"([^"\\]*)"\s*\)/g;
 const TAG = /\{\{(.*?)\}\}/gs;
 
 /** Each use of a name in a FEEL expression. */
@@ -28,7 +30,7 @@ export function referencesTo(name: string, expression: string, { lists, loops = 
   const literal = name.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
   const scopes = String.raw`((?:_?(?:this|parent)_?\.)*)`;
   const use = String.raw`(?<![${LETTER}]|[^.]\.)${scopes}${literal}(?![${LETTER}]|\s*:)((?:\.[${LETTER}]+)*)`;
-  const code = expression.replace(/"(?:\\.|[^"\\])*"/gs, '""');
+  const code = expression.replace(GET_VALUE, '$1.$2').replace(/"(?:\\.|[^"\\])*"/gs, '""');
   return [...code.matchAll(new RegExp(use, 'gu'))].flatMap(([, prefix = '', members = '']) => {
     const steps = prefix.split('.').slice(0, -1);
     const up = steps.filter((step) => step.includes('parent')).length - loops;

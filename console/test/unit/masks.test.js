@@ -22,6 +22,12 @@ test('should tell a variable from members, texts and longer names', () => {
   );
 });
 
+test('should find a variable that is read by its name as a text', () => {
+  const found = (expression) => referencesTo('pay', expression, { lists: 0 });
+  assert.deepEqual(found('=get value(this, "pay").net'), [{ members: ['net'], isOfRow: false }]);
+  assert.deepEqual(found('=get value(order, "pay")'), []);
+});
+
 test('should replace unknown values and blocks of any template, and nothing else', () => {
   const seed = Number(process.env.SEED ?? Date.now() % 2 ** 31) || 1;
   let state = seed;
