@@ -1,13 +1,6 @@
 // Asks before a task is completed with other values than the user has seen.
 import { Dialog } from '../../ui/Dialog';
-import type { Change } from './changes';
-
-const MOST_CHARACTERS = 300;
-
-function text(value: unknown) {
-  const json = JSON.stringify(value) ?? 'not set';
-  return json.length > MOST_CHARACTERS ? `${json.slice(0, MOST_CHARACTERS)}…` : json;
-}
+import { type Change, excerptsOf } from './changes';
 
 export interface ChangedValuesProps {
   changes: Change[];
@@ -30,16 +23,18 @@ export const ChangedValues = ({ changes, onConfirm, onClose }: ChangedValuesProp
         </tr>
       </thead>
       <tbody>
-        {changes.map(({ name, before, now, isEntered }) => (
-          <tr key={name}>
-            <td class="user-text">{name}</td>
-            <td class="mono user-text">{text(before)}</td>
-            <td class="user-text">
-              <span class="mono">{text(now)}</span>
-              {isEntered && <div class="hint">Your entry replaces it</div>}
-            </td>
-          </tr>
-        ))}
+        {changes
+          .map((change) => ({ ...change, ...excerptsOf(change) }))
+          .map(({ name, before, now, isEntered }) => (
+            <tr key={name}>
+              <td class="user-text">{name}</td>
+              <td class="mono user-text">{before}</td>
+              <td class="user-text">
+                <span class="mono">{now}</span>
+                {isEntered && <div class="hint">Your entry replaces it</div>}
+              </td>
+            </tr>
+          ))}
       </tbody>
     </table>
   </Dialog>

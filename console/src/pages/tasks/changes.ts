@@ -42,3 +42,17 @@ export function rebased(entered: Variables, before: Variables, now: Variables): 
   ]);
   return Object.fromEntries(merged.filter(([, value]) => value !== undefined));
 }
+
+const MOST_CHARACTERS = 300;
+
+/** Both values of a change as texts. Long ones are cut so that their first difference is shown. */
+export function excerptsOf({ before, now }: Change) {
+  const [was = '', is = ''] = [before, now].map((value) => JSON.stringify(value) ?? 'not set');
+  let same = 0;
+  while (same < was.length && was[same] === is[same]) same++;
+  const isLong = Math.max(was.length, is.length) > MOST_CHARACTERS;
+  const from = isLong ? Math.max(0, same - MOST_CHARACTERS / 2) : 0;
+  const to = from + MOST_CHARACTERS;
+  const cut = (text: string) => (from ? '…' : '') + text.slice(from, to) + (text.length > to ? '…' : '');
+  return { before: cut(was), now: cut(is) };
+}
