@@ -356,6 +356,23 @@ test('should ask before completing if a shown value has changed, and keep the va
   await page.locator('details[open] dl > div', { hasText: 'unused' }).getByText('2', { exact: true }).waitFor();
 });
 
+test('should not lose a confirmation of changed values while the page is refreshed', async () => {
+  const { page, view, sent, complete, set } = await openTask('slow', [{ type: 'text', text: 'For {{a}}' }], { a: 1 });
+  const confirm = page.getByRole('button', { name: 'Complete with these values' });
+  await view.getByText('For 1').waitFor();
+  let release;
+  const held = new Promise((resolve) => (release = resolve));
+  await page.route('**/v2/tasks/search', (route) => held.then(() => route.fallback()));
+  await set({ a: 2 });
+  await complete();
+
+  await confirm.click({ force: true });
+  release();
+  await confirm.click();
+
+  assert.deepEqual(await sent(), { a: '2' });
+});
+
 test('should show the current values beside those of a draft', async () => {
   const fields = [
     { type: 'text', text: 'Ada asks for {{order.amount}} EUR' },

@@ -4,12 +4,20 @@ import { type Change, excerptsOf } from './changes';
 
 export interface ChangedValuesProps {
   changes: Change[];
+  /** Whether the attempt that found the changes is still running. Until it ends, a second one would be dropped. */
+  busy: boolean;
   onConfirm: () => void;
   onClose: () => void;
 }
 
-export const ChangedValues = ({ changes, onConfirm, onClose }: ChangedValuesProps) => (
-  <Dialog title="Values have changed" confirm="Complete with these values" onConfirm={onConfirm} onClose={onClose}>
+export const ChangedValues = ({ changes, busy, onConfirm, onClose }: ChangedValuesProps) => (
+  <Dialog
+    title="Values have changed"
+    confirm="Complete with these values"
+    disabled={busy}
+    onConfirm={onConfirm}
+    onClose={onClose}
+  >
     <p>
       These values have changed since you opened the task. It is not completed yet, and now shows the current values
       with your entries.

@@ -173,7 +173,7 @@ export function Work({ task, contents }: { task: Task; contents: Contents }) {
         <VariableList title="Variables" variables={refusal ? contents.variables : variables} isOpen={!schema} />
       )}
       {changes.length > 0 && (
-        <ChangedValues changes={changes} onConfirm={() => void complete()} onClose={() => setChanges([])} />
+        <ChangedValues changes={changes} busy={busy} onConfirm={() => void complete()} onClose={() => setChanges([])} />
       )}
     </div>
   );
