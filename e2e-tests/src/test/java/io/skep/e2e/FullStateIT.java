@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -16,22 +17,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A broker with a small heap takes each kind of state until it refuses more. It then has to
-/// restart with all of it.
+/// restart, and an empty broker with the same heap has to be able to take over.
 @Tag("slow")
 class FullStateIT {
-  private static final int HEAP_MB = 64;
+  /// The heap of `SKEP_MEMORY=400m`.
+  private static final int HEAP_MB = 194;
+
   private static final int PARTITIONS = 2;
   private static final Duration PATIENCE = Duration.ofMinutes(8);
-  private static final LargeFiles FILES = new LargeFiles(60_000, 60_000);
+  private static final LargeFiles FILES = new LargeFiles(10_000, 200_000);
 
   @TempDir Path directory;
   @AutoClose private SkepProcess first;
+  @AutoClose private SkepProcess second;
 
   /// How many of each kind of definition were accepted at least.
   private int rounds;
 
   @Test
-  void shouldRestartWithAllThatItAccepted() {
+  void shouldRestartAndGiveAnEmptyFollowerAllThatItAccepted() {
     // given
     first = broker(0).start();
     fillDirectory();
@@ -43,6 +47,19 @@ class FullStateIT {
 
     // then
     assertHasState(first, 0);
+
+    // when
+    second =
+        broker(1)
+            .with(
+                "ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS", "127.0.0.1:" + first.ports.internal())
+            .start();
+    scale("{\"brokers\": {\"add\": [1]}, \"partitions\": {\"replicationFactor\": 2}}");
+    scale("{\"brokers\": {\"remove\": [0]}, \"partitions\": {\"replicationFactor\": 1}}");
+    first.kill();
+
+    // then
+    assertHasState(second, 1);
   }
 
   private SkepProcess broker(int nodeId) {
@@ -153,5 +170,22 @@ class FullStateIT {
     assertEquals(200, patiently(() -> api.get("/v2/users/user--1")).status());
     assertEquals(200, patiently(() -> api.get("/v2/cluster-variables/global/v0")).status());
     assertTrue(broker.isAlive(), broker::log);
+  }
+
+  private void scale(String change) {
+    var monitoring = new RestApi(second.ports.monitoring());
+    await(() -> monitoring.send("PATCH", "/actuator/cluster", change).status() == 202);
+    await(() -> !monitoring.get("/actuator/cluster").body().contains("\"pendingChange\":{"));
+  }
+
+  private void await(BooleanSupplier condition) {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (true) {
+      assertTrue(first.isAlive(), first::log);
+      assertTrue(second.isAlive(), second::log);
+      if (patiently(condition::getAsBoolean)) return;
+      assertTrue(System.nanoTime() < deadline, second::log);
+      SkepProcess.pause(200);
+    }
   }
 }

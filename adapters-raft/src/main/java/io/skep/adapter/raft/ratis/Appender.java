@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -96,6 +97,14 @@ final class Appender extends GrpcLogAppender {
   @Override
   public SnapshotInfo shouldInstallSnapshot() {
     return path.isInCharge() ? null : super.shouldInstallSnapshot();
+  }
+
+  @Override
+  public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(
+      String requestId, SnapshotInfo snapshot) {
+    Iterable<InstallSnapshotRequestProto> requests =
+        super.newInstallSnapshotRequests(requestId, snapshot);
+    return () -> new SnapshotPieces(requests.iterator());
   }
 
   @Override

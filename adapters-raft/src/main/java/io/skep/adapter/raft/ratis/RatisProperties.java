@@ -117,8 +117,13 @@ public final class RatisProperties {
   }
 
   private static void snapshots(RaftProperties properties, InternalApiSettings settings) {
-    // By default a snapshot is sent in pieces larger than a message may be.
-    RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.ONE_MB);
+    // By default a snapshot is sent in pieces larger than a message may be. Several pieces for each
+    // follower and partition are on the heap at once, also when the state has filled it.
+    GrpcConfigKeys.Server.setInstallSnapshotRequestElementLimit(
+        properties, SnapshotPieces.UNACKNOWLEDGED);
+    long pieceBytes = Runtime.getRuntime().maxMemory() / 512 / settings.heldPartitions();
+    RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(
+        properties, SizeInBytes.valueOf(Math.clamp(pieceBytes, 64 << 10, 1 << 20)));
     // When to take one is decided here, see Snapshots.
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
     RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);

@@ -87,6 +87,11 @@ public record InternalApiSettings(
     return replicationFactor == 1 ? SINGLE_REPLICA_BUFFER_BYTES : writeBufferBytes();
   }
 
+  /// How many partitions a broker holds at most by the configuration, 1 or more.
+  public int heldPartitions() {
+    return (int) Math.ceilDiv((long) partitionCount * replicationFactor, clusterSize);
+  }
+
   /// The largest append. An entry has some bytes of its own around its content.
   public int appendBytes() {
     return Math.max(1 << 20, maxEntryBytes + 1024);

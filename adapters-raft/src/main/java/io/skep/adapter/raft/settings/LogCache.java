@@ -19,10 +19,9 @@ public record LogCache(int segmentBytes, int cacheBytes, int segments) {
 
   /// For a broker with these settings and the heap of this process.
   public static LogCache of(InternalApiSettings settings) {
-    long replicas = (long) settings.partitionCount() * settings.replicationFactor();
     return of(
         Runtime.getRuntime().maxMemory(),
-        (int) Math.ceilDiv(replicas, settings.clusterSize()),
+        settings.heldPartitions(),
         settings.segmentBytes(),
         settings.writeBufferBytes());
   }
