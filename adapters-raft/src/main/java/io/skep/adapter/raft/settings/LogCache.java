@@ -13,6 +13,10 @@ public record LogCache(int segmentBytes, int cacheBytes, int segments) {
   /// For the logs of all partitions together.
   private static final int PART_OF_HEAP = 5;
 
+  /// For a broker that began without replication. Its state may have filled the heap by the time
+  /// that it gets replicas, so its logs have to fit into the 15 % that the state leaves.
+  private static final int PART_OF_FULL_HEAP = 25;
+
   private static final int MAX_CACHE_BYTES = 32 << 20;
 
   private static final int SMALL_SEGMENT_BYTES = 1 << 20;
@@ -22,15 +26,17 @@ public record LogCache(int segmentBytes, int cacheBytes, int segments) {
     return of(
         Runtime.getRuntime().maxMemory(),
         settings.heldPartitions(),
+        settings.replicationFactor() > 1,
         settings.segmentBytes(),
         settings.writeBufferBytes());
   }
 
   /// @param partitions how many this broker holds, 1 or more
+  /// @param isReplicated whether the broker is configured with more than one replica
   /// @param maxSegmentBytes the configured size of a file
   /// @param appendBytes the largest append, which a file should hold
-  static LogCache of(long heapBytes, int partitions, int maxSegmentBytes, int appendBytes) {
-    long share = heapBytes / PART_OF_HEAP / partitions;
+  static LogCache of(long heapBytes, int partitions, boolean isReplicated, int maxSegmentBytes, int appendBytes) {
+    long share = heapBytes / (isReplicated ? PART_OF_HEAP : PART_OF_FULL_HEAP) / partitions;
     if (heapBytes < CommandSizeLimit.ENOUGH_HEAP_BYTES && share < 2L * appendBytes) {
       // Such a broker takes small commands only. A larger entry of before makes its file larger.
       int small = Math.min(maxSegmentBytes, SMALL_SEGMENT_BYTES);
