@@ -67,7 +67,7 @@ final class Partition {
     return outcome.answer();
   }
 
-  /// Takes a checkpoint, and has whatever can leave memory leave it. What was stored is nowhere, so
+  /// Takes a checkpoint, and evicts everything but the definitions. What was stored is nowhere, so
   /// nothing may be asked of it.
   void letGo() {
     EngineCheckpoint checkpoint = engine.checkpoint();
@@ -75,6 +75,6 @@ final class Partition {
     while (checkpoint.give((key, _, _) -> keys.add(key))) {}
     for (long key : keys) checkpoint.stored(key, places++);
     checkpoint.end();
-    while (checkpoint.leaveOne(0)) {}
+    while (checkpoint.leaveOne(0, Integer.MAX_VALUE)) {}
   }
 }

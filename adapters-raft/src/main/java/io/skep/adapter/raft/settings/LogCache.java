@@ -35,7 +35,8 @@ public record LogCache(int segmentBytes, int cacheBytes, int segments) {
   /// @param isReplicated whether the broker is configured with more than one replica
   /// @param maxSegmentBytes the configured size of a file
   /// @param appendBytes the largest append, which a file should hold
-  static LogCache of(long heapBytes, int partitions, boolean isReplicated, int maxSegmentBytes, int appendBytes) {
+  static LogCache of(
+      long heapBytes, int partitions, boolean isReplicated, int maxSegmentBytes, int appendBytes) {
     long share = heapBytes / (isReplicated ? PART_OF_HEAP : PART_OF_FULL_HEAP) / partitions;
     if (heapBytes < CommandSizeLimit.ENOUGH_HEAP_BYTES && share < 2L * appendBytes) {
       // Such a broker takes small commands only. A larger entry of before makes its file larger.

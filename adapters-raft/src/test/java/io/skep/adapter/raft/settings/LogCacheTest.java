@@ -9,12 +9,14 @@ class LogCacheTest {
 
   @Test
   void shouldKeepTheConfiguredFilesWithTheUsualHeap() {
-    assertEquals(new LogCache(16 * MB, 32 * MB, 2), LogCache.of(740 * MB, 4, true, 16 * MB, 4 * MB));
+    assertEquals(
+        new LogCache(16 * MB, 32 * MB, 2), LogCache.of(740 * MB, 4, true, 16 * MB, 4 * MB));
   }
 
   @Test
   void shouldShareAFifthOfTheHeapAmongManyPartitions() {
-    assertEquals(new LogCache(5 * MB, 10 * MB, 2), LogCache.of(800 * MB, 16, true, 16 * MB, 4 * MB));
+    assertEquals(
+        new LogCache(5 * MB, 10 * MB, 2), LogCache.of(800 * MB, 16, true, 16 * MB, 4 * MB));
   }
 
   @Test
