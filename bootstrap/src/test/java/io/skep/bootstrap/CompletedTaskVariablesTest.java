@@ -81,8 +81,10 @@ class CompletedTaskVariablesTest {
       assertEquals(
           AT_COMPLETION,
           byName(api.post("/v1/tasks/%s/variables/search".formatted(task), "{}").json()));
-      String columns = "{'userTaskKeys':['%s'],'names':['amount','approved','note','fee','added']}";
-      assertEquals(AT_COMPLETION, items("tasks/variables", columns.formatted(task)));
+      String columns =
+          "{'userTaskKeys':['%s'],'names':['amount','approved','note','fee','added']}"
+              .formatted(task);
+      assertEquals(AT_COMPLETION, items("tasks/variables", columns));
       if (process.equals("plain")) {
         assertEquals(AT_COMPLETION, items("user-tasks/%s/variables/search".formatted(task), "{}"));
         assertEquals(

@@ -38,7 +38,7 @@ final class ClockJumps implements HistoryRetention {
     int nodeId = random.nextInt(cluster.brokerCount());
     if (isJumping || cluster.broker(nodeId) == null) return "no clock to jump";
     long days = random.nextInt(4) == 0 ? -random.nextInt(1, 400) : random.nextInt(1, 400);
-    long forMs = 500 + random.nextInt(7_500);
+    long forMs = 500L + random.nextInt(7_500);
     boolean restarts = cluster.brokerCount() > 1 && random.nextInt(3) == 0;
     if (restarts) {
       cluster.crashBroker(nodeId);

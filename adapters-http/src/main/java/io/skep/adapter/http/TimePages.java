@@ -34,7 +34,7 @@ final class TimePages {
     return times.isPresent() ? List.of(RESET) : List.of();
   }
 
-  /// @return `null` if there is no such page
+  /// Answers a request, or returns `null` if there is no such page.
   @Nullable CompletionStage<Response> answer(
       String method, String path, @Nullable String query, byte[] body) {
     if (times.isEmpty() || !path.equals(RESET)) return null;

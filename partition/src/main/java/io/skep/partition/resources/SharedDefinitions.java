@@ -121,10 +121,10 @@ public final class SharedDefinitions {
     largestBytes = Math.max(largestBytes, entry.bytes);
   }
 
-  private void startGeneration() {
+  private synchronized void startGeneration() {
     entries = new HashMap<>();
     bytes = 0;
     largestBytes = 0;
-    generation = generation + 1;
+    generation++;
   }
 }

@@ -67,6 +67,8 @@ public final class ClockWatch {
     this.log = log;
   }
 
+  /// Starts comparing the clocks.
+  ///
   /// @param onCheck called after each check, on any thread; must not block
   public void start(Runnable onCheck) {
     this.onCheck = onCheck;

@@ -160,8 +160,8 @@ public final class GuardedClock implements TrustedClock {
         && !agree(settled, trusted);
   }
 
-  private void moveTo(long time, long atMs) {
-    if (isRetraction(time)) retractions = retractions + 1;
+  private synchronized void moveTo(long time, long atMs) {
+    if (isRetraction(time)) retractions++;
     if (time > trusted + TOLERANCE_MS) unsettledSinceMs = atMs;
     trusted = time;
   }

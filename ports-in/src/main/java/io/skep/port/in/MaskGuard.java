@@ -12,7 +12,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// Decides which of the values that a caller sends for personal variables are stored. The mask
-/// never is, whoever sends it: it stands for a value that the sender has not seen.
+/// never is, for any caller: it stands for a value that the sender has not seen.
 ///
 /// @param personal the variables that are masked for some callers, not necessarily for this one
 /// @param overwrite what happens to this caller's other values for these variables

@@ -75,6 +75,8 @@ public final class GuardedHttp implements AutoCloseable {
   /// Is told of each response of a call, including redirects, before its body is read.
   @FunctionalInterface
   public interface Observer {
+    /// Receives the status and headers of a response.
+    ///
     /// @param isForwarded whether it is a redirect that passes the same request on to another
     ///   address, so that no server has processed the request yet
     void onResponse(ClassicHttpResponse response, boolean isForwarded);

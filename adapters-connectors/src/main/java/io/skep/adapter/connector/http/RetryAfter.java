@@ -57,6 +57,8 @@ public final class RetryAfter {
     return longest;
   }
 
+  /// Waits on the calling thread.
+  ///
   /// @throws StoppedException if the gateway stops meanwhile
   public static void sleep(Duration pause) {
     try {

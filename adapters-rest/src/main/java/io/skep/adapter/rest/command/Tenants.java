@@ -78,8 +78,9 @@ final class Tenants {
     try {
       return request.tenants().restrict(command);
     } catch (QueryRejectedException e) {
-      if (e.reason() == Rejection.Reason.FORBIDDEN) request.refused(e.getMessage());
-      throw Problems.of(new Rejection(e.reason(), e.getMessage()), e.getMessage());
+      String message = String.valueOf(e.getMessage());
+      if (e.reason() == Rejection.Reason.FORBIDDEN) request.refused(message);
+      throw Problems.of(new Rejection(e.reason(), message), message);
     }
   }
 }

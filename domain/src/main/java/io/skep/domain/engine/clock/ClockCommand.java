@@ -5,7 +5,7 @@ import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
 
 /// Commands by which process tests and operators control the engine's clock. Every replica learns
-/// of it at the same place in the log, so whoever leads next has the same time.
+/// of it at the same place in the log, so the next leader has the same time.
 public sealed interface ClockCommand extends Command {
 
   /// Asks what the time is.

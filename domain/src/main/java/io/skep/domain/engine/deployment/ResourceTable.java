@@ -240,6 +240,8 @@ public final class ResourceTable {
     DeployedResource.FORM.write(rows.get(key).resource, out);
   }
 
+  /// Reads a stored resource into memory.
+  ///
   /// @param stays whether it is loaded to be used, and not only to be indexed
   public void load(Aggregate owner, StateReader in, boolean stays) {
     DeployedResource stored = DeployedResource.FORM.read(in);

@@ -84,7 +84,7 @@ final class TypeCheck {
       if (!visit.isBody()) checkWork(visit, node);
       checkIncidents(visit);
       checkVariables(visit, node);
-      if (visit.state == State.ACTIVE) checkWaits(visit, node);
+      if (visit.state == State.ACTIVE) checkWaits(node);
     }
     checkProcess(draft);
     if (proofs.isEmpty()) return;
@@ -149,7 +149,7 @@ final class TypeCheck {
       prove(VARIABLE, visit, "it would lose its local variables");
   }
 
-  private void checkWaits(Visit visit, Node node) {
+  private void checkWaits(Node node) {
     var events = new ArrayList<>(node.boundaryEvents());
     events.addAll(node.eventSubProcessStarts());
     if (node.kind().equals("intermediateCatchEvent") || node.kind().equals("receiveTask"))
