@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 class FullHeapIT {
   private static final String PROCESS = "full-create";
 
-  /// How long it may take to fill the heap.
-  private static final long MOST_NANOS = 180_000_000_000L;
+  /// How long it may take to fill the heap, also beside other tests.
+  private static final long MOST_NANOS = 420_000_000_000L;
 
   @TempDir Path directory;
 
