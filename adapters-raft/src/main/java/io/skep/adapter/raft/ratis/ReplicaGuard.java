@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
@@ -80,12 +81,24 @@ final class ReplicaGuard {
   boolean accepts(AppendEntriesRequestProto append) {
     long term = append.getLeaderTerm();
     CommitPoint committed = mark.point().max(applied());
-    if (atStart.isBeyond(term, append.getLeaderCommit(), machine.currentTerm()))
-      stopFor(atStart, "has committed only up to entry " + append.getLeaderCommit());
+    long leaderCommit = committedByLeader(append);
+    if (atStart.isBeyond(term, leaderCommit, machine.currentTerm()))
+      stopFor(atStart, "has committed only up to entry " + leaderCommit);
     if (append.hasPreviousLog()) compare(committed, term, append.getPreviousLog());
     for (LogEntryProto entry : append.getEntriesList())
       compare(committed, term, entry.getTerm(), entry.getIndex());
-    return stopped == null && (!isCatchingUp || follow(term, append.getLeaderCommit()));
+    return stopped == null && (!isCatchingUp || follow(term, leaderCommit));
+  }
+
+  /// The leader's commit index. The request's `leaderCommit` is not that: Ratis lowers it to the
+  /// last entry that the request covers, which is 0 in the first requests to a follower.
+  static long committedByLeader(AppendEntriesRequestProto append) {
+    long index = append.getLeaderCommit();
+    for (CommitInfoProto member : append.getCommitInfosList()) {
+      if (member.getServer().getId().equals(append.getServerRequest().getRequestorId()))
+        index = Math.max(index, member.getCommitIndex());
+    }
+    return index;
   }
 
   /// Whether Ratis may process a piece of a leader's snapshot.
