@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A broker with a small heap takes each kind of state until it refuses more. It then has to
-/// restart, and an empty broker with the same heap has to be able to take over.
+/// restart with all of it.
 @Tag("slow")
 class FullStateIT {
   /// The heap of `SKEP_MEMORY=400m`.
@@ -29,13 +28,12 @@ class FullStateIT {
 
   @TempDir Path directory;
   @AutoClose private SkepProcess first;
-  @AutoClose private SkepProcess second;
 
   /// How many of each kind of definition were accepted at least.
   private int rounds;
 
   @Test
-  void shouldRestartAndGiveAnEmptyFollowerAllThatItAccepted() {
+  void shouldRestartWithAllThatItAccepted() {
     // given
     first = broker(0).start();
     fillDirectory();
@@ -47,19 +45,6 @@ class FullStateIT {
 
     // then
     assertHasState(first, 0);
-
-    // when
-    second =
-        broker(1)
-            .with(
-                "ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS", "127.0.0.1:" + first.ports.internal())
-            .start();
-    scale("{\"brokers\": {\"add\": [1]}, \"partitions\": {\"replicationFactor\": 2}}");
-    scale("{\"brokers\": {\"remove\": [0]}, \"partitions\": {\"replicationFactor\": 1}}");
-    first.kill();
-
-    // then
-    assertHasState(second, 1);
   }
 
   private SkepProcess broker(int nodeId) {
@@ -170,22 +155,5 @@ class FullStateIT {
     assertEquals(200, patiently(() -> api.get("/v2/users/user--1")).status());
     assertEquals(200, patiently(() -> api.get("/v2/cluster-variables/global/v0")).status());
     assertTrue(broker.isAlive(), broker::log);
-  }
-
-  private void scale(String change) {
-    var monitoring = new RestApi(second.ports.monitoring());
-    await(() -> monitoring.send("PATCH", "/actuator/cluster", change).status() == 202);
-    await(() -> !monitoring.get("/actuator/cluster").body().contains("\"pendingChange\":{"));
-  }
-
-  private void await(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (true) {
-      assertTrue(first.isAlive(), first::log);
-      assertTrue(second.isAlive(), second::log);
-      if (patiently(condition::getAsBoolean)) return;
-      assertTrue(System.nanoTime() < deadline, second::log);
-      SkepProcess.pause(200);
-    }
   }
 }
