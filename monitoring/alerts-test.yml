@@ -417,6 +417,23 @@ tests:
             exp_annotations:
               summary: "What a keeps in memory takes 900MiB, nearly all of its heap"
 
+  - name: a small heap whose state has reached the reserve for replication
+    interval: 1m
+    input_series:
+      - series: 'jvm_gc_live_data_size_bytes{job="skep",instance="a"}'
+        values: "157286400x15"
+      - series: 'jvm_gc_max_data_size_bytes{job="skep",instance="a"}'
+        values: "203423744x15"
+      - series: 'skep_member{job="skep",instance="a"}'
+        values: "1x30"
+    alert_rule_test:
+      - eval_time: 11m
+        alertname: SkepHeapNearlyFull
+        exp_alerts:
+          - exp_labels: {severity: warning, job: skep, instance: a}
+            exp_annotations:
+              summary: "What a keeps in memory takes 150MiB, nearly all of its heap"
+
   - name: a certificate with two weeks left, beside one with a year
     interval: 1m
     input_series:

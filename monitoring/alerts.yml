@@ -100,8 +100,14 @@ groups:
 
       - alert: SkepHeapNearlyFull
         expr: >
-          sum by (job, namespace, cluster, instance) (jvm_gc_live_data_size_bytes)
-          > 0.85 * sum by (job, namespace, cluster, instance) (jvm_gc_max_data_size_bytes)
+          (
+            sum by (job, namespace, cluster, instance) (jvm_gc_live_data_size_bytes)
+            > 0.85 * sum by (job, namespace, cluster, instance) (jvm_gc_max_data_size_bytes)
+            or
+            sum by (job, namespace, cluster, instance) (jvm_gc_live_data_size_bytes)
+            > sum by (job, namespace, cluster, instance) (jvm_gc_max_data_size_bytes)
+            - clamp_max(sum by (job, namespace, cluster, instance) (jvm_gc_max_data_size_bytes) / 4, 48 * 1024 * 1024)
+          )
           and on (job, namespace, cluster, instance) skep_member
         for: 10m
         labels: {severity: warning}

@@ -6,9 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.camunda.zeebe.client.ZeebeClient;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -16,28 +25,34 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A broker with a small heap takes each kind of state until it refuses more. It then has to
-/// restart with all of it.
+/// restart, and an empty broker with the same heap has to be able to take over.
 @Tag("slow")
 class FullStateIT {
   /// The heap of `SKEP_MEMORY=400m`.
   private static final int HEAP_MB = 194;
 
   private static final int PARTITIONS = 2;
+  private static final int IN_FLIGHT = 128;
   private static final Duration PATIENCE = Duration.ofMinutes(8);
   private static final LargeFiles FILES = new LargeFiles(10_000, 200_000);
 
   @TempDir Path directory;
   @AutoClose private SkepProcess first;
+  @AutoClose private SkepProcess second;
 
   /// How many of each kind of definition were accepted at least.
   private int rounds;
 
+  private final List<String> instanceKeys = new ArrayList<>();
+  private final SortedSet<Integer> acceptedMessages = new ConcurrentSkipListSet<>();
+
   @Test
-  void shouldRestartWithAllThatItAccepted() {
+  void shouldRestartAndGiveAnEmptyFollowerAllThatItAccepted() throws InterruptedException {
     // given
     first = broker(0).start();
     fillDirectory();
-    fillHeap();
+    fillWithDefinitionsAndInstances();
+    fillWithMessagesAndSubscriptions();
 
     // when
     first.kill();
@@ -45,6 +60,26 @@ class FullStateIT {
 
     // then
     assertHasState(first, 0);
+
+    // when
+    second =
+        broker(1)
+            .with(
+                "ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS", "127.0.0.1:" + first.ports.internal())
+            .start();
+    scale("{\"brokers\": {\"add\": [1]}, \"partitions\": {\"replicationFactor\": 2}}");
+    scale("{\"brokers\": {\"remove\": [0]}, \"partitions\": {\"replicationFactor\": 1}}");
+    first.kill();
+
+    // then
+    assertHasState(second, 1);
+
+    // when: a full broker refuses the messages that the last check needs
+    second.kill();
+    second.with("JAVA_OPTS", "-Xmx%dm".formatted(2 * HEAP_MB)).start();
+
+    // then
+    assertHasMessagesAndSubscriptions(second);
   }
 
   private SkepProcess broker(int nodeId) {
@@ -83,8 +118,9 @@ class FullStateIT {
     }
   }
 
-  private void fillHeap() {
+  private void fillWithDefinitionsAndInstances() {
     var api = new RestApi(first.ports.rest());
+    String instance = "{\"processDefinitionId\": \"order\", \"variables\": {\"key\": \"k%d\"}}";
     List<IntConsumer> kinds =
         List.of(
             i -> deploy(api, "order.bpmn", FILES.process("order", i)),
@@ -93,28 +129,48 @@ class FullStateIT {
             i -> deploy(api, "a.dmn", FILES.decision("decision-" + i, i)),
             i -> deploy(api, "file-%d.txt".formatted(i), FILES.text(i)),
             i ->
-                api.post(
-                    "/v2/process-instances",
-                    "{\"processDefinitionId\": \"order\", \"variables\": {\"key\": \"k%d\"}}"
-                        .formatted(i)));
-    IntConsumer message =
-        i ->
-            api.post(
-                "/v2/messages/publication",
-                """
-                {"name": "kept", "correlationKey": "k", "messageId": "m%d", "timeToLive": 3600000,
-                 "variables": {"text": "%s"}}
-                """
-                    .formatted(i, FILES.text(i)));
+                instanceKeys.add(
+                    api.post("/v2/process-instances", instance.formatted(i))
+                        .path("processInstanceKey")
+                        .asText()));
     long deadline = System.nanoTime() + PATIENCE.toNanos();
-    // Messages are accepted for longer than the rest; FullHeapIT publishes them up to refusal.
-    while (isAccepted(message, rounds)
-        && kinds.stream().allMatch(kind -> isAccepted(kind, rounds))) {
+    while (kinds.stream().allMatch(kind -> isAccepted(kind, rounds))) {
       assertTrue(System.nanoTime() < deadline, first::log);
       rounds++;
     }
     for (IntConsumer kind : kinds) assertFalse(isAccepted(kind, rounds + 1));
     assertTrue(rounds > 30, () -> "Only %d rounds: %s".formatted(rounds, first.log()));
+  }
+
+  /// Messages are accepted for longer than the rest. Each of these is buffered, and starts an
+  /// instance that opens a subscription.
+  private void fillWithMessagesAndSubscriptions() throws InterruptedException {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    var inFlight = new Semaphore(IN_FLIGHT);
+    var refused = new AtomicBoolean();
+    try (ZeebeClient client = first.client()) {
+      for (int i = 0; !refused.get(); i++) {
+        assertTrue(System.nanoTime() < deadline && first.isAlive(), first::log);
+        inFlight.acquire();
+        int number = i;
+        client
+            .newPublishMessageCommand()
+            .messageName("begin-order")
+            .correlationKey("c" + i)
+            .messageId("m" + i)
+            .variables(Map.of("key", "s" + i))
+            .timeToLive(Duration.ofHours(1))
+            .send()
+            .whenComplete(
+                (_, e) -> {
+                  if (e == null) acceptedMessages.add(number);
+                  else if (e.toString().contains("takes no messages")) refused.set(true);
+                  inFlight.release();
+                });
+      }
+      inFlight.acquire(IN_FLIGHT);
+    }
+    assertFalse(acceptedMessages.isEmpty(), first::log);
   }
 
   /// Repeats a request until it is accepted, or refused because the heap is full.
@@ -144,10 +200,8 @@ class FullStateIT {
       var result = patiently(() -> api.post("/v2/decision-definitions/evaluation", decision));
       assertEquals(Integer.toString(i), result.path("output").asText());
       // The instance waits in a version of its own.
-      String paid = "{\"name\": \"paid\", \"correlationKey\": \"k%d\"}".formatted(i);
-      patiently(() -> api.post("/v2/messages/correlation", paid));
-      String begin = "{\"name\": \"begin-process-%d\"}".formatted(i);
-      patiently(() -> api.post("/v2/messages/correlation", begin));
+      String cancellation = "/v2/process-instances/%s/cancellation".formatted(instanceKeys.get(i));
+      assertEquals(204, patiently(() -> api.send("POST", cancellation, "{}")).status());
     }
     String filter = "{\"filter\": {\"processDefinitionId\": \"order\"}, \"page\": {\"limit\": 1}}";
     var found = patiently(() -> api.post("/v2/process-definitions/search", filter));
@@ -155,5 +209,38 @@ class FullStateIT {
     assertEquals(200, patiently(() -> api.get("/v2/users/user--1")).status());
     assertEquals(200, patiently(() -> api.get("/v2/cluster-variables/global/v0")).status());
     assertTrue(broker.isAlive(), broker::log);
+  }
+
+  private void assertHasMessagesAndSubscriptions(SkepProcess broker) {
+    var api = new RestApi(broker.ports.rest());
+    String paid = "{\"name\": \"paid\", \"correlationKey\": \"%s\"}";
+    String duplicate =
+        "{\"name\": \"begin-order\", \"correlationKey\": \"c%1$d\", \"messageId\": \"m%1$d\"}";
+    for (int i : Set.copyOf(List.of(acceptedMessages.first(), acceptedMessages.last()))) {
+      var response =
+          patiently(() -> api.send("POST", "/v2/messages/publication", duplicate.formatted(i)));
+      assertEquals(409, response.status(), response::toString);
+      patiently(() -> api.post("/v2/messages/correlation", paid.formatted("s" + i)));
+    }
+    patiently(() -> api.post("/v2/messages/correlation", paid.formatted("k" + rounds / 2)));
+    String begin = "{\"name\": \"begin-process-0\", \"variables\": {\"key\": \"last\"}}";
+    patiently(() -> api.post("/v2/messages/correlation", begin));
+  }
+
+  private void scale(String change) {
+    var monitoring = new RestApi(second.ports.monitoring());
+    await(() -> monitoring.send("PATCH", "/actuator/cluster", change).status() == 202);
+    await(() -> !monitoring.get("/actuator/cluster").body().contains("\"pendingChange\":{"));
+  }
+
+  private void await(BooleanSupplier condition) {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (true) {
+      assertTrue(first.isAlive(), first::log);
+      assertTrue(second.isAlive(), second::log);
+      if (patiently(condition::getAsBoolean)) return;
+      assertTrue(System.nanoTime() < deadline, second::log);
+      SkepProcess.pause(200);
+    }
   }
 }

@@ -24,6 +24,7 @@ record LargeFiles(int fileBytes, int tagBytes) {
         <startEvent id="start"/>
         <startEvent id="on-message"><messageEventDefinition messageRef="begin"/></startEvent>
         <sequenceFlow id="flow" sourceRef="start" targetRef="wait"/>
+        <sequenceFlow id="from-message" sourceRef="on-message" targetRef="wait"/>
         <receiveTask id="wait" messageRef="paid"/>
       </process>
     </definitions>

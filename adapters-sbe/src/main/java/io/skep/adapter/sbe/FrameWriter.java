@@ -145,7 +145,10 @@ final class FrameWriter {
   void moveTo(ByteBuf to) {
     to.writeBytes(buffer.byteArray(), 0, end);
     end = 0;
-    if (buffer.capacity() > KEPT_BYTES) buffer = new ExpandableArrayBuffer(1024);
+    if (buffer.capacity() <= KEPT_BYTES) return;
+    buffer = new ExpandableArrayBuffer(1024);
+    // The header would keep the large buffer on the heap until the next frame.
+    header.wrap(buffer, LENGTH_BYTES);
   }
 
   private static RefusalReason reason(Reason reason) {

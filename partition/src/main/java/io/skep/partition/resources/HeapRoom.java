@@ -27,6 +27,9 @@ public final class HeapRoom {
 
   private static final long MB = 1 << 20;
 
+  /// A smaller heap keeps only its proportion of a [Limit]'s reserve for replication free.
+  private static final long FULL_RESERVE_HEAP_BYTES = 192 * MB;
+
   private final HeapMemory heap;
   private final RegularLook looks;
   private final OperatorLog log;
@@ -41,11 +44,11 @@ public final class HeapRoom {
   private final SharedDefinitions definitions;
 
   /// With less the collector is busy with nothing but finding room.
-  private final Limit instances = new Limit(15, 16 << 20, "instances are created");
+  private final Limit instances = new Limit(15, 16 * MB, 48 * MB, "instances are created");
 
   /// Instances that wait for messages and signals could not end without, so these are taken for
   /// longer. But some are kept, and some create instances.
-  private final Limit messages = new Limit(10, 12 << 20, "messages and signals are taken");
+  private final Limit messages = new Limit(10, 12 * MB, 36 * MB, "messages and signals are taken");
 
   @Inject
   HeapRoom(HeapMemory heap, Scheduler scheduler, OperatorLog log, PartitionSettings partitions) {
@@ -148,6 +151,8 @@ public final class HeapRoom {
     long used = state.look(commands.takePeakBytes(), instances.mostBytes());
     // Once before anything is refused: what the cache holds may make the difference.
     if (instances.shortLooks == 0 && used > instances.mostBytes()) definitions.release();
+    // The cache can grow again afterwards, and must not take the rest of the heap.
+    if (used > messages.mostBytes()) definitions.release();
     instances.look(used);
     messages.look(used);
   }
@@ -165,6 +170,7 @@ public final class HeapRoom {
   public final class Limit {
     private final int left;
     private final long leastLeftBytes;
+    private final long reserveBytes;
     private final String done;
 
     /// One after the other that found more in use than there should be.
@@ -175,8 +181,11 @@ public final class HeapRoom {
     /// @param left percent of the heap that state should leave
     /// @param leastLeftBytes the same, for requests and answers on their way, however small the
     ///   heap is
+    /// @param reserveBytes the same, so that a full broker can still add replicas and send them
+    ///   snapshots: that takes about 20 MB whatever the size of the heap
     /// @param done what is done then, for operators: "instances are created"
-    private Limit(int left, long leastLeftBytes, String done) {
+    private Limit(int left, long leastLeftBytes, long reserveBytes, String done) {
+      this.reserveBytes = reserveBytes;
       this.left = left;
       this.leastLeftBytes = leastLeftBytes;
       this.done = done;
@@ -203,7 +212,9 @@ public final class HeapRoom {
     }
 
     private long mostBytes() {
-      return heap.maxBytes() - Math.max(percent(left), leastLeftBytes);
+      long scaledHeap = Math.min(heap.maxBytes(), FULL_RESERVE_HEAP_BYTES);
+      long reserve = reserveBytes * scaledHeap / FULL_RESERVE_HEAP_BYTES;
+      return heap.maxBytes() - Math.max(percent(left), Math.max(leastLeftBytes, reserve));
     }
 
     /// What is wrong while [#isEnough] says that something is.

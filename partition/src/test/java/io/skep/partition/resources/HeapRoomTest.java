@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.engine.deployment.Resource;
 import io.skep.port.in.PartitionHeap;
 import io.skep.port.out.SimulatedTime;
 import java.util.List;
@@ -97,6 +98,48 @@ class HeapRoomTest {
 
     // then
     assertFalse(room.instances().isEnough());
+  }
+
+  @Test
+  void shouldKeepAReserveForAddingReplicas() {
+    // given
+    heap.maxMb = 200;
+    heap.usedMb = 152;
+    room.start();
+    time.pass(HeapRoom.LOOKS * HeapRoom.INTERVAL_MS);
+    assertTrue(room.instances().isEnough());
+
+    // when
+    heap.usedMb = 164;
+    time.pass(HeapRoom.LOOKS * HeapRoom.INTERVAL_MS);
+
+    // then
+    assertFalse(room.instances().isEnough());
+    assertTrue(room.messages().isEnough());
+
+    // when
+    heap.usedMb = 165;
+    time.pass(HeapRoom.LOOKS * HeapRoom.INTERVAL_MS);
+
+    // then
+    assertFalse(room.messages().isEnough());
+  }
+
+  @Test
+  void shouldEvictDefinitionsThatWereLoadedWhileTheHeapWasFull() {
+    // given
+    heap.usedMb = 950;
+    room.start();
+    time.pass(2 * HeapRoom.LOOKS * HeapRoom.INTERVAL_MS);
+    SharedDefinitions definitions = room.definitions();
+    definitions.share(new Resource("large.txt", new byte[32 << 20]));
+    long generation = definitions.generation();
+
+    // when
+    time.pass(HeapRoom.INTERVAL_MS);
+
+    // then
+    assertEquals(generation + 1, definitions.generation());
   }
 
   @Test

@@ -14,7 +14,7 @@ public record LogCache(int segmentBytes, int cacheBytes, int segments) {
   private static final int PART_OF_HEAP = 5;
 
   /// For a broker that began without replication. Its state may have filled the heap by the time
-  /// that it gets replicas, so its logs have to fit into the 15 % that the state leaves.
+  /// that it gets replicas, so its logs have to fit into the heap that the state leaves.
   private static final int PART_OF_FULL_HEAP = 25;
 
   private static final int MAX_CACHE_BYTES = 32 << 20;

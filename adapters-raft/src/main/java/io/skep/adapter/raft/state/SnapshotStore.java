@@ -104,7 +104,7 @@ public final class SnapshotStore implements StateMachineStorage {
   }
 
   private void tell(Manifest manifest) {
-    latest = new SentSnapshot(manifest, directory.directory());
+    latest = new SentSnapshot(manifest.withoutHead(), directory.directory());
     told.add(latest);
   }
 
