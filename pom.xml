@@ -23,11 +23,11 @@
     <module>ports-in</module>
     <module>partition</module>
     <module>gateway</module>
-    <module>simulation</module>
-    <module>http-server</module>
+    <module>testing/simulation</module>
+    <module>libs/http-server</module>
     <module>adapters-grpc</module>
     <module>adapters-sbe</module>
-    <module>disk</module>
+    <module>libs/disk</module>
     <module>adapters-backup</module>
     <module>adapters-documents</module>
     <module>adapters-raft</module>
@@ -38,17 +38,17 @@
     <module>adapters-rest</module>
     <module>adapters-connectors</module>
     <module>adapters-history</module>
-    <module>converter</module>
-    <module>mover</module>
+    <module>clients/converter</module>
+    <module>clients/mover</module>
     <module>adapters-tracing</module>
-    <module>cli</module>
-    <module>console</module>
-    <module>load-generator</module>
+    <module>clients/cli</module>
+    <module>clients/console</module>
+    <module>clients/load-generator</module>
     <module>bootstrap</module>
-    <module>benchmarks</module>
-    <module>test-kit</module>
+    <module>testing/benchmarks</module>
+    <module>clients/test-kit</module>
     <module>examples</module>
-    <module>e2e-tests</module>
+    <module>testing/e2e</module>
   </modules>
 
   <properties>
@@ -756,10 +756,10 @@
       </properties>
     </profile>
     <profile>
-      <!-- For benchmarks/run peers: its libraries are large, and nothing else needs them. -->
+      <!-- For testing/benchmarks/run peers: its libraries are large, and nothing else needs them. -->
       <id>peers</id>
       <modules>
-        <module>benchmarks/peers</module>
+        <module>testing/benchmarks/peers</module>
       </modules>
     </profile>
     <profile>

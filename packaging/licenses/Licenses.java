@@ -70,7 +70,7 @@ final class Licenses {
     var notBundled = List.of(arguments).subList(3, arguments.length);
     for (String entry : new TreeSet<>(List.of(arguments[2].split(java.io.File.pathSeparator))))
       all.read(Path.of(entry), notBundled);
-    String packages = System.getProperty("packages", "console/target/packages.tsv");
+    String packages = System.getProperty("packages", "clients/console/target/packages.tsv");
     all.readPackages(all.home.resolve(packages));
     if (!all.problems.isEmpty()) {
       all.problems.forEach(problem -> System.err.println("[ERROR] " + problem));
@@ -128,7 +128,7 @@ final class Licenses {
       Optional<String> spdx = identify(id, cells[2]);
       if (spdx.isEmpty()) continue;
       boolean hasText = readKept(id, "npm", cells[0]);
-      try (var files = Files.list(home.resolve("console").resolve(cells[3]))) {
+      try (var files = Files.list(home.resolve("clients/console").resolve(cells[3]))) {
         for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
           String name = file.getFileName().toString();
           if (PACKAGE_LEGAL_FILE.matcher(name).matches())

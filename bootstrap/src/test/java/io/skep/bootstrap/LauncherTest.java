@@ -242,9 +242,11 @@ class LauncherTest {
     "domain/pom.xml, new",
     "domain/src/main/java/Engine.java, new",
     "domain/src/main/java, new",
-    "console/src/main.tsx, new",
+    "clients/console/src/main.tsx, new",
+    "clients/cli/src/main/java/Api.java, new",
+    "libs/disk/pom.xml, new",
     "domain/src/test/java/EngineTest.java, old",
-    "console/test/run.js, old",
+    "clients/console/test/run.js, old",
     "docs/run.md, old",
   })
   void shouldBuildAgainIfWhatTheJarIsMadeOfHasChanged(String changed, String jarThen)
@@ -290,7 +292,7 @@ class LauncherTest {
     install("build", bin, Files.readString(Program.ROOT.resolve("bin/build")));
     install(
         "maven",
-        Files.createDirectories(directory.resolve("skep/console/build")),
+        Files.createDirectories(directory.resolve("skep/clients/console/build")),
         "#!/bin/sh\n" + hasNode + "\n");
     install(
         "mvn",

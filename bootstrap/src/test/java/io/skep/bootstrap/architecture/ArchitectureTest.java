@@ -35,24 +35,22 @@ class ArchitectureTest {
 
   private static final JavaClasses FIXTURES = new ClassFileImporter().importPackages(VIOLATIONS);
 
-  /// Modules that are not in the jar.
-  private static final Set<String> OUTSIDE = Set.of("benchmarks", "examples", "test-kit");
+  /// Modules that are not in the jar, besides those in `testing/`.
+  private static final Set<String> OUTSIDE = Set.of("examples", "clients/test-kit");
 
   /// Else a rule would hold because there is nothing that it looks at.
   @Test
   void shouldSeeEveryPackageOfEveryModule() throws IOException {
     var unseen = new TreeSet<String>();
-    try (var modules = Files.newDirectoryStream(Path.of(".."))) {
-      for (Path module : modules) {
-        Path sources = module.resolve("src/main/java");
-        if (!Files.isDirectory(sources.resolve("io/skep"))) continue;
-        if (OUTSIDE.contains(module.getFileName().toString())) continue;
-        try (Stream<Path> files = Files.walk(sources.resolve("io/skep"))) {
-          files
-              .filter(file -> file.toString().endsWith(".java"))
-              .map(file -> sources.relativize(file.getParent()).toString())
-              .forEach(name -> unseen.add(name.replace(File.separatorChar, '.')));
-        }
+    for (String module : MavenModules.directories()) {
+      Path sources = MavenModules.ROOT.resolve(module).resolve("src/main/java");
+      if (!Files.isDirectory(sources.resolve("io/skep"))) continue;
+      if (module.startsWith("testing/") || OUTSIDE.contains(module)) continue;
+      try (Stream<Path> files = Files.walk(sources.resolve("io/skep"))) {
+        files
+            .filter(file -> file.toString().endsWith(".java"))
+            .map(file -> sources.relativize(file.getParent()).toString())
+            .forEach(name -> unseen.add(name.replace(File.separatorChar, '.')));
       }
     }
     assertTrue(unseen.contains("io.skep.cli"));

@@ -1,0 +1,39 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.skep</groupId>
+    <artifactId>skep-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>converter</artifactId>
+  <name>Skep :: converter</name>
+  <description>Models of Camunda 7 and Operaton, turned into models that Skep runs</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <!-- Tests run the results in the engine, and compare expressions with JUEL itself. -->
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-bpmn</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>domain</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.operaton.bpm.juel</groupId>
+      <artifactId>operaton-juel</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

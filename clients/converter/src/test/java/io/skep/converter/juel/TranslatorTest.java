@@ -1,0 +1,150 @@
+package io.skep.converter.juel;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.converter.juel.Translator.Translation;
+import io.skep.domain.Seeds;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TranslatorTest {
+  private static final Pattern ROW =
+      Pattern.compile("^\\| `([^`]*[$#]\\{[^`]+)` \\| `([^`]+)` \\|$", Pattern.MULTILINE);
+  private static final String VARIABLES =
+      """
+      {"a": 7, "text": "a,b", "json": "{\\"n\\": [4, 5]}", "order": {"total": 3, "tags": ["x"]},
+       "due": "2026-03-01T10:00:00Z", "my name": "Ada"}""";
+
+  private static Translation translate(String juel) {
+    return Translator.translate(JuelParser.parse(juel), Map.of());
+  }
+
+  @Test
+  void shouldGiveWhatJuelGives() {
+    var compared = new AtomicInteger();
+    Seeds.of(
+        Integer.getInteger("seeds", 300),
+        random -> {
+          // given
+          var drawn = new DrawnJuel(random);
+          String juel = drawn.expression();
+
+          // when
+          String feel = translate(juel).feel().text();
+
+          // then
+          for (int i = 0; i < 3; i++) {
+            Map<String, Object> variables = drawn.variables();
+            JsonNode expected = Languages.juel(juel, variables);
+            if (expected == null) continue;
+            JsonNode actual = Languages.feel(feel, variables);
+            String about = "%s as %s with %s".formatted(juel, feel, variables);
+            if (expected.isNumber() && actual.isNumber())
+              assertEquals(expected.asDouble(), actual.asDouble(), 1e-9, about);
+            else assertEquals(expected, actual, about);
+            compared.incrementAndGet();
+          }
+        });
+    assertTrue(compared.get() > 100 || System.getProperty("seed") != null, compared::toString);
+  }
+
+  @Test
+  void shouldWriteWhatTheManualSays() throws IOException {
+    // given
+    var rows = ROW.matcher(Files.readString(Path.of("../../docs/convert.md"))).results().toList();
+
+    // then
+    assertTrue(rows.size() > 5, "Expected expressions in the manual");
+    for (var row : rows) assertEquals(row.group(2), translate(row.group(1)).feel().text());
+  }
+
+  /// What Camunda 7 adds to the language, or what the drawn expressions lack.
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = "=>",
+      quoteCharacter = '~',
+      textBlock =
+          """
+          ${S(json).prop('n').elements().size()} => 2
+          ${S(order).prop('total').numberValue() + 1} => 4
+          ${JSON(json).hasProp('m')} => false
+          ${execution.getVariable('my name')} => "Ada"
+          ${execution.hasVariable('b')} => false
+          ${dateTime().plusWeeks(1).minusHours(a).toDate()} => "2026-03-08T17:00Z"
+          ${due.before(now())} => true
+          ${order.getTotal()} => 3
+          ${order.getOrDefault('x', a)} => 7
+          ${order.keySet().contains('tags')} => true
+          ${text.split(',')[1]} => "b"
+          ${text.matches('a|b')} => false
+          ${(a / 2).intValue()} => 3
+          ${'5' + a} => 12
+          """)
+  void shouldEvaluateAs(String juel, String expected) throws Exception {
+    // given
+    Map<String, Object> variables = Languages.JSON.readValue(VARIABLES, new TypeReference<>() {});
+
+    // when
+    JsonNode actual = Languages.feel(translate(juel).feel().text(), variables);
+
+    // then
+    assertEquals(expected, actual.toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "${a + b}",
+        "${bean.getRate()}",
+        "${a > '5'}",
+        "half: ${a / 2}",
+        "${execution.getVariableLocal('a')}"
+      })
+  void shouldSayWhereTheMeaningMayDiffer(String juel) {
+    assertFalse(translate(juel).doubts().isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = "=>",
+      quoteCharacter = '~',
+      textBlock =
+          """
+          ${bean.check(execution)} => check()
+          ${bean.check(a)} => check()
+          ${currentUser()} => currentUser()
+          ${execution.processDefinitionId} => processDefinitionId
+          ${execution.getVariable(name)} => computes the name
+          ${'a' + b} => joins no texts
+          ${nrOfActiveInstances} => completion conditions
+          """)
+  void shouldSayWhatHasNoFeel(String juel, String reason) {
+    // when
+    var failure = assertThrows(UntranslatableException.class, () -> translate(juel));
+
+    // then
+    assertTrue(failure.getMessage().contains(reason), failure.getMessage());
+  }
+
+  @Test
+  void shouldBoundWhatGrowsWithEachLevel() {
+    // given
+    String juel = "${" + "(".repeat(40) + "a" + " % b)".repeat(40) + "}";
+
+    // then
+    assertThrows(UntranslatableException.class, () -> translate(juel));
+  }
+}
