@@ -95,6 +95,11 @@ public sealed interface Command extends PartitionRequest
   /// The constant that says what this command is to those who pass it on.
   CommandKind kind();
 
+  /// Its permission, audit entry, behaviour during suspension and size. An envelope has none.
+  default CommandRules<Command> rules() {
+    return this instanceof Envelope ? CommandRules.NONE : kind().rules();
+  }
+
   /// The command without what may come with it: a name, tenants, permissions, a reference.
   default Command itself() {
     return this;

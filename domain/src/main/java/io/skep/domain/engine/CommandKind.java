@@ -4,78 +4,77 @@ import io.skep.domain.cluster.Destination;
 import io.skep.domain.cluster.Routing;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/// The properties of a command that routing needs: who sends it, where it goes, and its name in the
-/// record stream. Each command's record has it in a constant.
+/// Everything that generic code needs to know about a command: who sends it, where it goes, its
+/// name in the record stream, and its [CommandRules]. Each command's record has it in a constant.
 public final class CommandKind {
-  private final Function<Command, Destination> destination;
-  private final boolean isStep;
-  private final boolean endsWork;
-  private final boolean isByKey;
-  private final boolean isByPeople;
+  // Set only on a new copy, before it is returned.
+  private Function<Command, Destination> destination;
+  private CommandRules<?> rules = CommandRules.NONE;
+  private boolean isStep;
+  private boolean endsWork;
+  private boolean isByKey;
+  private boolean isByPeople;
   private final String valueType;
   private final String intent;
 
   /// Names in the record stream, by component. Few.
-  private final Map<String, String> fieldNames;
+  private Map<String, String> fieldNames = Map.of();
 
   /// `null` if every logic version that reads the command runs it.
-  private final Feature feature;
+  private Feature feature;
 
-  private CommandKind(
-      Function<Command, Destination> destination,
-      boolean isStep,
-      boolean endsWork,
-      boolean isByKey,
-      boolean isByPeople,
-      String valueType,
-      String intent,
-      Map<String, String> fieldNames,
-      Feature feature) {
-    this.feature = feature;
-    this.destination = destination;
-    this.isStep = isStep;
-    this.endsWork = endsWork;
-    this.isByKey = isByKey;
-    this.isByPeople = isByPeople;
+  private CommandKind(String valueType, String intent) {
     this.valueType = valueType;
     this.intent = intent;
-    this.fieldNames = fieldNames;
+  }
+
+  private CommandKind with(Consumer<CommandKind> change) {
+    var copy = new CommandKind(valueType, intent);
+    copy.destination = destination;
+    copy.rules = rules;
+    copy.isStep = isStep;
+    copy.endsWork = endsWork;
+    copy.isByKey = isByKey;
+    copy.isByPeople = isByPeople;
+    copy.fieldNames = fieldNames;
+    copy.feature = feature;
+    change.accept(copy);
+    return copy;
   }
 
   /// What a client sends about something that exists: it goes to the partition that made the key.
   ///
   /// @param valueType of its records, in the vocabulary of the Zeebe protocol; so with the intent
-  public static <C extends Command> CommandKind toKey(
+  /// @return the first of the four rules that must be declared to get the kind
+  public static <C extends Command> CommandRules<C>.PermissionStage toKey(
       String valueType, String intent, ToLongFunction<C> key) {
-    return CommandKind.<C>to(
-            valueType,
-            intent,
-            command -> new Destination.Fixed(Routing.ofKey(key.applyAsLong(command))))
-        .byKey();
+    Function<C, Destination> destination =
+        command -> new Destination.Fixed(Routing.ofKey(key.applyAsLong(command)));
+    return declare(new CommandKind(valueType, intent).byKey(), destination, key);
   }
 
   /// What a client sends that is not about a key.
-  @SuppressWarnings("unchecked")
-  public static <C extends Command> CommandKind to(
+  ///
+  /// @return the first of the four rules that must be declared to get the kind
+  public static <C extends Command> CommandRules<C>.PermissionStage to(
       String valueType, String intent, Function<C, Destination> destination) {
-    return new CommandKind(
-        (Function<Command, Destination>) destination,
-        false,
-        false,
-        false,
-        false,
-        valueType,
-        intent,
-        Map.of(),
-        null);
+    return declare(new CommandKind(valueType, intent), destination, null);
+  }
+
+  @SuppressWarnings("unchecked") // A kind is used only with the commands that return it.
+  private static <C extends Command> CommandRules<C>.PermissionStage declare(
+      CommandKind kind, Function<C, Destination> destination, ToLongFunction<C> key) {
+    kind.destination = (Function<Command, Destination>) destination;
+    return CommandRules.declare(key, rules -> kind.with(copy -> copy.rules = rules));
   }
 
   /// What brokers and gateways send, who know the partition; also what partitions send each other.
   public static CommandKind ofMembers(String valueType, String intent) {
-    return new CommandKind(null, false, false, false, false, valueType, intent, Map.of(), null);
+    return new CommandKind(valueType, intent);
   }
 
   /// As above, without a name in the record stream.
@@ -85,7 +84,7 @@ public final class CommandKind {
 
   /// What only ever follows from other commands. It is refused if it comes from outside.
   public static CommandKind step(String valueType, String intent) {
-    return new CommandKind(null, true, false, false, false, valueType, intent, Map.of(), null);
+    return ofMembers(valueType, intent).with(copy -> copy.isStep = true);
   }
 
   /// As above, without a name in the record stream.
@@ -96,35 +95,35 @@ public final class CommandKind {
   /// It is taken however much there is to do, for it lets work end: to refuse it would keep the
   /// load up.
   public CommandKind endingWork() {
-    return new CommandKind(
-        destination, isStep, true, isByKey, isByPeople, valueType, intent, fieldNames, feature);
+    return with(copy -> copy.endsWork = true);
   }
 
   /// It names something by its key, and not the tenant whose it is.
   public CommandKind byKey() {
-    return new CommandKind(
-        destination, isStep, endsWork, true, isByPeople, valueType, intent, fieldNames, feature);
+    return with(copy -> copy.isByKey = true);
   }
 
   /// It changes what runs or is deployed, and is asked for by people now and then: one wants to
   /// know later who it was. Not for what workers and applications do all the time.
   public CommandKind byPeople() {
-    return new CommandKind(
-        destination, isStep, endsWork, isByKey, true, valueType, intent, fieldNames, feature);
+    return with(copy -> copy.isByPeople = true);
   }
 
   /// In the record stream a component has another name than here.
   public CommandKind naming(String component, String name) {
     var names = new LinkedHashMap<>(fieldNames);
     names.put(component, name);
-    return new CommandKind(
-        destination, isStep, endsWork, isByKey, isByPeople, valueType, intent, names, feature);
+    return with(copy -> copy.fieldNames = names);
   }
 
   /// Older brokers cannot run it: leaders refuse it until all brokers have the feature.
   public CommandKind needing(Feature needed) {
-    return new CommandKind(
-        destination, isStep, endsWork, isByKey, isByPeople, valueType, intent, fieldNames, needed);
+    return with(copy -> copy.feature = needed);
+  }
+
+  @SuppressWarnings("unchecked") // A kind is used only with the commands that return it.
+  CommandRules<Command> rules() {
+    return (CommandRules<Command>) rules;
   }
 
   /// The first logic version that runs it; 1 unless it is [#needing] a feature.

@@ -38,7 +38,6 @@ import io.skep.domain.engine.element.ElementEvent.FollowUpsTaken;
 import io.skep.domain.engine.element.adhoc.AdHocCommand;
 import io.skep.domain.engine.element.adhoc.AdHocSubProcesses;
 import io.skep.domain.engine.element.lifecycle.Elements;
-import io.skep.domain.engine.element.limits.InstanceSizeLimit;
 import io.skep.domain.engine.element.limits.StepBudget;
 import io.skep.domain.engine.element.limits.StepFaults;
 import io.skep.domain.engine.envelope.AttributedCommand;
@@ -542,7 +541,7 @@ public final class Engine {
     if (Scaling.refuses(command, turn)) return;
     // Nearly all follow-ups are of elements, and bring no variables of a client.
     if (command instanceof ElementCommand step) Elements.process(step, turn);
-    else if (command.kind().isByKey() && InstanceSizeLimit.refuses(command, turn)) return;
+    else if (command.rules().refusesForSize(command, turn)) return;
     else decideByConcept(command);
     if (!turn.conditions().isEmpty()) Conditions.check(turn);
   }

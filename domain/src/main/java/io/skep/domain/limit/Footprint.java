@@ -2,32 +2,15 @@ package io.skep.domain.limit;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Event;
-import io.skep.domain.engine.condition.ConditionCommand.EvaluateConditional;
-import io.skep.domain.engine.decision.DecisionCommand.EvaluateDecision;
 import io.skep.domain.engine.decision.DecisionEvent.DecisionEvaluated;
-import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.deployment.DeploymentEvent.ProcessDeployed;
 import io.skep.domain.engine.deployment.DeploymentEvent.VersionDeployed;
 import io.skep.domain.engine.deployment.Resource;
-import io.skep.domain.engine.element.adhoc.AdHocCommand.ActivateActivities;
 import io.skep.domain.engine.element.adhoc.AdHocCommand.Activity;
-import io.skep.domain.engine.evaluation.EvaluationCommand.EvaluateExpression;
-import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.ScopeVariables;
-import io.skep.domain.engine.job.JobCommand.CompleteJob;
-import io.skep.domain.engine.job.JobCommand.FailJob;
-import io.skep.domain.engine.job.JobCommand.ThrowError;
 import io.skep.domain.engine.job.JobResult;
-import io.skep.domain.engine.message.CorrelationCommand.CorrelateAtOnce;
-import io.skep.domain.engine.message.MessageCommand.ImportMessage;
-import io.skep.domain.engine.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.record.Record;
-import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
-import io.skep.domain.engine.transfer.ImportCommand.ImportInstance;
-import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
-import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
-import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import io.skep.domain.engine.variable.VariableEvent.Assignment;
 import io.skep.domain.engine.variable.VariableEvent.ItemUpdated;
 import io.skep.domain.json.JsonObject;
@@ -105,31 +88,13 @@ public final class Footprint {
 
   /// What a client's command takes until it is answered; 0 if it has no variables or files.
   public static long of(Command command) {
-    return switch (command.itself()) {
-      case CreateProcessInstance create ->
-          of(create.variables()) + ofActivations(create.elementIds());
-      case CompleteJob complete -> of(complete.variables()) + ofResult(complete.result());
-      case PublishMessage publish -> of(publish.variables());
-      case ImportMessage message -> of(message.variables());
-      case ImportInstance asked -> ofImport(asked.instance().text());
-      case FailJob fail -> of(fail.variables()) + of(fail.errorMessage());
-      case ThrowError error -> of(error.variables()) + of(error.errorMessage());
-      case SetVariables set -> of(set.variables());
-      case CorrelateAtOnce correlate -> of(correlate.variables());
-      case BroadcastSignal signal -> of(signal.variables());
-      case CompleteUserTask complete -> of(complete.variables());
-      case UpdateUserTask update -> of(update.changes());
-      case EvaluateDecision evaluate -> of(evaluate.variables());
-      case EvaluateConditional evaluate -> of(evaluate.variables());
-      case EvaluateExpression evaluate ->
-          of(evaluate.variables())
-              + of(evaluate.expression())
-              + (long) TERM_BYTES * DeploymentLimits.termsOf(evaluate.expression());
-      case ActivateActivities activate -> ofActivities(activate.activities());
-      case ModifyProcessInstance modify -> ofModification(modify);
-      case DeployResources deploy -> ofFiles(deploy.resources());
-      default -> 0;
-    };
+    Command own = command.itself();
+    return own.rules().heapBytes(own);
+  }
+
+  /// What an expression takes, as text and parsed.
+  public static long ofExpression(String expression) {
+    return of(expression) + (long) TERM_BYTES * DeploymentLimits.termsOf(expression);
   }
 
   /// What a search takes: its body as a tree, as conditions, on the wire and as a statement.
@@ -177,36 +142,42 @@ public final class Footprint {
     return one == other;
   }
 
-  private static long of(JsonObject variables) {
+  /// What the variables of a command take.
+  public static long of(JsonObject variables) {
     return (long) COPIES * variables.text().length + (long) VARIABLE_BYTES * variables.size();
   }
 
   /// Colons count the members of an instance well enough, without a parse.
-  private static long ofImport(byte[] text) {
+  public static long ofImport(byte[] text) {
     long members = 0;
     for (byte each : text) if (each == ':') members++;
     return (long) COPIES * text.length + IMPORTED_MEMBER_BYTES * members;
   }
 
-  private static long of(String text) {
+  /// What a text in a command takes.
+  public static long of(String text) {
     return (long) COPIES * text.length();
   }
 
-  private static long ofResult(JobResult result) {
+  /// What a job's result takes; 0 for `null`.
+  public static long ofResult(JobResult result) {
     return result == null ? 0 : of(result.corrections()) + ofActivities(result.activities());
   }
 
-  private static long ofActivations(List<?> elements) {
+  /// What the activation of these elements takes, without variables.
+  public static long ofActivations(List<?> elements) {
     return (long) ACTIVATION_BYTES * elements.size();
   }
 
-  private static long ofActivities(List<Activity> activities) {
+  /// What activities take, with their variables.
+  public static long ofActivities(List<Activity> activities) {
     long bytes = ofActivations(activities);
     for (Activity activity : activities) bytes += of(activity.variables());
     return bytes;
   }
 
-  private static long ofModification(ModifyProcessInstance modify) {
+  /// What the activations and moves of a modification take.
+  public static long ofModification(ModifyProcessInstance modify) {
     long bytes = ofActivations(modify.activations()) + ofActivations(modify.moves());
     for (var activation : modify.activations()) bytes += ofScopes(activation.variables());
     for (var move : modify.moves()) bytes += ofScopes(move.variables());
@@ -219,7 +190,8 @@ public final class Footprint {
     return bytes;
   }
 
-  private static long ofFiles(List<Resource> files) {
+  /// What files take while they are deployed.
+  public static long ofFiles(List<Resource> files) {
     long bytes = 0;
     for (Resource file : files) {
       bytes += (long) COPIES * file.content().length;

@@ -7,8 +7,8 @@ import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.audit.Act;
 import io.skep.domain.engine.audit.Actor;
-import io.skep.domain.engine.audit.Acts;
 import io.skep.domain.engine.audit.Attempt;
+import io.skep.domain.engine.audit.AuditActions;
 import io.skep.domain.engine.audit.AuditCommand.NoteAttempts;
 import io.skep.domain.engine.audit.Failure;
 import io.skep.domain.engine.audit.Subject;
@@ -86,7 +86,7 @@ final class RefusedAttemptsUseCase implements RefusedAttempts, ForbiddenCommands
         inner instanceof RestrictedCommand restricted ? restricted.tenantIds() : List.of();
     note(
         new Actor(sent.username(), sent.isClient(), tenantIds, named(sent.tool())),
-        Acts.tried(inner.itself()),
+        AuditActions.tried(inner.itself()),
         Failure.FORBIDDEN);
   }
 

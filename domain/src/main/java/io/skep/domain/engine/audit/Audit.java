@@ -25,19 +25,12 @@ import io.skep.domain.engine.deployment.DeploymentEvent.ProcessDeployed;
 import io.skep.domain.engine.deployment.DeploymentEvent.VersionDeployed;
 import io.skep.domain.engine.directory.DirectoryEvent.AuthorizationChanged;
 import io.skep.domain.engine.element.Place;
-import io.skep.domain.engine.element.task.UserJobTask;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.instance.InstanceEvent.InstanceCreated;
-import io.skep.domain.engine.job.Job;
-import io.skep.domain.engine.job.JobCommand.CompleteJob;
-import io.skep.domain.engine.jobtype.JobTypeCommand.ChangeJobType;
-import io.skep.domain.engine.jobtype.JobTypeCommand.PauseProcess;
-import io.skep.domain.engine.timer.TimerCommand;
 import io.skep.domain.engine.transfer.ImportCommand.ImportInstance;
 import io.skep.domain.engine.variable.VariableEvent.Assignment;
 import io.skep.domain.engine.variable.VariableEvent.VariableCreated;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Writes the entries for one command. It begins before the command is decided, while what that
@@ -57,17 +50,8 @@ public final class Audit {
     this.command = command;
     this.act = act;
     this.turn = turn;
-    context =
-        switch (command) {
-          case ChangeJobType change -> new Context.OfSetting(change.tenantId(), "");
-          case PauseProcess(var process, _) ->
-              new Context.OfSetting(process.tenantId(), process.bpmnProcessId());
-          case TimerCommand asked ->
-              Objects.requireNonNullElseGet(
-                  TimerActs.ofStartTimers(asked, turn.state()),
-                  () -> Contexts.of(act, turn.state()));
-          default -> Contexts.of(act, turn.state());
-        };
+    Context declared = command.rules().context(command, turn.state());
+    context = declared != null ? declared : Contexts.of(act, turn.state());
     batchKey = act.subject() == Subject.BATCH ? act.key() : turn.sender().batchKey();
     RunningBatch batch = turn.state().batches().get(batchKey);
     if (batch != null) batchType = batch.work().type();
@@ -77,19 +61,10 @@ public final class Audit {
   public static @Nullable Audit begin(Command command, Turn turn) {
     if (turn.sender().audited() == 0) return null;
     Act act =
-        switch (command) {
-          case CompleteJob complete -> ofPeople(turn.state().jobs().get(complete.jobKey()));
-          case EndBatchItem end -> deletion(turn.state().batches().get(end.batchKey()));
-          case TimerCommand asked -> TimerActs.of(asked, turn.state());
-          default -> Acts.of(command);
-        };
+        command instanceof EndBatchItem end
+            ? deletion(turn.state().batches().get(end.batchKey()))
+            : command.rules().done(command, turn.state());
     return act == null ? null : new Audit(command, act, turn);
-  }
-
-  private static @Nullable Act ofPeople(@Nullable Job job) {
-    return job != null && job.type().equals(UserJobTask.JOB_TYPE)
-        ? Act.on(Subject.USER_TASK, Verb.COMPLETE, job.key())
-        : null;
   }
 
   /// Items that delete run no command of their own.

@@ -13,6 +13,10 @@ public sealed interface AuditCommand extends Command {
   record NoteAttempts(int partitionId, List<Attempt> attempts) implements AuditCommand {
     private static final CommandKind KIND =
         CommandKind.<NoteAttempts>to(null, null, note -> new Destination.Fixed(note.partitionId()))
+            .roleOnly()
+            .notAudited()
+            .runsWhileSuspended()
+            .sizeNotCounted()
             .endingWork()
             .needing(Feature.AUDIT_LOG);
 
@@ -30,6 +34,10 @@ public sealed interface AuditCommand extends Command {
     private static final CommandKind KIND =
         CommandKind.<NoteBatchChange>to(
                 null, null, note -> new Destination.Fixed(note.partitionId()))
+            .roleOnly()
+            .audited(c -> AuditActions.ofBatch(c.batchKey(), c.status()))
+            .runsWhileSuspended()
+            .sizeNotCounted()
             .endingWork()
             .byKey()
             .byPeople()

@@ -18,11 +18,11 @@ import io.skep.domain.engine.directory.DirectoryCommand.UpdateIdentity;
 import org.jspecify.annotations.Nullable;
 
 /// Says in the audit log's terms what commands do to the directory.
-final class DirectoryActs {
+public final class DirectoryActs {
   private DirectoryActs() {}
 
   /// `null` for what no caller asks for.
-  static @Nullable Act of(DirectoryCommand command) {
+  public static @Nullable Act of(DirectoryCommand command) {
     return switch (command) {
       case CreateIdentity c -> of(Verb.CREATE, c.identity());
       case UpdateIdentity c -> of(Verb.UPDATE, c.identity());
@@ -33,7 +33,10 @@ final class DirectoryActs {
       case UpdateAuthorization c -> of(Verb.UPDATE, c.authorization());
       case DeleteAuthorization c ->
           Act.on(Subject.AUTHORIZATION, Verb.DELETE, c.authorizationKey());
-      default -> null;
+      case DirectoryCommand.OfferSessionKey _,
+          DirectoryCommand.EndSession _,
+          DirectoryCommand.InitializeDirectory _ ->
+          null;
     };
   }
 

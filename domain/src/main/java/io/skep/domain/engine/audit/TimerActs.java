@@ -5,42 +5,30 @@ import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.timer.StartTimer;
 import io.skep.domain.engine.timer.Timer;
 import io.skep.domain.engine.timer.TimerChange;
-import io.skep.domain.engine.timer.TimerCommand;
-import io.skep.domain.engine.timer.TimerCommand.FireTimer;
-import io.skep.domain.engine.timer.TimerCommand.PauseStartTimers;
 import io.skep.domain.engine.timer.TimerCommand.RescheduleTimer;
-import io.skep.domain.engine.timer.TimerCommand.ResumeStartTimers;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// Says what is done to timers. The audit log has no term for them, so an entry is about the
 /// timer's instance or, for a start timer, its process.
-final class TimerActs {
+public final class TimerActs {
   private TimerActs() {}
 
-  /// `null` for a timer that is not there, and for what time brings about.
-  static @Nullable Act of(TimerCommand command, State state) {
-    return switch (command) {
-      case FireTimer(long key) -> onTimer(key, "triggered", state);
-      case RescheduleTimer(long key, TimerChange change) when change != null ->
-          onTimer(key, describe(change), state);
-      default -> Acts.of(command);
-    };
+  /// A timer is triggered early; `null` if it does not exist.
+  public static @Nullable Act fired(long key, State state) {
+    return onTimer(key, "triggered", state);
   }
 
-  /// Whose start timers a command is about; `null` if it is about the timer of an instance.
-  static @Nullable Context ofStartTimers(TimerCommand command, State state) {
-    return switch (command) {
-      case FireTimer(long key) -> of(state.startTimers().get(key));
-      case RescheduleTimer(long key, _) -> of(state.startTimers().get(key));
-      case PauseStartTimers(String id, String tenantId, _) -> new Context.OfSetting(tenantId, id);
-      case ResumeStartTimers(String id, String tenantId, _) -> new Context.OfSetting(tenantId, id);
-      default -> null;
-    };
+  /// A timer is moved; `null` if it does not exist or the command has no change.
+  public static @Nullable Act rescheduled(RescheduleTimer command, State state) {
+    TimerChange change = command.change();
+    return change == null ? null : onTimer(command.timerKey(), describe(change), state);
   }
 
-  private static @Nullable Context of(@Nullable StartTimer timer) {
+  /// The process of a start timer; `null` for the timer of an instance.
+  public static @Nullable Context contextOf(long key, State state) {
+    StartTimer timer = state.startTimers().get(key);
     if (timer == null) return null;
     return new Context.OfSetting(timer.definition().tenantId(), timer.definition().bpmnProcessId());
   }

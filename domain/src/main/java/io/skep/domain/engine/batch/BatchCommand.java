@@ -1,9 +1,17 @@
 package io.skep.domain.engine.batch;
 
+import io.skep.domain.access.PermissionType;
+import io.skep.domain.access.Permit;
+import io.skep.domain.access.ResourceType;
 import io.skep.domain.cluster.Destination;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.audit.Act;
+import io.skep.domain.engine.audit.AuditActions;
+import io.skep.domain.engine.audit.Subject;
+import io.skep.domain.engine.audit.Verb;
+import io.skep.domain.engine.permission.CommandPermits;
 import java.util.List;
 
 /// Commands of batch operations, which process many instances a few at a time, between other
@@ -19,6 +27,14 @@ public sealed interface BatchCommand extends Command {
     private static final CommandKind KIND =
         CommandKind.<CreateBatch>to(
                 null, null, command -> new Destination.Fixed(command.partitionId()))
+            // Each item is checked when its turn comes.
+            .permissionFrom(
+                c -> List.of(CommandPermits.ofItems(c.work().type())),
+                (gate, c) -> gate.target(c.work().targetDefinitionKey()))
+            // The other partitions get their parts under the key that the first has made.
+            .audited(c -> c.batchKey() == 0 ? Act.on(Subject.BATCH, Verb.CREATE, 0) : null)
+            .runsWhileSuspended()
+            .sizeNotCounted()
             .byKey()
             .byPeople();
     private static final CommandKind OF_JOBS = KIND.needing(Feature.JOB_LEASES);
@@ -41,6 +57,10 @@ public sealed interface BatchCommand extends Command {
     private static final CommandKind KIND =
         CommandKind.<ChangeBatch>to(
                 null, null, command -> new Destination.Fixed(command.partitionId()))
+            .permissionOnAll(new Permit(ResourceType.BATCH, PermissionType.UPDATE))
+            .auditedIfForbidden(c -> AuditActions.ofBatch(c.batchKey(), c.status()))
+            .runsWhileSuspended()
+            .sizeNotCounted()
             .byKey()
             .byPeople();
 

@@ -1,18 +1,28 @@
 package io.skep.domain.engine.clustervariable;
 
+import io.skep.domain.access.PermissionType;
+import io.skep.domain.access.Permit;
+import io.skep.domain.access.ResourceType;
 import io.skep.domain.cluster.Destination.Fixed;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.json.JsonObject;
+import java.util.function.Function;
 
 /// Commands that create, update and delete cluster variables. Partition 1 decides, and tells the
 /// others.
 public sealed interface ClusterVariableCommand extends Command {
 
-  private static CommandKind ofClients() {
-    return CommandKind.to(null, null, _ -> new Fixed(Routing.DEPLOYMENT_PARTITION)).endingWork();
+  private static <C extends Command> CommandKind ofClients(
+      PermissionType permission, Function<C, String> name) {
+    return CommandKind.<C>to(null, null, _ -> new Fixed(Routing.DEPLOYMENT_PARTITION))
+        .permission(new Permit(ResourceType.CLUSTER_VARIABLE, permission), name)
+        .notAudited()
+        .runsWhileSuspended()
+        .sizeNotCounted()
+        .endingWork();
   }
 
   /// Creates a cluster variable.
@@ -24,7 +34,8 @@ public sealed interface ClusterVariableCommand extends Command {
   record CreateClusterVariable(
       String name, byte[] value, String tenantId, boolean holdsSecrets, JsonObject metadata)
       implements ClusterVariableCommand {
-    private static final CommandKind KIND = ofClients();
+    private static final CommandKind KIND =
+        ofClients(PermissionType.CREATE, CreateClusterVariable::name);
     private static final CommandKind DESCRIBED = KIND.needing(Feature.SECRETS);
 
     /// One without secrets and metadata.
@@ -47,7 +58,8 @@ public sealed interface ClusterVariableCommand extends Command {
   record UpdateClusterVariable(
       String name, byte[] value, String tenantId, boolean replacesMetadata, JsonObject metadata)
       implements ClusterVariableCommand {
-    private static final CommandKind KIND = ofClients();
+    private static final CommandKind KIND =
+        ofClients(PermissionType.UPDATE, UpdateClusterVariable::name);
     private static final CommandKind DESCRIBED = KIND.needing(Feature.SECRETS);
 
     /// Leaves its metadata as they are.
@@ -65,7 +77,8 @@ public sealed interface ClusterVariableCommand extends Command {
   ///
   /// @param tenantId empty for all
   record DeleteClusterVariable(String name, String tenantId) implements ClusterVariableCommand {
-    private static final CommandKind KIND = ofClients();
+    private static final CommandKind KIND =
+        ofClients(PermissionType.DELETE, DeleteClusterVariable::name);
 
     @Override
     public CommandKind kind() {

@@ -3,7 +3,11 @@ package io.skep.domain.engine.condition;
 import io.skep.domain.cluster.Destination.Any;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.permission.CommandPermits;
+import io.skep.domain.engine.permission.PermissionGate;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
+import java.util.List;
 
 /// Commands that evaluate conditional events.
 public sealed interface ConditionCommand extends Command {
@@ -16,7 +20,11 @@ public sealed interface ConditionCommand extends Command {
   record EvaluateConditional(JsonObject variables, long processDefinitionKey, String tenantId)
       implements ConditionCommand {
     private static final CommandKind KIND =
-        CommandKind.to("CONDITIONAL_EVALUATION", "EVALUATE", _ -> new Any());
+        CommandKind.<EvaluateConditional>to("CONDITIONAL_EVALUATION", "EVALUATE", _ -> new Any())
+            .permission(List.of(CommandPermits.CREATE_INSTANCE), PermissionGate::conditionalStarts)
+            .notAudited()
+            .runsWhileSuspended()
+            .size(c -> Footprint.of(c.variables()));
 
     @Override
     public CommandKind kind() {

@@ -3,7 +3,13 @@ package io.skep.domain.engine.decision;
 import io.skep.domain.cluster.Destination;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.audit.Act;
+import io.skep.domain.engine.audit.Subject;
+import io.skep.domain.engine.audit.Verb;
+import io.skep.domain.engine.permission.CommandPermits;
+import io.skep.domain.engine.permission.PermissionGate;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
 
 /// Commands that evaluate DMN decisions.
 public sealed interface DecisionCommand extends Command {
@@ -18,6 +24,16 @@ public sealed interface DecisionCommand extends Command {
     private static final CommandKind KIND =
         CommandKind.<EvaluateDecision>to(
                 "DECISION_EVALUATION", "EVALUATE", _ -> new Destination.Any())
+            .permissionByIdOrKey(
+                CommandPermits.EVALUATE_DECISION,
+                EvaluateDecision::decisionId,
+                PermissionGate::decision)
+            .audited(
+                c ->
+                    Act.on(Subject.DECISION, Verb.EVALUATE, c.decisionKey())
+                        .described(c.decisionId()))
+            .runsWhileSuspended()
+            .size(c -> Footprint.of(c.variables()))
             .byPeople();
 
     @Override

@@ -4,6 +4,11 @@ import io.skep.domain.cluster.Destination.Fixed;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.audit.Act;
+import io.skep.domain.engine.audit.Subject;
+import io.skep.domain.engine.audit.Verb;
+import io.skep.domain.engine.permission.CommandPermits;
+import io.skep.domain.limit.Footprint;
 import java.util.List;
 
 /// What can be done with definitions.
@@ -14,7 +19,12 @@ public sealed interface DeploymentCommand extends Command {
   /// @param tenantId whose they are, `<default>` if there are no tenants
   record DeployResources(List<Resource> resources, String tenantId) implements DeploymentCommand {
     private static final CommandKind KIND =
-        CommandKind.to("DEPLOYMENT", "CREATE", _ -> new Fixed(Routing.DEPLOYMENT_PARTITION))
+        CommandKind.<DeployResources>to(
+                "DEPLOYMENT", "CREATE", _ -> new Fixed(Routing.DEPLOYMENT_PARTITION))
+            .permissionOnAll(CommandPermits.DEPLOY)
+            .audited(_ -> Act.on(Subject.RESOURCE, Verb.CREATE, 0))
+            .runsWhileSuspended()
+            .size(c -> Footprint.ofFiles(c.resources()))
             .endingWork()
             .byPeople();
 
@@ -61,6 +71,10 @@ public sealed interface DeploymentCommand extends Command {
   record DeleteResource(long resourceKey) implements DeploymentCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("RESOURCE_DELETION", "DELETE", DeleteResource::resourceKey)
+            .permission(CommandPermits.DELETIONS, (gate, c) -> gate.deletion(c.resourceKey()))
+            .audited(Subject.RESOURCE, Verb.DELETE)
+            .runsWhileSuspended()
+            .sizeNotCounted()
             .endingWork()
             .byPeople();
 

@@ -10,6 +10,7 @@ import io.skep.domain.directory.Member;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.audit.DirectoryActs;
 import org.jspecify.annotations.Nullable;
 
 /// Commands that change the directory. Whoever sends one has checked its caller's permission.
@@ -23,7 +24,12 @@ public sealed interface DirectoryCommand extends Command {
 
   /// They are taken under any load: a permission has to be revocable at all times.
   private static CommandKind kind(@Nullable String valueType, @Nullable String intent) {
-    return CommandKind.to(valueType, intent, _ -> new Destination.Fixed(PARTITION))
+    return CommandKind.<DirectoryCommand>to(
+            valueType, intent, _ -> new Destination.Fixed(PARTITION))
+        .roleOnly()
+        .audited(DirectoryActs::of)
+        .runsWhileSuspended()
+        .sizeNotCounted()
         .endingWork()
         .byPeople()
         .needing(Feature.DIRECTORY);
@@ -32,6 +38,10 @@ public sealed interface DirectoryCommand extends Command {
   /// Of what gateways send by themselves, and has no record.
   private static CommandKind ofGateways() {
     return CommandKind.to(null, null, _ -> new Destination.Fixed(PARTITION))
+        .roleOnly()
+        .notAudited()
+        .runsWhileSuspended()
+        .sizeNotCounted()
         .endingWork()
         .needing(Feature.DIRECTORY);
   }

@@ -13,6 +13,10 @@ public sealed interface DocumentCommand extends Command {
   /// Of all of them. They have no name in the record stream.
   CommandKind KIND =
       CommandKind.to(null, null, _ -> new Destination.Fixed(Document.PARTITION))
+          .roleOnly()
+          .notAudited()
+          .runsWhileSuspended()
+          .sizeNotCounted()
           .needing(Feature.DOCUMENTS);
 
   @Override

@@ -5,6 +5,7 @@ import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
+import java.util.List;
 
 /// A command that reports what a migration or a modification would do. The engine runs it and takes
 /// the turn back, so the answer is an [io.skep.domain.engine.Answer.ChangeTried], or the rejection
@@ -13,7 +14,14 @@ import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 /// @param change a [MigrateProcessInstance] or a [ModifyProcessInstance]
 public record DryRun(Command change) implements Command {
   private static final CommandKind KIND =
-      CommandKind.toKey(null, null, DryRun::processInstanceKey).needing(Feature.DRY_RUNS);
+      CommandKind.toKey(null, null, DryRun::processInstanceKey)
+          // The engine checks the change itself.
+          .permissionFrom(
+              c -> c.isPossible() ? c.change().rules().permits(c.change()) : List.of(), null)
+          .notAudited()
+          .runsWhileSuspended()
+          .sizeNotCounted()
+          .needing(Feature.DRY_RUNS);
 
   @Override
   public CommandKind kind() {

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.element;
 
 import io.skep.domain.encoding.Numbered;
+import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.compensation.Compensations;
 import io.skep.domain.engine.condition.Conditions;
@@ -50,5 +51,11 @@ public enum PartKind implements Numbered {
 
   public void end(long key, ElementInstance holder, Turn turn) {
     end.end(key, holder, turn);
+  }
+
+  /// The key of the element instance that has the part with a key; 0 if there is no such part.
+  public long holderOf(long key, State state) {
+    Part part = state.elements().parts(this).get(key);
+    return part == null ? 0 : part.elementInstanceKey();
   }
 }

@@ -27,7 +27,7 @@ public record PermittedCommand(Command command, Permissions permissions) impleme
   public static Command of(Command command, Grants grants) {
     if (grants.isAll()) return command;
     Command own = command.itself();
-    Need named = CommandPermits.named(own);
+    Need named = own.rules().named(own);
     if (named != null) {
       if (own instanceof EvaluateExpression evaluate && evaluate.scopeKey() != 0) {
         var permits =
@@ -48,7 +48,7 @@ public record PermittedCommand(Command command, Permissions permissions) impleme
           ? command
           : new PermittedCommand(command, Permissions.of(Grants.NONE, named.permits()));
     }
-    List<Permit> permits = CommandPermits.found(own);
+    List<Permit> permits = own.rules().permits(own);
     boolean isAllowed =
         own instanceof UserTaskCommand
             ? isOnAll(

@@ -1,12 +1,17 @@
 package io.skep.domain.engine.evaluation;
 
+import io.skep.domain.access.PermissionType;
+import io.skep.domain.access.Permit;
+import io.skep.domain.access.ResourceType;
 import io.skep.domain.cluster.Destination.Any;
 import io.skep.domain.cluster.Destination.Fixed;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.permission.CommandPermits;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
 
 /// Commands that evaluate an expression without a process.
 public sealed interface EvaluationCommand extends Command {
@@ -19,11 +24,18 @@ public sealed interface EvaluationCommand extends Command {
   ///   sees unless `variables` hide them; 0 for none
   record EvaluateExpression(String expression, JsonObject variables, String tenantId, long scopeKey)
       implements EvaluationCommand {
-    private static final CommandKind KIND = CommandKind.to(null, null, _ -> new Any());
-    private static final CommandKind SCOPED =
+    private static final CommandKind KIND =
         CommandKind.<EvaluateExpression>to(
-                null, null, each -> new Fixed(Routing.ofKey(each.scopeKey())))
-            .needing(Feature.SECRETS);
+                null,
+                null,
+                c -> c.scopeKey() == 0 ? new Any() : new Fixed(Routing.ofKey(c.scopeKey())))
+            .permissionOnAll(
+                new Permit(ResourceType.EXPRESSION, PermissionType.EVALUATE),
+                (gate, c) -> gate.element(CommandPermits.READ_INSTANCE, c.scopeKey()))
+            .notAudited()
+            .runsWhileSuspended()
+            .size(c -> Footprint.of(c.variables()) + Footprint.ofExpression(c.expression()));
+    private static final CommandKind SCOPED = KIND.needing(Feature.SECRETS);
 
     /// Without a scope.
     public EvaluateExpression(String expression, JsonObject variables, String tenantId) {

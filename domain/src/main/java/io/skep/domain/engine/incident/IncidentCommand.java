@@ -2,6 +2,10 @@ package io.skep.domain.engine.incident;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.audit.Subject;
+import io.skep.domain.engine.audit.Verb;
+import io.skep.domain.engine.element.PartKind;
+import io.skep.domain.engine.permission.CommandPermits;
 
 /// What can be done with incidents.
 public sealed interface IncidentCommand extends Command {
@@ -9,7 +13,12 @@ public sealed interface IncidentCommand extends Command {
   /// Repeats the step that failed.
   record ResolveIncident(long incidentKey) implements IncidentCommand {
     private static final CommandKind KIND =
-        CommandKind.toKey("INCIDENT", "RESOLVE", ResolveIncident::incidentKey).byPeople();
+        CommandKind.toKey("INCIDENT", "RESOLVE", ResolveIncident::incidentKey)
+            .permissionOnPart(CommandPermits.UPDATE_INSTANCE, PartKind.INCIDENT)
+            .audited(Subject.INCIDENT, Verb.RESOLVE)
+            .refusedWhileSuspended(PartKind.INCIDENT)
+            .sizeNotCounted()
+            .byPeople();
 
     @Override
     public CommandKind kind() {

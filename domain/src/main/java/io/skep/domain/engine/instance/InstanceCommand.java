@@ -5,8 +5,14 @@ import io.skep.domain.encoding.Reshaped;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.audit.Act;
+import io.skep.domain.engine.audit.Subject;
+import io.skep.domain.engine.audit.Verb;
 import io.skep.domain.engine.element.InstanceDetails;
+import io.skep.domain.engine.permission.CommandPermits;
+import io.skep.domain.engine.permission.PermissionGate;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
 import java.util.List;
 
 /// What can be done with process instances as a whole.
@@ -37,14 +43,22 @@ public sealed interface InstanceCommand extends Command
       List<String> elementIds,
       InstanceDetails details)
       implements InstanceCommand, Reshaped {
-    private static final CommandKind KIND =
-        CommandKind.to("PROCESS_INSTANCE_CREATION", "CREATE", _ -> new Any()).byPeople();
-    private static final CommandKind WITH_RESULT =
-        CommandKind.to("PROCESS_INSTANCE_CREATION", "CREATE_WITH_AWAITING_RESULT", _ -> new Any())
-            .byPeople();
+    private static final CommandKind KIND = named("CREATE");
+    private static final CommandKind WITH_RESULT = named("CREATE_WITH_AWAITING_RESULT");
 
-    private static final CommandKind AT_ELEMENTS =
-        CommandKind.to("PROCESS_INSTANCE_CREATION", "CREATE", _ -> new Any()).byPeople();
+    private static CommandKind named(String intent) {
+      return CommandKind.<CreateProcessInstance>to(
+              "PROCESS_INSTANCE_CREATION", intent, _ -> new Any())
+          .permissionByIdOrKey(
+              CommandPermits.CREATE_INSTANCE,
+              CreateProcessInstance::bpmnProcessId,
+              PermissionGate::creation)
+          .audited(
+              c -> Act.on(Subject.PROCESS_INSTANCE, Verb.CREATE, 0).described(c.bpmnProcessId()))
+          .runsWhileSuspended()
+          .size(c -> Footprint.of(c.variables()) + Footprint.ofActivations(c.elementIds()))
+          .byPeople();
+    }
 
     /// An instance without details that begins at its start event.
     public CreateProcessInstance(
@@ -85,8 +99,7 @@ public sealed interface InstanceCommand extends Command
 
     @Override
     public CommandKind kind() {
-      if (isPlain()) return result == null ? KIND : WITH_RESULT;
-      return details == null ? AT_ELEMENTS : KIND;
+      return isPlain() && result != null ? WITH_RESULT : KIND;
     }
 
     @Override
@@ -130,6 +143,10 @@ public sealed interface InstanceCommand extends Command
   record CancelProcessInstance(long processInstanceKey) implements InstanceCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("PROCESS_INSTANCE", "CANCEL", CancelProcessInstance::processInstanceKey)
+            .permissionOnInstance(CommandPermits.CANCEL_INSTANCE)
+            .audited(Subject.PROCESS_INSTANCE, Verb.CANCEL)
+            .runsWhileSuspended()
+            .sizeNotCounted()
             .endingWork()
             .byPeople();
 
@@ -144,6 +161,13 @@ public sealed interface InstanceCommand extends Command
     private static final CommandKind KIND =
         CommandKind.toKey(
                 "PROCESS_INSTANCE_BUSINESS_ID", "ASSIGN", AssignBusinessId::processInstanceKey)
+            .permissionOnInstance(CommandPermits.UPDATE_INSTANCE)
+            .audited(
+                c ->
+                    Act.on(Subject.PROCESS_INSTANCE, Verb.UPDATE, c.processInstanceKey())
+                        .described("businessId"))
+            .refusedWhileSuspended()
+            .sizeNotCounted()
             .byPeople()
             .needing(Feature.BUSINESS_IDS);
 

@@ -1,7 +1,15 @@
 package io.skep.domain.engine.instance;
 
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.audit.Act;
+import io.skep.domain.engine.audit.Subject;
+import io.skep.domain.engine.audit.Verb;
+import io.skep.domain.engine.element.limits.InstanceSizeLimit;
+import io.skep.domain.engine.permission.CommandPermits;
+import io.skep.domain.engine.permission.PermissionGate;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
 import java.util.List;
 
 /// Commands that modify a process instance: they activate and terminate elements regardless of
@@ -31,6 +39,10 @@ public sealed interface ModificationCommand extends InstanceCommand {
                 "PROCESS_INSTANCE_MODIFICATION",
                 "MODIFY",
                 ModifyProcessInstance::processInstanceKey)
+            .permissionOnInstance(CommandPermits.MODIFY_INSTANCE)
+            .audited(Subject.PROCESS_INSTANCE, Verb.MODIFY)
+            .refusedWhileSuspended()
+            .size(Footprint::ofModification, InstanceSizeLimit::refusesModification)
             .byPeople();
 
     @Override
@@ -46,6 +58,14 @@ public sealed interface ModificationCommand extends InstanceCommand {
     private static final CommandKind KIND =
         CommandKind.toKey(
                 "PROCESS_INSTANCE_MIGRATION", "MIGRATE", MigrateProcessInstance::processInstanceKey)
+            .permission(List.of(CommandPermits.UPDATE_INSTANCE), PermissionGate::migration)
+            .audited(
+                c ->
+                    Act.on(Subject.PROCESS_INSTANCE, Verb.MIGRATE, c.processInstanceKey())
+                        .related(Subject.RESOURCE, Long.toString(c.targetDefinitionKey())))
+            .refusedWhileSuspended(
+                (c, turn) -> turn.has(Feature.MIGRATION_AT_ANY_STEP) ? 0 : c.processInstanceKey())
+            .sizeNotCounted()
             .byPeople();
 
     @Override

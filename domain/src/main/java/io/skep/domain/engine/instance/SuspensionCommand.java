@@ -1,6 +1,9 @@
 package io.skep.domain.engine.instance;
 
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.audit.Subject;
+import io.skep.domain.engine.audit.Verb;
+import io.skep.domain.engine.permission.CommandPermits;
 
 /// Commands that suspend and resume process instances.
 public sealed interface SuspensionCommand extends InstanceCommand {
@@ -10,6 +13,10 @@ public sealed interface SuspensionCommand extends InstanceCommand {
   record SuspendProcessInstance(long processInstanceKey) implements SuspensionCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("PROCESS_INSTANCE", "SUSPEND", SuspendProcessInstance::processInstanceKey)
+            .permissionOnInstance(CommandPermits.SUSPEND_INSTANCE)
+            .audited(Subject.PROCESS_INSTANCE, Verb.SUSPEND)
+            .runsWhileSuspended()
+            .sizeNotCounted()
             .byPeople();
 
     @Override
@@ -22,6 +29,10 @@ public sealed interface SuspensionCommand extends InstanceCommand {
   record ResumeProcessInstance(long processInstanceKey) implements SuspensionCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("PROCESS_INSTANCE", "RESUME", ResumeProcessInstance::processInstanceKey)
+            .permissionOnInstance(CommandPermits.SUSPEND_INSTANCE)
+            .audited(Subject.PROCESS_INSTANCE, Verb.RESUME)
+            .runsWhileSuspended()
+            .sizeNotCounted()
             .byPeople();
 
     @Override

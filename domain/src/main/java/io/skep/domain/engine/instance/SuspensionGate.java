@@ -4,34 +4,18 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.condition.ConditionCommand.CheckCondition;
-import io.skep.domain.engine.element.ElementCommand;
-import io.skep.domain.engine.element.ElementCommand.*;
+import io.skep.domain.engine.element.ElementCommand.TerminateElement;
 import io.skep.domain.engine.element.ElementEvent.StepHeld;
 import io.skep.domain.engine.element.ElementInstance;
-import io.skep.domain.engine.element.Part;
 import io.skep.domain.engine.element.PartKind;
-import io.skep.domain.engine.element.adhoc.AdHocCommand.ActivateActivities;
-import io.skep.domain.engine.element.adhoc.AdHocCommand.ContinueAdHoc;
 import io.skep.domain.engine.element.limits.StepOwners;
 import io.skep.domain.engine.element.task.NativeUserTask;
-import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
-import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
-import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
-import io.skep.domain.engine.job.JobCommand.*;
-import io.skep.domain.engine.job.JobCommand.CompleteJob;
-import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
-import io.skep.domain.engine.job.JobDecisionCommand.EndBackoff;
-import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
-import io.skep.domain.engine.timer.TimerCommand.FireTimer;
-import io.skep.domain.engine.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.usertask.UserTaskCommand;
 import io.skep.domain.engine.usertask.UserTasks;
-import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 
-/// Keeps commands from suspended process instances: steps wait until the instance is resumed, and
-/// what clients ask is refused, but for setting variables outside of user tasks, migrating, moving
-/// timers, cancelling and resuming. To be asked only if an instance is suspended.
+/// Keeps commands from suspended process instances: steps wait until the instance is resumed, and a
+/// client's command is refused if its [io.skep.domain.engine.CommandRules] say so. To be asked only
+/// if an instance is suspended.
 ///
 /// Elements can always be terminated, so that an instance can be cancelled, and so that a call
 /// activity ends whose process, which is not suspended, throws an error.
@@ -40,54 +24,33 @@ public final class SuspensionGate {
 
   /// Whether a command is not to be run now. It is seen to then.
   public static boolean stops(Command command, Turn turn) {
-    return switch (command) {
-      case TerminateElement(long key) -> {
-        ElementInstance root = suspended(key, turn);
-        // Nothing may keep an instance that ends, nor those who listen to that.
-        if (root != null && root.key() == key) Suspensions.end(root, turn).forEach(turn::then);
-        yield false;
-      }
-      case ElementCommand _, CheckCondition _, ContinueTask _, ContinueAdHoc _ ->
-          holds(command, StepOwners.elementOf(command, turn), turn);
-      case CompleteJob complete -> refusesJob(complete.jobKey(), turn);
-
-      case FailJob fail -> refusesJob(fail.jobKey(), turn);
-      case ThrowError thrown -> refusesJob(thrown.jobKey(), turn);
-      case UpdateJobRetries(long key, _) -> refusesJob(key, turn);
-      case UpdateJobTimeout(long key, _) -> refusesJob(key, turn);
-      case ChangeJob change -> refusesJob(change.jobKey(), turn);
-      case EndBackoff(long key) -> refusesJob(key, turn);
-      case FireTimer(long key) -> refuses(holderOf(PartKind.TIMER, key, turn), turn);
-      case UpdateJob both -> refusesJob(both.jobKey(), turn);
-      case UserTaskCommand asked ->
-          UserTasks.jobOf(asked, turn) != null
-              ? refusesJob(asked.userTaskKey(), turn)
-              : refuses(holderOf(PartKind.USER_TASK, asked.userTaskKey(), turn), turn);
-      case SetVariables(long key, _, _) ->
-          turn.has(Feature.SUSPENDED_TASK_VARIABLES) && isUserTask(key, turn) && refuses(key, turn);
-      case ResolveIncident(long key) -> refuses(holderOf(PartKind.INCIDENT, key, turn), turn);
-      case ActivateActivities asked -> refuses(asked.elementInstanceKey(), turn);
-      case InstanceCommand.AssignBusinessId(long key, _) -> refuses(key, turn);
-      case ModifyProcessInstance modify -> refuses(modify.processInstanceKey(), turn);
-      case MigrateProcessInstance migrate ->
-          !turn.has(Feature.MIGRATION_AT_ANY_STEP) && refuses(migrate.processInstanceKey(), turn);
-      default -> false;
-    };
+    if (command instanceof TerminateElement(long key)) {
+      ElementInstance root = suspended(key, turn);
+      // Nothing may keep an instance that ends, nor those who listen to that.
+      if (root != null && root.key() == key) Suspensions.end(root, turn).forEach(turn::then);
+      return false;
+    }
+    return holds(command, StepOwners.elementOf(command, turn), turn)
+        || refuses(command.rules().activeElement(command, turn), turn);
   }
 
-  private static boolean isUserTask(long key, Turn turn) {
+  /// The key of the element instance of a user task, or of the job that implements it; 0 if none.
+  public static long elementOfTask(UserTaskCommand command, Turn turn) {
+    PartKind kind = UserTasks.jobOf(command, turn) != null ? PartKind.JOB : PartKind.USER_TASK;
+    return kind.holderOf(command.userTaskKey(), turn.state());
+  }
+
+  /// The same key if it is that of a user task, whose variables a suspension freezes; else 0.
+  public static long ifUserTask(long key, Turn turn) {
+    if (!turn.has(Feature.SUSPENDED_TASK_VARIABLES)) return 0;
     ElementInstance instance = turn.state().elements().get(key);
-    return instance != null && instance.element() instanceof NativeUserTask;
-  }
-
-  private static long holderOf(PartKind kind, long key, Turn turn) {
-    Part part = turn.state().elements().parts(kind).get(key);
-    return part == null ? 0 : part.elementInstanceKey();
+    return instance != null && instance.element() instanceof NativeUserTask ? key : 0;
   }
 
   /// The root of the suspended process instance that an element instance belongs to, `null` if it
   /// is of none.
   private static ElementInstance suspended(long elementInstanceKey, Turn turn) {
+    if (elementInstanceKey == 0) return null;
     ElementInstance instance =
         turn.sender().visible(turn.state().elements().get(elementInstanceKey));
     if (instance == null) return null;
@@ -100,10 +63,6 @@ public final class SuspensionGate {
     if (root == null) return false;
     turn.append(new StepHeld(root.key(), step));
     return true;
-  }
-
-  private static boolean refusesJob(long key, Turn turn) {
-    return refuses(holderOf(PartKind.JOB, key, turn), turn);
   }
 
   private static boolean refuses(long elementInstanceKey, Turn turn) {

@@ -5,9 +5,18 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Tenants;
+import io.skep.domain.engine.audit.Act;
+import io.skep.domain.engine.audit.AuditActions;
+import io.skep.domain.engine.audit.Subject;
+import io.skep.domain.engine.audit.Verb;
+import io.skep.domain.engine.element.PartKind;
+import io.skep.domain.engine.element.limits.InstanceSizeLimit;
+import io.skep.domain.engine.permission.CommandPermits;
 import io.skep.domain.engine.permission.OnlyProcesses;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /// What workers ask of jobs.
@@ -382,7 +391,17 @@ public sealed interface JobCommand extends Command {
       long jobKey, JsonObject variables, JobResult result, String leaseToken, String businessId)
       implements JobCommand, Reshaped {
     private static final CommandKind KIND =
-        CommandKind.toKey("JOB", "COMPLETE", CompleteJob::jobKey).endingWork();
+        CommandKind.toKey("JOB", "COMPLETE", CompleteJob::jobKey)
+            .permission(
+                List.of(CommandPermits.UPDATE_INSTANCE), (gate, c) -> gate.completion(c.jobKey()))
+            .auditedFromState(
+                (c, state) -> AuditActions.ofTaskJob(state.jobs().get(c.jobKey())),
+                c -> Act.on(Subject.JOB, Verb.COMPLETE, c.jobKey()))
+            .refusedWhileSuspended(PartKind.JOB)
+            .size(
+                c -> Footprint.of(c.variables()) + Footprint.ofResult(c.result()),
+                InstanceSizeLimit::refusesCompletion)
+            .endingWork();
     private static final CommandKind LATER = KIND.needing(Feature.JOB_LEASES);
 
     /// Without a lease token and a business id.
@@ -434,7 +453,14 @@ public sealed interface JobCommand extends Command {
       String leaseToken)
       implements JobCommand {
     private static final CommandKind KIND =
-        CommandKind.toKey("JOB", "FAIL", FailJob::jobKey).endingWork();
+        CommandKind.toKey("JOB", "FAIL", FailJob::jobKey)
+            .permissionOnPart(CommandPermits.UPDATE_INSTANCE, PartKind.JOB)
+            .auditedIfForbidden(c -> Act.on(Subject.JOB, Verb.UPDATE, c.jobKey()))
+            .refusedWhileSuspended(PartKind.JOB)
+            .size(
+                c -> Footprint.of(c.variables()) + Footprint.of(c.errorMessage()),
+                (c, turn) -> InstanceSizeLimit.refusesJob(c.jobKey(), c.variables(), true, turn))
+            .endingWork();
     private static final CommandKind LEASED = KIND.needing(Feature.JOB_LEASES);
 
     /// Without a lease token.
@@ -456,7 +482,13 @@ public sealed interface JobCommand extends Command {
       long jobKey, String errorCode, String errorMessage, JsonObject variables, String leaseToken)
       implements JobCommand {
     private static final CommandKind KIND =
-        CommandKind.toKey("JOB", "THROW_ERROR", ThrowError::jobKey);
+        CommandKind.toKey("JOB", "THROW_ERROR", ThrowError::jobKey)
+            .permissionOnPart(CommandPermits.UPDATE_INSTANCE, PartKind.JOB)
+            .auditedIfForbidden(c -> Act.on(Subject.JOB, Verb.UPDATE, c.jobKey()))
+            .refusedWhileSuspended(PartKind.JOB)
+            .size(
+                c -> Footprint.of(c.variables()) + Footprint.of(c.errorMessage()),
+                (c, turn) -> InstanceSizeLimit.refusesJob(c.jobKey(), c.variables(), false, turn));
     private static final CommandKind LEASED = KIND.needing(Feature.JOB_LEASES);
 
     /// Without a lease token.
@@ -474,7 +506,12 @@ public sealed interface JobCommand extends Command {
   /// late for an activation that is over: another worker may have the job by then.
   record YieldJobs(List<Activation> activations) implements JobCommand {
     private static final CommandKind KIND =
-        CommandKind.toKey("JOB", "YIELD", YieldJobs::firstKey).endingWork();
+        CommandKind.toKey("JOB", "YIELD", YieldJobs::firstKey)
+            .roleOnly()
+            .notAudited()
+            .runsWhileSuspended()
+            .sizeNotCounted()
+            .endingWork();
 
     @Override
     public CommandKind kind() {
@@ -507,7 +544,7 @@ public sealed interface JobCommand extends Command {
   /// @param retries 1 or more
   record UpdateJobRetries(long jobKey, int retries) implements JobCommand {
     private static final CommandKind KIND =
-        CommandKind.toKey("JOB", "UPDATE_RETRIES", UpdateJobRetries::jobKey).byPeople();
+        ofUpdate("UPDATE_RETRIES", UpdateJobRetries::jobKey, "");
 
     @Override
     public CommandKind kind() {
@@ -518,7 +555,7 @@ public sealed interface JobCommand extends Command {
   /// @param timeoutMs counts from now
   record UpdateJobTimeout(long jobKey, long timeoutMs) implements JobCommand {
     private static final CommandKind KIND =
-        CommandKind.toKey("JOB", "UPDATE_TIMEOUT", UpdateJobTimeout::jobKey).byPeople();
+        ofUpdate("UPDATE_TIMEOUT", UpdateJobTimeout::jobKey, "");
 
     @Override
     public CommandKind kind() {
@@ -534,5 +571,19 @@ public sealed interface JobCommand extends Command {
     public CommandKind kind() {
       return KIND;
     }
+  }
+
+  /// The kind of a command by which an operator changes a job.
+  ///
+  /// @param description for the audit log; empty for none
+  static <C extends Command> CommandKind ofUpdate(
+      String intent, ToLongFunction<C> jobKey, String description) {
+    return CommandKind.toKey("JOB", intent, jobKey)
+        .permissionOnPart(CommandPermits.UPDATE_INSTANCE, PartKind.JOB)
+        .audited(
+            c -> Act.on(Subject.JOB, Verb.UPDATE, jobKey.applyAsLong(c)).described(description))
+        .refusedWhileSuspended(PartKind.JOB)
+        .sizeNotCounted()
+        .byPeople();
   }
 }

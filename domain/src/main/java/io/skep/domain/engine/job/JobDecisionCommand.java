@@ -13,8 +13,7 @@ public sealed interface JobDecisionCommand extends Command {
   /// @param retries 1 or more
   /// @param timeoutMs counts from now
   record UpdateJob(long jobKey, int retries, long timeoutMs) implements JobDecisionCommand {
-    private static final CommandKind KIND =
-        CommandKind.toKey("JOB", "UPDATE", UpdateJob::jobKey).byPeople();
+    private static final CommandKind KIND = JobCommand.ofUpdate("UPDATE", UpdateJob::jobKey, "");
 
     @Override
     public CommandKind kind() {
@@ -25,8 +24,7 @@ public sealed interface JobDecisionCommand extends Command {
   /// Has a job that waits in a back-off be handed out now.
   record EndBackoff(long jobKey) implements JobDecisionCommand {
     private static final CommandKind KIND =
-        CommandKind.toKey("JOB", "RECUR_AFTER_BACKOFF", EndBackoff::jobKey)
-            .byPeople()
+        JobCommand.ofUpdate("RECUR_AFTER_BACKOFF", EndBackoff::jobKey, "retried now")
             .needing(Feature.RETRY_POLICIES);
 
     @Override
@@ -41,9 +39,7 @@ public sealed interface JobDecisionCommand extends Command {
   record ChangeJob(long jobKey, JobChanges changes, String leaseToken)
       implements JobDecisionCommand {
     private static final CommandKind KIND =
-        CommandKind.toKey("JOB", "UPDATE", ChangeJob::jobKey)
-            .byPeople()
-            .needing(Feature.JOB_LEASES);
+        JobCommand.ofUpdate("UPDATE", ChangeJob::jobKey, "").needing(Feature.JOB_LEASES);
 
     @Override
     public CommandKind kind() {

@@ -1,5 +1,8 @@
 package io.skep.domain.engine.listener;
 
+import io.skep.domain.access.PermissionType;
+import io.skep.domain.access.Permit;
+import io.skep.domain.access.ResourceType;
 import io.skep.domain.cluster.Destination.Fixed;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
@@ -25,7 +28,7 @@ public sealed interface GlobalListenerCommand extends Command {
 
   /// Defines one that is not there yet.
   record CreateGlobalListener(GlobalListener listener) implements GlobalListenerCommand {
-    private static final CommandKind KIND = toDecider();
+    private static final CommandKind KIND = toDecider(PermissionType.CREATE_TASK_LISTENER);
 
     @Override
     public CommandKind kind() {
@@ -35,7 +38,7 @@ public sealed interface GlobalListenerCommand extends Command {
 
   /// Defines one anew that is there.
   record UpdateGlobalListener(GlobalListener listener) implements GlobalListenerCommand {
-    private static final CommandKind KIND = toDecider();
+    private static final CommandKind KIND = toDecider(PermissionType.UPDATE_TASK_LISTENER);
 
     @Override
     public CommandKind kind() {
@@ -45,7 +48,7 @@ public sealed interface GlobalListenerCommand extends Command {
 
   /// Jobs that it has already stay.
   record DeleteGlobalListener(String id) implements GlobalListenerCommand {
-    private static final CommandKind KIND = toDecider();
+    private static final CommandKind KIND = toDecider(PermissionType.DELETE_TASK_LISTENER);
 
     @Override
     public CommandKind kind() {
@@ -55,7 +58,7 @@ public sealed interface GlobalListenerCommand extends Command {
 
   /// Asks which there are.
   record ReadGlobalListeners() implements GlobalListenerCommand {
-    private static final CommandKind KIND = toDecider();
+    private static final CommandKind KIND = toDecider(PermissionType.READ_TASK_LISTENER);
 
     @Override
     public CommandKind kind() {
@@ -74,7 +77,11 @@ public sealed interface GlobalListenerCommand extends Command {
     }
   }
 
-  private static CommandKind toDecider() {
-    return CommandKind.to(null, null, _ -> new Fixed(Routing.DEPLOYMENT_PARTITION));
+  private static CommandKind toDecider(PermissionType permission) {
+    return CommandKind.to(null, null, _ -> new Fixed(Routing.DEPLOYMENT_PARTITION))
+        .permissionOnAll(new Permit(ResourceType.GLOBAL_LISTENER, permission))
+        .notAudited()
+        .runsWhileSuspended()
+        .sizeNotCounted();
   }
 }

@@ -4,8 +4,11 @@ import io.skep.domain.cluster.Destination.OfCorrelationKey;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.permission.CommandPermits;
+import io.skep.domain.engine.permission.PermissionGate;
 import io.skep.domain.engine.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
 
 /// Commands that correlate a message with existing subscriptions, and tell the sender the result.
 ///
@@ -22,9 +25,13 @@ public sealed interface CorrelationCommand extends Command {
       implements CorrelationCommand {
     private static final CommandKind KIND =
         CommandKind.<CorrelateAtOnce>to(
-            "MESSAGE_CORRELATION",
-            "CORRELATE",
-            correlate -> new OfCorrelationKey(correlate.correlationKey()));
+                "MESSAGE_CORRELATION",
+                "CORRELATE",
+                correlate -> new OfCorrelationKey(correlate.correlationKey()))
+            .permission(CommandPermits.START_OR_CONTINUE, PermissionGate::correlation)
+            .notAudited()
+            .runsWhileSuspended()
+            .size(c -> Footprint.of(c.variables()));
     private static final CommandKind WITH_BUSINESS_ID = KIND.needing(Feature.BUSINESS_IDS);
 
     /// A message without a business id.

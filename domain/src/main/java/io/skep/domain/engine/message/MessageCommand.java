@@ -4,8 +4,10 @@ import io.skep.domain.cluster.Destination.OfCorrelationKey;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.permission.CommandPermits;
 import io.skep.domain.engine.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
 import java.util.List;
 
 /// How messages come to those who wait for them.
@@ -33,7 +35,11 @@ public sealed interface MessageCommand extends Command {
       implements MessageCommand {
     private static final CommandKind KIND =
         CommandKind.<PublishMessage>to(
-            "MESSAGE", "PUBLISH", publish -> new OfCorrelationKey(publish.correlationKey()));
+                "MESSAGE", "PUBLISH", publish -> new OfCorrelationKey(publish.correlationKey()))
+            .permission(CommandPermits.PUBLISH, PublishMessage::name)
+            .notAudited()
+            .runsWhileSuspended()
+            .size(c -> Footprint.of(c.variables()));
     private static final CommandKind WITH_BUSINESS_ID = KIND.needing(Feature.BUSINESS_IDS);
 
     /// A message without a business id.
@@ -75,6 +81,10 @@ public sealed interface MessageCommand extends Command {
     private static final CommandKind KIND =
         CommandKind.<ImportMessage>to(
                 "MESSAGE", "IMPORT", message -> new OfCorrelationKey(message.correlationKey()))
+            .permission(CommandPermits.PUBLISH, ImportMessage::name)
+            .notAudited()
+            .runsWhileSuspended()
+            .size(c -> Footprint.of(c.variables()))
             .needing(Feature.IMPORTED_MESSAGES);
 
     @Override

@@ -1,9 +1,7 @@
 package io.skep.domain.engine.permission;
 
-import static io.skep.domain.engine.permission.CommandPermits.CANCEL_INSTANCE;
 import static io.skep.domain.engine.permission.CommandPermits.CREATE_INSTANCE;
 import static io.skep.domain.engine.permission.CommandPermits.MODIFY_INSTANCE;
-import static io.skep.domain.engine.permission.CommandPermits.SUSPEND_INSTANCE;
 import static io.skep.domain.engine.permission.CommandPermits.UPDATE_INSTANCE;
 
 import io.skep.domain.access.Permit;
@@ -11,45 +9,27 @@ import io.skep.domain.access.Reach;
 import io.skep.domain.access.TaskAction;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandRules;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.batch.BatchCommand.CreateBatch;
 import io.skep.domain.engine.condition.ConditionCommand.EvaluateConditional;
 import io.skep.domain.engine.condition.ConditionalStarts;
 import io.skep.domain.engine.decision.DecisionCommand.EvaluateDecision;
 import io.skep.domain.engine.deployment.DecisionDefinition;
 import io.skep.domain.engine.deployment.DeployedResource;
-import io.skep.domain.engine.deployment.DeploymentCommand.DeleteResource;
 import io.skep.domain.engine.deployment.ProcessDefinition;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.Part;
-import io.skep.domain.engine.element.adhoc.AdHocCommand.ActivateActivities;
+import io.skep.domain.engine.element.PartKind;
 import io.skep.domain.engine.element.task.UserJobTask;
-import io.skep.domain.engine.evaluation.EvaluationCommand.EvaluateExpression;
-import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
-import io.skep.domain.engine.instance.InstanceCommand;
-import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.MigrateProcessInstance;
-import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
-import io.skep.domain.engine.instance.SuspensionCommand.ResumeProcessInstance;
-import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
 import io.skep.domain.engine.job.Job;
-import io.skep.domain.engine.job.JobCommand.CompleteJob;
-import io.skep.domain.engine.job.JobCommand.FailJob;
-import io.skep.domain.engine.job.JobCommand.ThrowError;
-import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
-import io.skep.domain.engine.job.JobCommand.UpdateJobTimeout;
-import io.skep.domain.engine.job.JobDecisionCommand.ChangeJob;
-import io.skep.domain.engine.job.JobDecisionCommand.EndBackoff;
-import io.skep.domain.engine.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.message.CorrelationCommand.CorrelateAtOnce;
 import io.skep.domain.engine.message.Correlations;
 import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.signal.Signals;
-import io.skep.domain.engine.timer.TimerCommand.FireTimer;
-import io.skep.domain.engine.timer.TimerCommand.RescheduleTimer;
 import io.skep.domain.engine.timer.TimerControls;
 import io.skep.domain.engine.transfer.ImportCommand.ImportInstance;
 import io.skep.domain.engine.transfer.Imports;
@@ -61,7 +41,6 @@ import io.skep.domain.engine.usertask.UserTaskCommand.SaveTaskDraft;
 import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
 import io.skep.domain.engine.usertask.UserTaskDetails;
 import io.skep.domain.engine.usertask.UserTasks;
-import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +48,9 @@ import org.jspecify.annotations.Nullable;
 /// Checks a client's command against its sender's permissions, before anything else is said about
 /// its target. What does not exist, or belongs to another tenant, needs no permission: the decider
 /// does not find it.
+///
+/// A command declares in its [io.skep.domain.engine.CommandRules] which of the public methods finds
+/// its resources.
 public final class PermissionGate {
   private static final Rejection NO_RULE =
       new Rejection(
@@ -101,63 +83,14 @@ public final class PermissionGate {
         : gate.lacking.refusal();
   }
 
-  /// @return whether there is a rule for it
+  /// Returns whether there is a rule for it.
   private boolean check(Command command) {
-    Need named = CommandPermits.named(command);
-    if (named != null) {
-      need(named.permits().getFirst(), named.resourceId());
-      if (command instanceof EvaluateExpression evaluate && evaluate.scopeKey() != 0)
-        element(CommandPermits.READ_INSTANCE, evaluate.scopeKey());
-      return true;
-    }
-    switch (command) {
-      case CompleteJob complete -> completion(complete.jobKey());
-      case FailJob fail -> job(fail.jobKey());
-      case ThrowError thrown -> job(thrown.jobKey());
-      case UpdateJobRetries update -> job(update.jobKey());
-      case UpdateJobTimeout update -> job(update.jobKey());
-      case ChangeJob change -> job(change.jobKey());
-      case EndBackoff(long key) -> job(key);
-      case FireTimer(long key) -> timer(key);
-      case RescheduleTimer(long key, _) -> timer(key);
-      case UpdateJob update -> job(update.jobKey());
-      case ResolveIncident(long key) -> part(turn.state().incidents().get(key));
-      case SetVariables set -> element(UPDATE_INSTANCE, set.elementInstanceKey());
-      case ActivateActivities activate -> element(UPDATE_INSTANCE, activate.elementInstanceKey());
-      case InstanceCommand.AssignBusinessId(long key, _) -> element(UPDATE_INSTANCE, key);
-      case CancelProcessInstance(long key) -> element(CANCEL_INSTANCE, key);
-      case SuspendProcessInstance(long key) -> element(SUSPEND_INSTANCE, key);
-      case ResumeProcessInstance(long key) -> element(SUSPEND_INSTANCE, key);
-      case ModifyProcessInstance modify -> element(MODIFY_INSTANCE, modify.processInstanceKey());
-      case MigrateProcessInstance migrate -> {
-        element(UPDATE_INSTANCE, migrate.processInstanceKey());
-        target(migrate.targetDefinitionKey());
-      }
-      // Each item is checked when its turn comes.
-      case CreateBatch create -> target(create.work().targetDefinitionKey());
-      case CreateProcessInstance create -> creation(create);
-      // It brings job types and headers of its own, as a model does.
-      case ImportInstance asked -> {
-        need(CommandPermits.DEPLOY, Reach.WILDCARD);
-        needAll(CREATE_INSTANCE, Imports.processIds(asked, turn));
-      }
-      case EvaluateDecision evaluate -> decision(evaluate);
-      case DeleteResource(long key) -> deletion(key);
-      case UserTaskCommand asked -> task(asked);
-      // Those who wait are on all partitions: see ListSignalTakers.
-      case BroadcastSignal signal ->
-          needAll(CREATE_INSTANCE, Signals.started(signal.name(), signal.tenantId(), turn));
-      case CorrelateAtOnce correlate -> {
-        needAll(UPDATE_INSTANCE, Correlations.waiting(correlate, turn));
-        needAll(CREATE_INSTANCE, Correlations.started(correlate, turn));
-      }
-      case EvaluateConditional evaluate ->
-          needAll(CREATE_INSTANCE, ConditionalStarts.started(evaluate, turn));
-      default -> {
-        return false;
-      }
-    }
-    return true;
+    CommandRules<Command> rules = command.rules();
+    Need named = rules.named(command);
+    if (named != null) need(named.permits().getFirst(), named.resourceId());
+    var finder = rules.check();
+    if (finder != null) finder.accept(this, command);
+    return named != null || finder != null;
   }
 
   private void need(Permit permit, String resourceId) {
@@ -170,47 +103,80 @@ public final class PermissionGate {
     for (String id : ids) need(permit, id);
   }
 
-  private void job(long key) {
-    part(turn.state().jobs().get(key));
+  /// Checks the processes that a signal starts. For waiting instances see `ListSignalTakers`.
+  public void signalStarts(BroadcastSignal signal) {
+    needAll(CREATE_INSTANCE, Signals.started(signal.name(), signal.tenantId(), turn));
   }
 
-  private void timer(long key) {
+  /// Checks the processes that a message continues or starts.
+  public void correlation(CorrelateAtOnce correlate) {
+    needAll(UPDATE_INSTANCE, Correlations.waiting(correlate, turn));
+    needAll(CREATE_INSTANCE, Correlations.started(correlate, turn));
+  }
+
+  /// Checks the processes whose start conditions hold.
+  public void conditionalStarts(EvaluateConditional evaluate) {
+    needAll(CREATE_INSTANCE, ConditionalStarts.started(evaluate, turn));
+  }
+
+  /// Checks an import. It brings job types and headers of its own, as a model does.
+  public void importing(ImportInstance asked) {
+    need(CommandPermits.DEPLOY, Reach.WILDCARD);
+    needAll(CREATE_INSTANCE, Imports.processIds(asked, turn));
+  }
+
+  /// Checks the source and the target process of a migration.
+  public void migration(MigrateProcessInstance migrate) {
+    element(UPDATE_INSTANCE, migrate.processInstanceKey());
+    target(migrate.targetDefinitionKey());
+  }
+
+  /// Checks the process of a timer or a start timer.
+  public void timer(long key) {
     ProcessDefinition definition = TimerControls.definitionOf(key, turn);
     if (definition != null) need(MODIFY_INSTANCE, definition.bpmnProcessId());
   }
 
-  private void part(@Nullable Part part) {
-    if (part != null && turn.sender().visible(part) != null) need(UPDATE_INSTANCE, processOf(part));
+  /// Checks the process of a job, an incident or another part of an element instance.
+  public void part(Permit permit, PartKind kind, long key) {
+    Part part = turn.sender().visible(turn.state().elements().parts(kind).get(key));
+    if (part != null) need(permit, processOf(part));
   }
 
   private static String processOf(Part part) {
     return part.place().definition().bpmnProcessId();
   }
 
-  private void element(Permit permit, long key) {
+  /// Checks the process of an element instance.
+  public void element(Permit permit, long key) {
+    if (key == 0) return;
     ElementInstance instance = turn.sender().visible(turn.state().elements().get(key));
     if (instance != null) need(permit, instance.definition().bpmnProcessId());
   }
 
-  private void target(long definitionKey) {
+  /// Checks the target process of a migration.
+  public void target(long definitionKey) {
     ProcessDefinition target = turn.state().processes().get(definitionKey);
     if (target != null && turn.sender().sees(target.tenantId()))
       need(UPDATE_INSTANCE, target.bpmnProcessId());
   }
 
-  private void creation(CreateProcessInstance create) {
+  /// Checks the process that a creation names by its key.
+  public void creation(CreateProcessInstance create) {
     ProcessDefinition definition = turn.state().processes().get(create.processDefinitionKey());
     if (definition != null && Tenants.same(definition.tenantId(), create.tenantId()))
       need(CREATE_INSTANCE, definition.bpmnProcessId());
   }
 
-  private void decision(EvaluateDecision evaluate) {
+  /// Checks the decision that an evaluation names by its key.
+  public void decision(EvaluateDecision evaluate) {
     DecisionDefinition found = turn.state().resources().decision(evaluate.decisionKey());
     if (found != null && Tenants.same(found.requirements().tenantId(), evaluate.tenantId()))
       need(CommandPermits.EVALUATE_DECISION, found.decision().id());
   }
 
-  private void deletion(long key) {
+  /// Checks the resource that is to be deleted.
+  public void deletion(long key) {
     ProcessDefinition definition = turn.state().processes().get(key);
     if (definition != null && turn.sender().sees(definition.tenantId()))
       need(CommandPermits.DELETE_PROCESS, definition.bpmnProcessId());
@@ -226,7 +192,7 @@ public final class PermissionGate {
   }
 
   /// Permissions on tasks count for the job of a task, and only if it is completed as one.
-  private void completion(long jobKey) {
+  public void completion(long jobKey) {
     Job job = turn.sender().visible(turn.state().jobs().get(jobKey));
     if (job == null) return;
     if (permissions.isFor(TaskAction.COMPLETE) && job.type().equals(UserJobTask.JOB_TYPE))
@@ -234,7 +200,8 @@ public final class PermissionGate {
     else need(UPDATE_INSTANCE, processOf(job));
   }
 
-  private void task(UserTaskCommand command) {
+  /// Checks a user task, or the job that implements it.
+  public void task(UserTaskCommand command) {
     UserTask task = turn.sender().visible(turn.state().userTasks().get(command.userTaskKey()));
     Job job = task == null ? UserTasks.jobOf(command, turn) : null;
     if (task != null) task(command, task, task.details());

@@ -14,6 +14,10 @@ public sealed interface ScaleCommand extends Command {
   record ReplaceLayout(ClusterLayout layout) implements ScaleCommand {
     private static final CommandKind KIND =
         CommandKind.to(null, null, _ -> new Destination.Fixed(Routing.DEPLOYMENT_PARTITION))
+            .roleOnly()
+            .notAudited()
+            .runsWhileSuspended()
+            .sizeNotCounted()
             .endingWork();
 
     @Override

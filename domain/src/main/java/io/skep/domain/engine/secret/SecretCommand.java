@@ -15,6 +15,10 @@ public sealed interface SecretCommand extends Command {
   record WithholdJobs(List<Withheld> jobs) implements SecretCommand {
     private static final CommandKind KIND =
         CommandKind.to(null, null, WithholdJobs::partition)
+            .roleOnly()
+            .notAudited()
+            .runsWhileSuspended()
+            .sizeNotCounted()
             .byKey()
             .endingWork()
             .needing(Feature.SECRETS);

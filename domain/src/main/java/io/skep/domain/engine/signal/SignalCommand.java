@@ -5,8 +5,11 @@ import io.skep.domain.cluster.Destination.Fixed;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.permission.CommandPermits;
 import io.skep.domain.engine.permission.OnlyProcesses;
+import io.skep.domain.engine.permission.PermissionGate;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
 
 /// How signals come to all who listen.
 public sealed interface SignalCommand extends Command {
@@ -15,7 +18,12 @@ public sealed interface SignalCommand extends Command {
   record BroadcastSignal(String name, JsonObject variables, String tenantId)
       implements SignalCommand {
     private static final CommandKind KIND =
-        CommandKind.to("SIGNAL", "BROADCAST", _ -> new Any()).naming("name", "signalName");
+        CommandKind.<BroadcastSignal>to("SIGNAL", "BROADCAST", _ -> new Any())
+            .permission(CommandPermits.START_OR_CONTINUE, PermissionGate::signalStarts)
+            .notAudited()
+            .runsWhileSuspended()
+            .size(c -> Footprint.of(c.variables()))
+            .naming("name", "signalName");
 
     @Override
     public CommandKind kind() {
@@ -31,6 +39,10 @@ public sealed interface SignalCommand extends Command {
       implements SignalCommand {
     private static final CommandKind KIND =
         CommandKind.<ListSignalTakers>to(null, null, list -> new Fixed(list.partitionId()))
+            .roleOnly()
+            .notAudited()
+            .runsWhileSuspended()
+            .sizeNotCounted()
             .needing(Feature.PERMISSIONS);
 
     @Override

@@ -5,6 +5,15 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.audit.Act;
+import io.skep.domain.engine.audit.Context;
+import io.skep.domain.engine.audit.Subject;
+import io.skep.domain.engine.audit.TimerActs;
+import io.skep.domain.engine.audit.Verb;
+import io.skep.domain.engine.element.PartKind;
+import io.skep.domain.engine.permission.CommandPermits;
+import java.util.List;
+import java.util.function.Function;
 
 /// What time brings about, and what operators do to timers.
 public sealed interface TimerCommand extends Command {
@@ -44,6 +53,14 @@ public sealed interface TimerCommand extends Command {
   record FireTimer(long timerKey) implements TimerCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("TIMER", "TRIGGER", FireTimer::timerKey)
+            .permission(
+                List.of(CommandPermits.MODIFY_INSTANCE), (gate, c) -> gate.timer(c.timerKey()))
+            .auditedFromState(
+                (c, state) -> TimerActs.fired(c.timerKey(), state),
+                _ -> null,
+                (c, state) -> TimerActs.contextOf(c.timerKey(), state))
+            .refusedWhileSuspended(PartKind.TIMER)
+            .sizeNotCounted()
             .byPeople()
             .needing(Feature.TIMER_CONTROL);
 
@@ -57,6 +74,14 @@ public sealed interface TimerCommand extends Command {
   record RescheduleTimer(long timerKey, TimerChange change) implements TimerCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("TIMER", "RESCHEDULE", RescheduleTimer::timerKey)
+            .permission(
+                List.of(CommandPermits.MODIFY_INSTANCE), (gate, c) -> gate.timer(c.timerKey()))
+            .auditedFromState(
+                TimerActs::rescheduled,
+                _ -> null,
+                (c, state) -> TimerActs.contextOf(c.timerKey(), state))
+            .runsWhileSuspended()
+            .sizeNotCounted()
             .naming("dueAtMs", "dueDate")
             .byPeople()
             .needing(Feature.TIMER_CONTROL);
@@ -72,7 +97,8 @@ public sealed interface TimerCommand extends Command {
   /// @param evenIfNotDeployed whether the process may be one that is yet to be deployed
   record PauseStartTimers(String bpmnProcessId, String tenantId, boolean evenIfNotDeployed)
       implements TimerCommand {
-    private static final CommandKind KIND = ofStartTimers("SUSPEND");
+    private static final CommandKind KIND =
+        ofStartTimers(Verb.SUSPEND, PauseStartTimers::bpmnProcessId, PauseStartTimers::tenantId);
 
     @Override
     public CommandKind kind() {
@@ -86,7 +112,8 @@ public sealed interface TimerCommand extends Command {
   ///   skipped
   record ResumeStartTimers(String bpmnProcessId, String tenantId, boolean catchUp)
       implements TimerCommand {
-    private static final CommandKind KIND = ofStartTimers("RESUME");
+    private static final CommandKind KIND =
+        ofStartTimers(Verb.RESUME, ResumeStartTimers::bpmnProcessId, ResumeStartTimers::tenantId);
 
     @Override
     public CommandKind kind() {
@@ -94,8 +121,16 @@ public sealed interface TimerCommand extends Command {
     }
   }
 
-  private static CommandKind ofStartTimers(String intent) {
-    return CommandKind.to("START_TIMERS", intent, _ -> new Fixed(Routing.DEPLOYMENT_PARTITION))
+  private static <C extends Command> CommandKind ofStartTimers(
+      Verb verb, Function<C, String> processId, Function<C, String> tenantId) {
+    return CommandKind.<C>to(
+            "START_TIMERS", verb.name(), _ -> new Fixed(Routing.DEPLOYMENT_PARTITION))
+        .permission(CommandPermits.SUSPEND_INSTANCE, processId)
+        .audited(
+            c -> Act.on(Subject.RESOURCE, verb, processId.apply(c)).described("start timers"),
+            c -> new Context.OfSetting(tenantId.apply(c), processId.apply(c)))
+        .runsWhileSuspended()
+        .sizeNotCounted()
         .byPeople()
         .needing(Feature.TIMER_CONTROL);
   }

@@ -5,8 +5,14 @@ import io.skep.domain.engine.Answer.ImportForwarded;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.audit.Act;
+import io.skep.domain.engine.audit.Subject;
+import io.skep.domain.engine.audit.Verb;
 import io.skep.domain.engine.businessid.UniqueId;
+import io.skep.domain.engine.permission.CommandPermits;
+import io.skep.domain.engine.permission.PermissionGate;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +30,15 @@ public sealed interface ImportCommand extends Command {
       JsonObject instance, ImportOptions options, List<Integer> route, boolean hasBusinessId)
       implements ImportCommand {
     private static final CommandKind KIND =
-        CommandKind.to(null, null, ImportInstance::partition).byPeople().needing(Feature.IMPORTS);
+        CommandKind.to(null, null, ImportInstance::partition)
+            .permission(
+                List.of(CommandPermits.CREATE_INSTANCE, CommandPermits.DEPLOY),
+                PermissionGate::importing)
+            .audited(_ -> Act.on(Subject.PROCESS_INSTANCE, Verb.CREATE, 0).described("import"))
+            .runsWhileSuspended()
+            .size(c -> Footprint.ofImport(c.instance().text()))
+            .byPeople()
+            .needing(Feature.IMPORTS);
 
     /// As a client sends it.
     public ImportInstance(JsonObject instance, ImportOptions options) {

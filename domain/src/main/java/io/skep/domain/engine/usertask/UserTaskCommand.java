@@ -1,9 +1,19 @@
 package io.skep.domain.engine.usertask;
 
+import io.skep.domain.access.TaskAction;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.audit.Act;
+import io.skep.domain.engine.audit.AuditActions;
+import io.skep.domain.engine.audit.Subject;
+import io.skep.domain.engine.audit.Verb;
+import io.skep.domain.engine.element.limits.InstanceSizeLimit;
+import io.skep.domain.engine.instance.SuspensionGate;
+import io.skep.domain.engine.permission.CommandPermits;
+import io.skep.domain.engine.permission.PermissionGate;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
 import java.util.List;
 
 /// Commands of user tasks.
@@ -19,10 +29,22 @@ public sealed interface UserTaskCommand extends Command {
   /// @param allowOverride whether it may be taken from somebody else
   record AssignUserTask(long userTaskKey, String assignee, boolean allowOverride, String action)
       implements UserTaskCommand {
-    private static final CommandKind KIND =
-        CommandKind.toKey("USER_TASK", "ASSIGN", AssignUserTask::userTaskKey).byPeople();
-    private static final CommandKind CLAIM =
-        CommandKind.toKey("USER_TASK", "CLAIM", AssignUserTask::userTaskKey).byPeople();
+    private static final CommandKind KIND = named("ASSIGN");
+    private static final CommandKind CLAIM = named("CLAIM");
+
+    private static CommandKind named(String intent) {
+      return CommandKind.toKey("USER_TASK", intent, AssignUserTask::userTaskKey)
+          .permission(CommandPermits.ASSIGNING, PermissionGate::task)
+          .audited(
+              c ->
+                  c.assignee().isEmpty()
+                      ? Act.on(Subject.USER_TASK, Verb.UNASSIGN, c.userTaskKey())
+                      : Act.on(Subject.USER_TASK, Verb.ASSIGN, c.userTaskKey())
+                          .related(Subject.USER, c.assignee()))
+          .refusedWhileSuspended(SuspensionGate::elementOfTask)
+          .sizeNotCounted()
+          .byPeople();
+    }
 
     @Override
     public CommandKind kind() {
@@ -37,7 +59,12 @@ public sealed interface UserTaskCommand extends Command {
   record UpdateUserTask(long userTaskKey, JsonObject changes, String action)
       implements UserTaskCommand {
     private static final CommandKind KIND =
-        CommandKind.toKey("USER_TASK", "UPDATE", UpdateUserTask::userTaskKey).byPeople();
+        CommandKind.toKey("USER_TASK", "UPDATE", UpdateUserTask::userTaskKey)
+            .permission(TaskAction.UPDATE.permits(), PermissionGate::task)
+            .audited(c -> AuditActions.updating(Subject.USER_TASK, c.userTaskKey(), c.changes()))
+            .refusedWhileSuspended(SuspensionGate::elementOfTask)
+            .size(c -> Footprint.of(c.changes()))
+            .byPeople();
 
     @Override
     public CommandKind kind() {
@@ -49,6 +76,10 @@ public sealed interface UserTaskCommand extends Command {
       implements UserTaskCommand {
     private static final CommandKind KIND =
         CommandKind.<CompleteUserTask>toKey("USER_TASK", "COMPLETE", CompleteUserTask::userTaskKey)
+            .permission(TaskAction.COMPLETE.permits(), PermissionGate::task)
+            .audited(Subject.USER_TASK, Verb.COMPLETE)
+            .refusedWhileSuspended(SuspensionGate::elementOfTask)
+            .size(c -> Footprint.of(c.variables()), InstanceSizeLimit::refusesTask)
             .endingWork()
             .byPeople();
 
@@ -65,6 +96,10 @@ public sealed interface UserTaskCommand extends Command {
   record SaveTaskDraft(long userTaskKey, JsonObject variables) implements UserTaskCommand {
     private static final CommandKind KIND =
         CommandKind.toKey(null, null, SaveTaskDraft::userTaskKey)
+            .permission(TaskAction.COMPLETE.permits(), PermissionGate::task)
+            .notAudited()
+            .refusedWhileSuspended(SuspensionGate::elementOfTask)
+            .sizeNotCounted()
             .needing(Feature.TASK_DRAFTS_AND_JOB_ASSIGNEES);
 
     @Override

@@ -2,7 +2,13 @@ package io.skep.domain.engine.variable;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.audit.AuditActions;
+import io.skep.domain.engine.audit.Subject;
+import io.skep.domain.engine.element.limits.InstanceSizeLimit;
+import io.skep.domain.engine.instance.SuspensionGate;
+import io.skep.domain.engine.permission.CommandPermits;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
 
 /// What can be done with variables from outside.
 public sealed interface VariableCommand extends Command {
@@ -13,6 +19,16 @@ public sealed interface VariableCommand extends Command {
       implements VariableCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("VARIABLE_DOCUMENT", "UPDATE", SetVariables::elementInstanceKey)
+            .permissionOnInstance(CommandPermits.UPDATE_INSTANCE)
+            .audited(
+                c -> AuditActions.updating(Subject.VARIABLE, c.elementInstanceKey(), c.variables()))
+            .refusedWhileSuspended(
+                (c, turn) -> SuspensionGate.ifUserTask(c.elementInstanceKey(), turn))
+            .size(
+                c -> Footprint.of(c.variables()),
+                (c, turn) ->
+                    InstanceSizeLimit.refuses(
+                        c.elementInstanceKey(), c.variables(), c.local(), turn))
             .byPeople();
 
     @Override

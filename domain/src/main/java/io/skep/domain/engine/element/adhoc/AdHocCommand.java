@@ -2,8 +2,13 @@ package io.skep.domain.engine.element.adhoc;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.audit.Subject;
+import io.skep.domain.engine.audit.Verb;
+import io.skep.domain.engine.element.limits.InstanceSizeLimit;
 import io.skep.domain.engine.job.JobResult;
+import io.skep.domain.engine.permission.CommandPermits;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
 import java.util.List;
 
 /// Commands of ad-hoc sub-processes.
@@ -20,6 +25,10 @@ public sealed interface AdHocCommand extends Command {
                 "AD_HOC_SUB_PROCESS_INSTRUCTION",
                 "ACTIVATE",
                 ActivateActivities::elementInstanceKey)
+            .permissionOnInstance(CommandPermits.UPDATE_INSTANCE)
+            .audited(Subject.PROCESS_INSTANCE, Verb.MODIFY)
+            .refusedWhileSuspended()
+            .size(c -> Footprint.ofActivities(c.activities()), InstanceSizeLimit::refusesActivities)
             .naming("elementInstanceKey", "adHocSubProcessInstanceKey")
             .naming("activities", "activateElements")
             .naming("endsRest", "cancelRemainingInstances")

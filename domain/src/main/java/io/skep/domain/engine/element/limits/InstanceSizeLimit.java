@@ -15,12 +15,9 @@ import io.skep.domain.engine.incident.Incidents;
 import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.instance.ModificationCommand.ScopeVariables;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
-import io.skep.domain.engine.job.JobCommand.FailJob;
-import io.skep.domain.engine.job.JobCommand.ThrowError;
 import io.skep.domain.engine.message.MessageCommand.ReopenSubscription;
 import io.skep.domain.engine.message.ProcessSubscription;
 import io.skep.domain.engine.usertask.UserTaskCommand.CompleteUserTask;
-import io.skep.domain.engine.variable.VariableCommand.SetVariables;
 import io.skep.domain.engine.variable.VariableScope;
 import io.skep.domain.engine.variable.VariableTable;
 import io.skep.domain.json.JsonObject;
@@ -31,33 +28,36 @@ import org.jspecify.annotations.Nullable;
 /// [HeapLimits#instanceBytes]. An instance is loaded and stored in one piece: one that does not fit
 /// would end its broker at each start. What does not make it larger is always taken, so that it can
 /// be repaired and can end.
+///
+/// Each `refuses` method rejects the turn's command if the variables do not fit, and returns
+/// whether it has. A command names its method in its [io.skep.domain.engine.CommandRules].
 public final class InstanceSizeLimit {
   private InstanceSizeLimit() {}
 
-  /// Rejects a client's command whose variables do not fit.
-  ///
-  /// @return whether it has
-  public static boolean refuses(Command command, Turn turn) {
-    return switch (command) {
-      case CompleteJob complete ->
-          refusesJob(complete.jobKey(), complete.variables(), false, turn)
-              || (complete.result() != null
-                  && refusesNew(
-                      holderOf(PartKind.JOB, complete.jobKey(), turn),
-                      ofActivities(complete.result().activities()),
-                      turn));
-      case FailJob fail -> refusesJob(fail.jobKey(), fail.variables(), true, turn);
-      case ThrowError error -> refusesJob(error.jobKey(), error.variables(), false, turn);
-      case CompleteUserTask(long key, JsonObject variables, _) ->
-          refuses(holderOf(PartKind.USER_TASK, key, turn), variables, false, turn);
-      case SetVariables(long key, JsonObject variables, boolean local) ->
-          refuses(key, variables, local, turn);
-      case ActivateActivities(long key, List<Activity> activities, _) ->
-          refusesNew(key, ofActivities(activities), turn);
-      case ModifyProcessInstance modify ->
-          refusesNew(modify.processInstanceKey(), ofModification(modify), turn);
-      default -> false;
-    };
+  /// Checks the variables of a job's completion, and of the activities that it activates.
+  public static boolean refusesCompletion(CompleteJob complete, Turn turn) {
+    return refusesJob(complete.jobKey(), complete.variables(), false, turn)
+        || (complete.result() != null
+            && refusesNew(
+                PartKind.JOB.holderOf(complete.jobKey(), turn.state()),
+                ofActivities(complete.result().activities()),
+                turn));
+  }
+
+  /// Checks the variables of a user task's completion.
+  public static boolean refusesTask(CompleteUserTask complete, Turn turn) {
+    long scopeKey = PartKind.USER_TASK.holderOf(complete.userTaskKey(), turn.state());
+    return refuses(scopeKey, complete.variables(), false, turn);
+  }
+
+  /// Checks the variables of activities in an ad-hoc sub-process.
+  public static boolean refusesActivities(ActivateActivities activate, Turn turn) {
+    return refusesNew(activate.elementInstanceKey(), ofActivities(activate.activities()), turn);
+  }
+
+  /// Checks the variables of the elements that a modification activates.
+  public static boolean refusesModification(ModifyProcessInstance modify, Turn turn) {
+    return refusesNew(modify.processInstanceKey(), ofModification(modify), turn);
   }
 
   /// Raises an incident if the variables of a message or a signal do not fit.
@@ -96,12 +96,14 @@ public final class InstanceSizeLimit {
     return true;
   }
 
-  private static boolean refusesJob(long key, JsonObject variables, boolean local, Turn turn) {
+  /// Checks variables that are set at the element instance of a job.
+  public static boolean refusesJob(long key, JsonObject variables, boolean local, Turn turn) {
     return variables.size() > 0
-        && refuses(holderOf(PartKind.JOB, key, turn), variables, local, turn);
+        && refuses(PartKind.JOB.holderOf(key, turn.state()), variables, local, turn);
   }
 
-  private static boolean refuses(long scopeKey, JsonObject variables, boolean local, Turn turn) {
+  /// Checks variables that are set at an element instance.
+  public static boolean refuses(long scopeKey, JsonObject variables, boolean local, Turn turn) {
     ElementInstance scope = turn.sender().visible(turn.state().elements().get(scopeKey));
     if (scope == null || surelyFits(scope, variables, turn)) return false;
     return rejects(excess(scope, growth(scope, variables, local, turn), turn), turn);
@@ -167,10 +169,5 @@ public final class InstanceSizeLimit {
     long bytes = 0;
     for (ScopeVariables scope : scopes) bytes += VariableTable.bytesOf(scope.variables());
     return bytes;
-  }
-
-  private static long holderOf(PartKind kind, long key, Turn turn) {
-    Part part = turn.state().elements().parts(kind).get(key);
-    return part == null ? 0 : part.elementInstanceKey();
   }
 }
