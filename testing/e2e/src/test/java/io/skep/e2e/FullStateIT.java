@@ -134,11 +134,13 @@ class FullStateIT {
                         .path("processInstanceKey")
                         .asText()));
     long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (kinds.stream().allMatch(kind -> isAccepted(kind, rounds))) {
+    // A refusal ends when evictions have freed enough, so the heap is full only once every kind is
+    // refused.
+    while (true) {
       assertTrue(System.nanoTime() < deadline, first::log);
-      rounds++;
+      if (kinds.stream().allMatch(kind -> isAccepted(kind, rounds))) rounds++;
+      else if (kinds.stream().noneMatch(kind -> isAccepted(kind, rounds))) break;
     }
-    for (IntConsumer kind : kinds) assertFalse(isAccepted(kind, rounds + 1));
     assertTrue(rounds > 30, () -> "Only %d rounds: %s".formatted(rounds, first.log()));
   }
 
