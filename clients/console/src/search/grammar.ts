@@ -13,6 +13,7 @@ export const EXAMPLES = 'city=Bern, zip=80*, amount>=1000, state!=open, customer
 const COMPARISON = /^("(?:[^"\\]|\\.)*"\p{Z}*|[^=!<>~≠≤≥"]*)([=!<>~≠≤≥]+)(.*)$/su;
 const QUOTED_TEXT = /^(\*?)("(?:[^"\\]|\\.)*")(\*?)$/s;
 const STRING_OR_SPACE = /("(?:[^"\\]|\\.)*")|[ \t\r\n]+/gs;
+const TOKEN = /"(?:[^"\\]|\\.)*"|[[{]|[^",[{]+/gs;
 const SUSPECT_NAME =
   /[\p{Cc}\p{Cf}'`´‘’‚“”„«»,;&|*()[\]{}]|(^|\p{Z})(and|or|not|where)\p{Z}|\p{Z}(and|or|not|is|in)$|^\$|^-?[\d.]+$/iu;
 const PATH = /^[^.\\]+(\.[^.\\]+)+$/;
@@ -81,7 +82,11 @@ function comparison(operator: string, value: string, refusal: Refusal): Record<s
     throw refusal('a number that cannot be read as thousands, such as 1500 or 1.5');
   // 8001 may mean the number or the text.
   if (isConstant || NUMBER.test(value)) return oneOf(value, JSON.stringify(value));
-  if (isContainer) return oneOf(compact(value, refusal));
+  if (isContainer) {
+    const json = compact(value, refusal);
+    // state!=["paid","open"] may mean the list or each of its items, so both are excluded.
+    return oneOf(json, ...(operator === '!=' && json.startsWith('[') ? scalarItems(json) : []));
+  }
   const [, start = '', quoted, end = ''] = QUOTED_TEXT.exec(value) ?? [];
   if (quoted) {
     const text = unquote(quoted, refusal);
@@ -100,6 +105,12 @@ function compact(json: string, refusal: Refusal) {
     throw refusal('a list or an object in valid JSON', QUOTE_IT);
   }
   return json.replace(STRING_OR_SPACE, '$1');
+}
+
+/** The items of a compact JSON list as they were typed; none if it holds a list or an object. */
+function scalarItems(list: string): string[] {
+  const tokens: string[] = list.slice(1, -1).match(TOKEN) ?? [];
+  return tokens.includes('[') || tokens.includes('{') ? [] : tokens;
 }
 
 function unquote(quoted: string, refusal: Refusal) {

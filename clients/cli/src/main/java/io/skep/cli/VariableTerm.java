@@ -4,9 +4,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Reads a condition on a variable, such as `amount>1000`.
 ///
@@ -20,6 +23,8 @@ final class VariableTerm {
       Pattern.compile("(\\*?)(" + QUOTED + ")(\\*?)", Pattern.DOTALL);
   private static final Pattern STRING_OR_SPACE =
       Pattern.compile("(" + QUOTED + ")|[ \\t\\r\\n]+", Pattern.DOTALL);
+  private static final Pattern TOKEN =
+      Pattern.compile(QUOTED + "|[\\[{]|[^\",\\[{]+", Pattern.DOTALL);
   private static final Pattern OUTER_SPACE =
       Pattern.compile("^[\\t-\\r\\p{Z}]+|[\\t-\\r\\p{Z}]+\\z");
   private static final Pattern SUSPECT_NAME =
@@ -108,7 +113,19 @@ final class VariableTerm {
     } catch (JsonText.Broken _) {
       throw refusal("a list or an object in valid JSON", QUOTE_IT);
     }
-    return oneOf(operator, STRING_OR_SPACE.matcher(value).replaceAll("$1"));
+    String json = STRING_OR_SPACE.matcher(value).replaceAll("$1");
+    if (operator.equals("=") || !json.startsWith("[")) return oneOf(operator, json);
+    // `state!=["paid","open"]` may mean the list or each of its items, so both are excluded.
+    return oneOf(
+        operator, Stream.concat(Stream.of(json), scalarItems(json)).toArray(String[]::new));
+  }
+
+  /// The items of a compact JSON list as they were typed; none if it holds a list or an object.
+  private static Stream<String> scalarItems(String list) {
+    List<String> tokens =
+        TOKEN.matcher(list).region(1, list.length() - 1).results().map(MatchResult::group).toList();
+    boolean isNested = tokens.contains("[") || tokens.contains("{");
+    return isNested ? Stream.empty() : tokens.stream();
   }
 
   private void requireEquality(String operator) {

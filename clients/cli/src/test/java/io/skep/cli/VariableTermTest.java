@@ -32,6 +32,9 @@ class VariableTermTest {
           zip!=*            | {"name":"zip","value":{"$exists":false}}
           paid!=true        | {"name":"paid","value":{"$notIn":["true","\\"true\\""]}}
           items=[1, 2]      | {"name":"items","value":{"$in":["[1,2]"]}}
+          a!=["b,[", 1.50]  | {"name":"a","value":{"$notIn":["[\\"b,[\\",1.50]","\\"b,[\\"","1.50"]}}
+          a!=[1, [2]]       | {"name":"a","value":{"$notIn":["[1,[2]]"]}}
+          a!=[]             | {"name":"a","value":{"$notIn":["[]"]}}
           amount>=1000      | {"name":"amount","value":{"$gte":"1000"}}
           due<2026-03-01    | {"name":"due","value":{"$lt":"\\"2026-03-01\\""}}
           name=O'Brien      | {"name":"name","value":{"$in":["\\"O'Brien\\""]}}

@@ -3,8 +3,8 @@ package io.skep.partition.log;
 import io.skep.port.out.Clock;
 
 /// The time of a partition, which goes back only by a reset. Where this machine's clock is behind
-/// it, because it was set back or because the last leader's was ahead, time goes on by what has
-/// passed: a little slower, so that the two meet again.
+/// it, because it was set back or because the last leader's was ahead, the partition's time
+/// advances a little slower than real time until the clock has caught up.
 public final class PartitionClock implements Clock {
   /// An hour is made up for in two and a half days, and a span of an hour takes a minute longer
   /// meanwhile.
