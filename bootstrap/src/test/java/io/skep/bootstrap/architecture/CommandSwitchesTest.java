@@ -41,7 +41,6 @@ class CommandSwitchesTest {
               "Engine Intake ServerSession JobRequests UndeliveredFiles",
               // Only a few commands can occur.
               "JobRun UndeliveredOutcomes JobRecordMapper DirectoryRecordMapper DryRun",
-              "PermittedCommand TracedCommand",
               // They are about steps, which clients cannot send.
               "StepFaults StepOwners StepOwners MigratedSteps StepExport StepExport",
               // GuardedCommandsTest fails for a command with variables that has no case.

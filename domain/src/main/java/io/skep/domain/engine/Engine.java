@@ -1,5 +1,6 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.envelope.CommandContext;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.encoding.SealedForm;
 import io.skep.domain.engine.Rejection.Reason;
@@ -141,9 +142,6 @@ public final class Engine {
   private long position;
   private long nowMs;
 
-  /// The span of the call that has brought the command; `null` for nearly all.
-  private TraceContext caller;
-
   /// @param partitionCount how many partitions the cluster began with
   /// @param recording whether outcomes hold records
   public Engine(int partitionId, int partitionCount, ProcessReader reader, boolean recording) {
@@ -253,36 +251,16 @@ public final class Engine {
     state.acted(logicVersion);
     nowMs = Math.max(nowMs, timeMs);
     outcome.clear();
-    caller = null;
-    turn.sender().restrictTo(List.of());
-    turn.sender().limitTo(null);
-    turn.sender().name("", false, 0, 0);
-    turn.refer(0);
-    Command asked = command;
-    if (command
-        instanceof
-        AttributedCommand(
-            Command attributed,
-            String username,
-            boolean isClient,
-            int audited,
-            String tool)) {
-      turn.sender().name(username, isClient, audited, 0);
-      turn.sender().through(tool);
-      turn.refer(0);
-      asked = attributed;
-    }
-    switch (asked) {
+CommandContext context = CommandContext.of(command);
+turn.sender().use(context, 0);
+turn.refer(context.operationReference());
+switch (AttributedCommand.withoutName(command)) {
       case TriggerDue _ -> triggerDue(seed);
       case ContinueFollowUps proposed -> continueFollowUps(proposed, seed, false);
       case ReceiveMessages delivery -> receiveMessages(delivery, seed);
       case ContinueBatches _ -> continueBatches(seed);
-      case RestrictedCommand(Command restricted, List<String> tenantIds) -> {
-        turn.sender().restrictTo(tenantIds);
-        runOfClient(restricted, seed, request);
-      }
       case ClockCommand.ResetTime reset -> resetTime(reset, timeMs, seed, request);
-      default -> runOfClient(asked, seed, request);
+      default -> runOfClient(CommandContext.unwrap(command), seed, request);
     }
     return outcome;
   }
@@ -294,20 +272,7 @@ public final class Engine {
     else nowMs = beforeMs;
   }
 
-  private void runOfClient(Command command, long seed, long request) {
-    Command own = command;
-    if (own instanceof PermittedCommand(Command permitted, Permissions permissions)) {
-      turn.sender().limitTo(permissions == null ? Permissions.NONE : permissions);
-      own = permitted;
-    }
-    if (own instanceof TracedCommand(Command traced, TraceContext trace)) {
-      caller = trace;
-      own = traced;
-    }
-    if (own instanceof ReferencedCommand(Command referenced, long reference)) {
-      turn.refer(reference);
-      own = referenced;
-    }
+private void runOfClient(Command own, long seed, long request) {
     if (own instanceof DryRun dryRun) tryOut(dryRun, seed);
     else if (own instanceof Envelope) outcome.answer = MISPLACED_ENVELOPE;
     else run(own, seed, request, -1);
@@ -359,7 +324,7 @@ public final class Engine {
     try {
       Audit audit = Audit.begin(command, turn);
       int begun = outcome.events.size();
-      turn.continueTrace(caller);
+      turn.continueTrace(turn.sender().context().trace());
       decideIfPermitted(command);
       turn.continueTrace(null);
       if (audit != null)
@@ -483,17 +448,17 @@ public final class Engine {
       RunningBatch batch = state.batches().next();
       if (batch == null) break;
       String failure = "";
-      turn.sender().restrictTo(batch.tenantIds());
-      turn.sender().limitTo(batch.permissions());
-      turn.sender().name(batch.username(), batch.isClient(), batch.audited(), batch.key());
-      turn.referToBatch(batch.key(), batch.work().operationReference());
+long reference = batch.work().operationReference();
+var context = new CommandContext(batch.username(), batch.isClient(), batch.audited(), "", batch.tenantIds(), batch.permissions(), null, reference);
+turn.sender().use(context, batch.key());
+      turn.referToBatch(batch.key(), reference);
       for (Command command : Batches.commandsFor(batch, state)) {
         run(command, seed ^ batch.next().key(), -1, -1);
         if (!(outcome.answer instanceof Rejection rejection)) continue;
         failure = rejection.message();
         break;
       }
-      turn.sender().limitTo(null);
+      turn.sender().use(context.withPermissions(null), batch.key());
       run(new EndBatchItem(batch.key(), failure), seed, -1, -1);
     }
     outcome.answer = new Answer.Done(-1);

@@ -1,5 +1,6 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.envelope.CommandContext;
 import io.skep.domain.access.Permit;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.Part;
@@ -9,62 +10,38 @@ import java.util.List;
 /// The sender of a command, and the tenants that it may access. Deciders look up through it what a
 /// client names by its key: what belongs to another tenant is not there for the sender.
 public final class Sender {
-  /// Empty for all tenants.
-  private List<String> tenantIds = List.of();
+private CommandContext context = CommandContext.NONE;
+private long batchKey;
 
-  private String username = "";
-  private String tool = "";
-  private boolean isClient;
-  private int audited;
-  private long batchKey;
+/// Sets who sends the next commands, and through which batch operation; 0 for none.
+void use(CommandContext context, long batchKey) { this.context = context; this.batchKey = batchKey; }
 
-  /// `null` if it may do everything.
-  private Permissions permissions;
-
-  void restrictTo(List<String> tenantIds) {
-    this.tenantIds = tenantIds;
-  }
-
-  void limitTo(Permissions permissions) {
-    this.permissions = permissions;
-  }
+CommandContext context() { return context; }
 
   /// What it may do, `null` for everything.
   public Permissions permissions() {
-    return permissions;
+    return context.permissions();
   }
 
   /// Whether it is known to have a permit on a resource. Only permits that the command may need
   /// have come with it.
   public boolean may(Permit permit, String resourceId) {
-    return permissions == null || permissions.has(permit, resourceId);
-  }
-
-  void name(String username, boolean isClient, int audited, long batchKey) {
-    this.username = username;
-    this.isClient = isClient;
-    this.audited = audited;
-    this.batchKey = batchKey;
-    tool = "";
-  }
-
-  void through(String tool) {
-    this.tool = tool;
+    return permissions() == null || permissions().has(permit, resourceId);
   }
 
   /// The MCP tool by which it acts, empty if there is none.
   public String tool() {
-    return tool;
+    return context.tool();
   }
 
   /// Whether its name is an application's, not a person's.
   public boolean isClient() {
-    return isClient;
+    return context.isClient();
   }
 
   /// What of its changes the audit log keeps: bits of [io.skep.domain.engine.audit.Subject].
   public int audited() {
-    return audited;
+    return context.audited();
   }
 
   /// The batch operation that acts for it, 0 if it acts itself.
@@ -74,24 +51,24 @@ public final class Sender {
 
   /// Who it is, empty if that is not known.
   public String username() {
-    return username;
+    return context.username();
   }
 
   /// The tenants whose things it may see; empty for all of them.
   public List<String> tenantIds() {
-    return tenantIds;
+    return context.tenantIds();
   }
 
   /// Whether it may see what belongs to a tenant.
   public boolean sees(String tenantId) {
-    return tenantIds.isEmpty() || tenantIds.contains(tenantId);
+    return tenantIds().isEmpty() || tenantIds().contains(tenantId);
   }
 
   /// Whether it may see what belongs to all of some tenants together.
   ///
   /// @param others empty for all there are
   public boolean seesAll(List<String> others) {
-    return tenantIds.isEmpty() || (!others.isEmpty() && tenantIds.containsAll(others));
+    return tenantIds().isEmpty() || (!others.isEmpty() && tenantIds().containsAll(others));
   }
 
   /// The same, or `null` if it is another tenant's.

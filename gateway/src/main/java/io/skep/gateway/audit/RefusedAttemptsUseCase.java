@@ -14,7 +14,7 @@ import io.skep.domain.engine.audit.Failure;
 import io.skep.domain.engine.audit.Subject;
 import io.skep.domain.engine.audit.Verb;
 import io.skep.domain.engine.envelope.AttributedCommand;
-import io.skep.domain.engine.envelope.RestrictedCommand;
+import io.skep.domain.engine.envelope.CommandContext;
 import io.skep.port.in.AuditSettings;
 import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
@@ -81,12 +81,10 @@ final class RefusedAttemptsUseCase implements RefusedAttempts, ForbiddenCommands
 
   @Override
   public void forbidden(AttributedCommand sent) {
-    Command inner = sent.command();
-    List<String> tenantIds =
-        inner instanceof RestrictedCommand restricted ? restricted.tenantIds() : List.of();
+List<String> tenantIds = CommandContext.of(sent).tenantIds();
     note(
         new Actor(sent.username(), sent.isClient(), tenantIds, named(sent.tool())),
-        AuditActions.tried(inner.itself()),
+        AuditActions.tried(sent.itself()),
         Failure.FORBIDDEN);
   }
 

@@ -5,8 +5,8 @@ import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.audit.Subject;
 
 /// A command of which the record stream and the audit log say who asked for it. Only what people
-/// change is worth that, see [CommandKind#byPeople]. Steps that are left for a later turn say it no
-/// longer.
+/// change is worth that, see [io.skep.domain.engine.CommandKind#byPeople]. Steps that are left for
+/// a later turn say it no longer.
 ///
 /// @param command no [AttributedCommand] itself
 /// @param username never empty
@@ -18,7 +18,6 @@ import io.skep.domain.engine.audit.Subject;
 public record AttributedCommand(
     Command command, String username, boolean isClient, int audited, String tool)
     implements Envelope {
-  private static final CommandKind KIND = CommandKind.ofMembers();
 
   /// A command that no tool has sent.
   public AttributedCommand(Command command, String username, boolean isClient, int audited) {
@@ -66,19 +65,8 @@ public record AttributedCommand(
         || PermittedCommand.in(command) != null;
   }
 
-  /// Another command from the same sender.
-  public AttributedCommand with(Command other) {
-    return new AttributedCommand(other, username, isClient, audited, tool);
-  }
-
   /// The same without a name.
   public static Command withoutName(Command command) {
     return command instanceof AttributedCommand attributed ? attributed.command() : command;
-  }
-
-  /// That of the command itself.
-  @Override
-  public CommandKind kind() {
-    return command == null ? KIND : command.kind();
   }
 }

@@ -1,9 +1,10 @@
 package io.skep.domain.engine.envelope;
 
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
 
 /// A command with facts about its sender. Envelopes nest in one order, each at most once: name,
-/// tenants, permissions, trace, reference. The engine opens them before it decides.
+/// tenants, permissions, trace, reference. [CommandContext] reads and writes them.
 public sealed interface Envelope extends Command
     permits AttributedCommand,
         RestrictedCommand,
@@ -11,8 +12,17 @@ public sealed interface Envelope extends Command
         TracedCommand,
         ReferencedCommand {
 
+  /// The kind of an envelope that lacks its command.
+  CommandKind KIND = CommandKind.ofMembers();
+
   /// The command inside, which may be an envelope that comes later in the order.
   Command command();
+
+  /// That of the command itself.
+  @Override
+  default CommandKind kind() {
+ return command() == null ? KIND : command().kind();
+}
 
   @Override
   default Command itself() {

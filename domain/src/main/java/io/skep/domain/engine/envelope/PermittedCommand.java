@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param command no [PermittedCommand] itself
 public record PermittedCommand(Command command, Permissions permissions) implements Envelope {
-  private static final CommandKind KIND = CommandKind.ofMembers();
 
   /// The command itself if the grants allow it whatever the engine finds.
   public static Command of(Command command, Grants grants) {
@@ -91,20 +90,8 @@ public record PermittedCommand(Command command, Permissions permissions) impleme
 
   /// A command in the same envelopes, with other permissions in place of those that it has.
   public static Command with(Command command, Permissions other) {
-    return switch (command) {
-      case PermittedCommand permitted -> new PermittedCommand(permitted.command(), other);
-      case RestrictedCommand restricted ->
-          new RestrictedCommand(with(restricted.command(), other), restricted.tenantIds());
-      case AttributedCommand attributed -> attributed.with(with(attributed.command(), other));
-      default ->
-          throw new IllegalArgumentException(
-              "Expected a command with permissions, but it has none");
-    };
-  }
-
-  /// That of the command itself.
-  @Override
-  public CommandKind kind() {
-    return command == null ? KIND : command.kind();
-  }
+CommandContext context = CommandContext.of(command);
+if (context.permissions() == null) throw new IllegalArgumentException("Expected a command with permissions, but it has none");
+return context.withPermissions(other).applyTo(command);
+}
 }

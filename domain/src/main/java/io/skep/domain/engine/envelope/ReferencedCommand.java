@@ -9,18 +9,11 @@ import io.skep.domain.engine.CommandKind;
 /// @param command no [ReferencedCommand] itself
 /// @param operationReference any number but 0
 public record ReferencedCommand(Command command, long operationReference) implements Envelope {
-  private static final CommandKind KIND = CommandKind.ofMembers();
 
   /// Wraps a command if it has an operation reference.
   ///
   /// @param operationReference 0 if there is none
   public static Command of(Command command, long operationReference) {
     return operationReference == 0 ? command : new ReferencedCommand(command, operationReference);
-  }
-
-  /// That of the command itself.
-  @Override
-  public CommandKind kind() {
-    return command == null ? KIND : command.kind();
   }
 }

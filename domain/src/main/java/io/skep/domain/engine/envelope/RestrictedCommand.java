@@ -10,7 +10,6 @@ import java.util.List;
 /// @param command no [RestrictedCommand] itself
 /// @param tenantIds one or more
 public record RestrictedCommand(Command command, List<String> tenantIds) implements Envelope {
-  private static final CommandKind KIND = CommandKind.ofMembers();
 
   /// The command itself if it names the tenant that it is about, or if its sender may see
   /// everything.
@@ -20,11 +19,5 @@ public record RestrictedCommand(Command command, List<String> tenantIds) impleme
     return tenantIds.isEmpty() || !command.kind().isByKey()
         ? command
         : new RestrictedCommand(command, tenantIds);
-  }
-
-  /// That of the command itself.
-  @Override
-  public CommandKind kind() {
-    return command == null ? KIND : command.kind();
   }
 }

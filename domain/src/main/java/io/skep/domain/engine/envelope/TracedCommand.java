@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param command no [TracedCommand] itself
 public record TracedCommand(Command command, TraceContext trace) implements Envelope {
-  private static final CommandKind KIND = CommandKind.ofMembers();
 
   /// Wraps a command that can start instances or is a message, if its call has a trace.
   ///
@@ -43,20 +42,6 @@ public record TracedCommand(Command command, TraceContext trace) implements Enve
 
   /// A command in its other envelopes.
   public static Command without(Command command) {
-    return switch (command) {
-      case TracedCommand traced -> traced.command();
-      case PermittedCommand permitted ->
-          new PermittedCommand(without(permitted.command()), permitted.permissions());
-      case RestrictedCommand restricted ->
-          new RestrictedCommand(without(restricted.command()), restricted.tenantIds());
-      case AttributedCommand attributed -> attributed.with(without(attributed.command()));
-      default -> command;
-    };
-  }
-
-  /// That of the command itself.
-  @Override
-  public CommandKind kind() {
-    return command == null ? KIND : command.kind();
-  }
+return CommandContext.of(command).withoutTrace().applyTo(command);
+}
 }
