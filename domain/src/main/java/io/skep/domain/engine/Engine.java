@@ -1,6 +1,5 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.envelope.CommandContext;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.encoding.SealedForm;
 import io.skep.domain.engine.Rejection.Reason;
@@ -42,11 +41,8 @@ import io.skep.domain.engine.element.lifecycle.Elements;
 import io.skep.domain.engine.element.limits.StepBudget;
 import io.skep.domain.engine.element.limits.StepFaults;
 import io.skep.domain.engine.envelope.AttributedCommand;
+import io.skep.domain.engine.envelope.CommandContext;
 import io.skep.domain.engine.envelope.Envelope;
-import io.skep.domain.engine.envelope.PermittedCommand;
-import io.skep.domain.engine.envelope.ReferencedCommand;
-import io.skep.domain.engine.envelope.RestrictedCommand;
-import io.skep.domain.engine.envelope.TracedCommand;
 import io.skep.domain.engine.erasure.ErasureCommand;
 import io.skep.domain.engine.erasure.Erasures;
 import io.skep.domain.engine.evaluation.EvaluationCommand;
@@ -93,7 +89,6 @@ import io.skep.domain.engine.timer.TimerCommand;
 import io.skep.domain.engine.timer.TimerCommand.TriggerDue;
 import io.skep.domain.engine.timer.Timers;
 import io.skep.domain.engine.trace.ConfigureTracing;
-import io.skep.domain.engine.trace.TraceContext;
 import io.skep.domain.engine.trace.TracingConfigured;
 import io.skep.domain.engine.transfer.ImportCommand;
 import io.skep.domain.engine.transfer.Imports;
@@ -251,10 +246,10 @@ public final class Engine {
     state.acted(logicVersion);
     nowMs = Math.max(nowMs, timeMs);
     outcome.clear();
-CommandContext context = CommandContext.of(command);
-turn.sender().use(context, 0);
-turn.refer(context.operationReference());
-switch (AttributedCommand.withoutName(command)) {
+    CommandContext context = CommandContext.of(command);
+    turn.sender().use(context, 0);
+    turn.refer(context.operationReference());
+    switch (AttributedCommand.withoutName(command)) {
       case TriggerDue _ -> triggerDue(seed);
       case ContinueFollowUps proposed -> continueFollowUps(proposed, seed, false);
       case ReceiveMessages delivery -> receiveMessages(delivery, seed);
@@ -272,7 +267,7 @@ switch (AttributedCommand.withoutName(command)) {
     else nowMs = beforeMs;
   }
 
-private void runOfClient(Command own, long seed, long request) {
+  private void runOfClient(Command own, long seed, long request) {
     if (own instanceof DryRun dryRun) tryOut(dryRun, seed);
     else if (own instanceof Envelope) outcome.answer = MISPLACED_ENVELOPE;
     else run(own, seed, request, -1);
@@ -448,9 +443,18 @@ private void runOfClient(Command own, long seed, long request) {
       RunningBatch batch = state.batches().next();
       if (batch == null) break;
       String failure = "";
-long reference = batch.work().operationReference();
-var context = new CommandContext(batch.username(), batch.isClient(), batch.audited(), "", batch.tenantIds(), batch.permissions(), null, reference);
-turn.sender().use(context, batch.key());
+      long reference = batch.work().operationReference();
+      var context =
+          new CommandContext(
+              batch.username(),
+              batch.isClient(),
+              batch.audited(),
+              "",
+              batch.tenantIds(),
+              batch.permissions(),
+              null,
+              reference);
+      turn.sender().use(context, batch.key());
       turn.referToBatch(batch.key(), reference);
       for (Command command : Batches.commandsFor(batch, state)) {
         run(command, seed ^ batch.next().key(), -1, -1);

@@ -1,22 +1,27 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.envelope.CommandContext;
 import io.skep.domain.access.Permit;
 import io.skep.domain.engine.element.ElementInstance;
 import io.skep.domain.engine.element.Part;
+import io.skep.domain.engine.envelope.CommandContext;
 import io.skep.domain.engine.permission.Permissions;
 import java.util.List;
 
 /// The sender of a command, and the tenants that it may access. Deciders look up through it what a
 /// client names by its key: what belongs to another tenant is not there for the sender.
 public final class Sender {
-private CommandContext context = CommandContext.NONE;
-private long batchKey;
+  private CommandContext context = CommandContext.NONE;
+  private long batchKey;
 
-/// Sets who sends the next commands, and through which batch operation; 0 for none.
-void use(CommandContext context, long batchKey) { this.context = context; this.batchKey = batchKey; }
+  /// Sets who sends the next commands, and through which batch operation; 0 for none.
+  void use(CommandContext context, long batchKey) {
+    this.context = context;
+    this.batchKey = batchKey;
+  }
 
-CommandContext context() { return context; }
+  CommandContext context() {
+    return context;
+  }
 
   /// What it may do, `null` for everything.
   public Permissions permissions() {

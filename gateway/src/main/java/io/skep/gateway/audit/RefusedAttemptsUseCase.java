@@ -2,7 +2,6 @@ package io.skep.gateway.audit;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.Topology;
-import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.audit.Act;
@@ -81,7 +80,7 @@ final class RefusedAttemptsUseCase implements RefusedAttempts, ForbiddenCommands
 
   @Override
   public void forbidden(AttributedCommand sent) {
-List<String> tenantIds = CommandContext.of(sent).tenantIds();
+    List<String> tenantIds = CommandContext.of(sent).tenantIds();
     note(
         new Actor(sent.username(), sent.isClient(), tenantIds, named(sent.tool())),
         AuditActions.tried(sent.itself()),

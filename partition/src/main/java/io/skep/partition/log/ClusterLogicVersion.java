@@ -70,7 +70,8 @@ public final class ClusterLogicVersion {
       return Math.max(Feature.AUDIT_LOG.sinceLogic(), command.kind().sinceLogic());
     int since = command.itself().kind().sinceLogic();
     if (since > FIRST) return since;
-    if (command.itself() instanceof CreateBatch create && create.work().needsLogic3()) return 3;
+    if (command.itself() instanceof CreateBatch create && create.work().hasReferenceOrSuspension())
+      return 3;
     return codec.isReadByFirst(encoded) ? FIRST : FIRST + 1;
   }
 }

@@ -23,8 +23,4 @@ public record ArchiveBatch(
   public boolean isEmpty() {
     return instances.isEmpty() && decisions.isEmpty() && auditEntries.isEmpty();
   }
-
-  public List<Long> instanceKeys() {
-    return instances.stream().map(Instance::key).toList();
-  }
 }

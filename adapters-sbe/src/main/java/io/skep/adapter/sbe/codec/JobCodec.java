@@ -57,7 +57,7 @@ final class JobCodec {
               .streamId(streamId)
               .jobType(type)
               .limit();
-      case CompleteJob complete when complete.result() != null || complete.needsLogic7() ->
+      case CompleteJob complete when complete.result() != null || complete.hasLeaseOrBusinessId() ->
           NamedCodec.encode(complete, to, at);
       case CompleteJob(long jobKey, JsonObject variables, _, _, _) when variables.isEmpty() ->
           new CompleteJobOnlyEncoder().wrapAndApplyHeader(to, at, header).jobKey(jobKey).limit();

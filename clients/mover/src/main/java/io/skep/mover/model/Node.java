@@ -3,15 +3,12 @@ package io.skep.mover.model;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Element;
 
 /// A process, a flow node or a sequence flow of a BPMN file. It does not change once the file is
 /// read, and any thread may use it.
 public final class Node {
-  private static final Set<String> CONTAINERS =
-      Set.of("process", "subProcess", "adHocSubProcess", "transaction");
 
   private final Tag tag;
   private final @Nullable Node parent;
@@ -75,10 +72,6 @@ public final class Node {
         .flatMap(inner -> inner.children.stream())
         .filter(inner -> inner.kind().equals("startEvent"))
         .toList();
-  }
-
-  public boolean isContainer() {
-    return CONTAINERS.contains(kind());
   }
 
   public boolean isEventSubProcess() {

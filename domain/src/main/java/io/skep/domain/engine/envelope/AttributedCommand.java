@@ -1,7 +1,6 @@
 package io.skep.domain.engine.envelope;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.audit.Subject;
 
 /// A command of which the record stream and the audit log say who asked for it. Only what people

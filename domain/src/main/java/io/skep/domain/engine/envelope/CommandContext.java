@@ -48,7 +48,9 @@ public record CommandContext(
         name == null ? 0 : name.audited(),
         name == null ? "" : name.tool(),
         tenants == null ? List.of() : tenants.tenantIds(),
-        permitted == null ? null : Objects.requireNonNullElse(permitted.permissions(), Permissions.NONE),
+        permitted == null
+            ? null
+            : Objects.requireNonNullElse(permitted.permissions(), Permissions.NONE),
         traced == null ? null : traced.trace(),
         at instanceof ReferencedCommand referenced ? referenced.operationReference() : 0);
   }
@@ -74,11 +76,13 @@ public record CommandContext(
 
   /// The same context with other permissions, `null` for all.
   public CommandContext withPermissions(@Nullable Permissions other) {
-    return new CommandContext(username, isClient, audited, tool, tenantIds, other, trace, operationReference);
+    return new CommandContext(
+        username, isClient, audited, tool, tenantIds, other, trace, operationReference);
   }
 
   /// The same context without a trace.
   public CommandContext withoutTrace() {
-    return new CommandContext(username, isClient, audited, tool, tenantIds, permissions, null, operationReference);
+    return new CommandContext(
+        username, isClient, audited, tool, tenantIds, permissions, null, operationReference);
   }
 }

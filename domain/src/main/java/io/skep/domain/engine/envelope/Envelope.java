@@ -21,8 +21,8 @@ public sealed interface Envelope extends Command
   /// That of the command itself.
   @Override
   default CommandKind kind() {
- return command() == null ? KIND : command().kind();
-}
+    return command() == null ? KIND : command().kind();
+  }
 
   @Override
   default Command itself() {

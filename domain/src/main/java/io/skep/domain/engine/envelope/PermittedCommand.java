@@ -4,7 +4,6 @@ import io.skep.domain.access.Grants;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.TaskAction;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.evaluation.EvaluationCommand.EvaluateExpression;
 import io.skep.domain.engine.permission.CommandPermits;
 import io.skep.domain.engine.permission.Need;
@@ -90,8 +89,9 @@ public record PermittedCommand(Command command, Permissions permissions) impleme
 
   /// A command in the same envelopes, with other permissions in place of those that it has.
   public static Command with(Command command, Permissions other) {
-CommandContext context = CommandContext.of(command);
-if (context.permissions() == null) throw new IllegalArgumentException("Expected a command with permissions, but it has none");
-return context.withPermissions(other).applyTo(command);
-}
+    CommandContext context = CommandContext.of(command);
+    if (context.permissions() == null)
+      throw new IllegalArgumentException("Expected a command with permissions, but it has none");
+    return context.withPermissions(other).applyTo(command);
+  }
 }

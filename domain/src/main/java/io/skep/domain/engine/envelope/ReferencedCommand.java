@@ -1,7 +1,6 @@
 package io.skep.domain.engine.envelope;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.CommandKind;
 
 /// A command with an operation reference: a client's own number, by which it finds the resulting
 /// records. Steps that are left for a later turn have it no longer.

@@ -1,7 +1,6 @@
 package io.skep.domain.engine.envelope;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.CommandKind;
 import java.util.List;
 
 /// A command whose sender may access only some tenants: the data of others appears not to exist.

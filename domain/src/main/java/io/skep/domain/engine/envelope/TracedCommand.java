@@ -1,7 +1,6 @@
 package io.skep.domain.engine.envelope;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.condition.ConditionCommand.EvaluateConditional;
 import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.message.CorrelationCommand.CorrelateAtOnce;
@@ -42,6 +41,6 @@ public record TracedCommand(Command command, TraceContext trace) implements Enve
 
   /// A command in its other envelopes.
   public static Command without(Command command) {
-return CommandContext.of(command).withoutTrace().applyTo(command);
-}
+    return CommandContext.of(command).withoutTrace().applyTo(command);
+  }
 }

@@ -99,17 +99,7 @@ public sealed interface JobCommand extends Command {
         List<String> fetchVariables,
         List<String> tenantIds,
         int maxBytes) {
-      this(
-          type,
-          worker,
-          timeoutMs,
-          maxJobs,
-          fetchVariables,
-          tenantIds,
-          maxBytes,
-          null,
-          false,
-          false);
+      this(type, worker, timeoutMs, maxJobs, fetchVariables, tenantIds, maxBytes, null);
     }
 
     /// Without leases.
@@ -122,17 +112,7 @@ public sealed interface JobCommand extends Command {
         List<String> tenantIds,
         int maxBytes,
         OnlyProcesses processes) {
-      this(
-          type,
-          worker,
-          timeoutMs,
-          maxJobs,
-          fetchVariables,
-          tenantIds,
-          maxBytes,
-          processes,
-          false,
-          false);
+      this(type, worker, timeoutMs, maxJobs, fetchVariables, tenantIds, maxBytes, processes, false);
     }
 
     /// As clients send it.
@@ -162,17 +142,7 @@ public sealed interface JobCommand extends Command {
     /// The same request for a worker that stands in for any other: it takes leased jobs too, and
     /// leaves the others without a lease.
     public ActivateJobs renewing() {
-      return new ActivateJobs(
-          type,
-          worker,
-          timeoutMs,
-          maxJobs,
-          fetchVariables,
-          tenantIds,
-          maxBytes,
-          processes,
-          true,
-          true);
+      return copy(maxJobs, maxBytes, processes, true, true);
     }
 
     @Override
@@ -182,17 +152,7 @@ public sealed interface JobCommand extends Command {
 
     /// The same request with leases.
     public ActivateJobs leasing() {
-      return new ActivateJobs(
-          type,
-          worker,
-          timeoutMs,
-          maxJobs,
-          fetchVariables,
-          tenantIds,
-          maxBytes,
-          processes,
-          true,
-          false);
+      return copy(maxJobs, maxBytes, processes, true, false);
     }
 
     @Override
@@ -203,36 +163,21 @@ public sealed interface JobCommand extends Command {
 
     /// The same request for the jobs of other processes, `null` for all.
     public ActivateJobs limitedTo(OnlyProcesses others) {
-      return new ActivateJobs(
-          type,
-          worker,
-          timeoutMs,
-          maxJobs,
-          fetchVariables,
-          tenantIds,
-          maxBytes,
-          others,
-          withLease,
-          renewsOnly);
+      return copy(maxJobs, maxBytes, others, withLease, renewsOnly);
     }
 
     /// The same request for fewer jobs.
     public ActivateJobs withMaxJobs(int maxJobs) {
-      return new ActivateJobs(
-          type,
-          worker,
-          timeoutMs,
-          maxJobs,
-          fetchVariables,
-          tenantIds,
-          maxBytes,
-          processes,
-          withLease,
-          renewsOnly);
+      return copy(maxJobs, maxBytes, processes, withLease, renewsOnly);
     }
 
     @Override
     public ActivateJobs withMaxBytes(int maxBytes) {
+      return copy(maxJobs, maxBytes, processes, withLease, renewsOnly);
+    }
+
+    private ActivateJobs copy(
+        int maxJobs, int maxBytes, OnlyProcesses processes, boolean withLease, boolean renewsOnly) {
       return new ActivateJobs(
           type,
           worker,
@@ -283,17 +228,7 @@ public sealed interface JobCommand extends Command {
         List<String> tenantIds,
         int maxBytes,
         List<Long> jobKeys) {
-      this(
-          streamId,
-          type,
-          worker,
-          timeoutMs,
-          fetchVariables,
-          tenantIds,
-          maxBytes,
-          jobKeys,
-          null,
-          false);
+      this(streamId, type, worker, timeoutMs, fetchVariables, tenantIds, maxBytes, jobKeys, null);
     }
 
     /// Without leases.
@@ -328,21 +263,20 @@ public sealed interface JobCommand extends Command {
 
     /// The same request for the jobs of other processes, `null` for all.
     public StreamJobs limitedTo(OnlyProcesses others) {
-      return new StreamJobs(
-          streamId,
-          type,
-          worker,
-          timeoutMs,
-          fetchVariables,
-          tenantIds,
-          maxBytes,
-          jobKeys,
-          others,
-          withLease);
+      return copy(maxBytes, jobKeys, others);
     }
 
     @Override
     public StreamJobs withMaxBytes(int maxBytes) {
+      return copy(maxBytes, jobKeys, processes);
+    }
+
+    /// The same request with jobs to hand out.
+    public StreamJobs withJobs(List<Long> keys) {
+      return copy(maxBytes, keys, processes);
+    }
+
+    private StreamJobs copy(int maxBytes, List<Long> jobKeys, OnlyProcesses processes) {
       return new StreamJobs(
           streamId,
           type,
@@ -352,21 +286,6 @@ public sealed interface JobCommand extends Command {
           tenantIds,
           maxBytes,
           jobKeys,
-          processes,
-          withLease);
-    }
-
-    /// The same request with jobs to hand out.
-    public StreamJobs withJobs(List<Long> keys) {
-      return new StreamJobs(
-          streamId,
-          type,
-          worker,
-          timeoutMs,
-          fetchVariables,
-          tenantIds,
-          maxBytes,
-          keys,
           processes,
           withLease);
     }
@@ -414,14 +333,14 @@ public sealed interface JobCommand extends Command {
       this(jobKey, variables, null);
     }
 
-    /// Whether it has something that came with logic version 7.
-    public boolean needsLogic7() {
+    /// Whether it has a component that needs [Feature#JOB_LEASES].
+    public boolean hasLeaseOrBusinessId() {
       return !leaseToken.isEmpty() || !businessId.isEmpty();
     }
 
     @Override
     public Object storedShape() {
-      return result == null || needsLogic7()
+      return result == null || hasLeaseOrBusinessId()
           ? this
           : new CompleteJobWithResult(jobKey, variables, result);
     }
@@ -437,7 +356,7 @@ public sealed interface JobCommand extends Command {
 
     @Override
     public CommandKind kind() {
-      return needsLogic7() ? LATER : KIND;
+      return hasLeaseOrBusinessId() ? LATER : KIND;
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /// How long a failed job waits, and which errors are not retried. Changes by the rule of
 /// [io.skep.domain.encoding.RecordForm].
@@ -57,7 +58,7 @@ public record RetryPolicy(
             jitter.isBlank() ? 0 : permille("jitter", jitter, 0, 1),
             List.copyOf(noRetryOn));
     String problem = policy.problem();
-    if (!problem.isEmpty()) throw new IllegalArgumentException(problem);
+    if (problem != null) throw new IllegalArgumentException(problem);
     return policy;
   }
 
@@ -91,8 +92,8 @@ public record RetryPolicy(
     return "Expected %s, but it is '%s'".formatted(what, shown.strip());
   }
 
-  /// Why it cannot be used, for the person who wrote it; empty if it can.
-  public String problem() {
+  /// Why it cannot be used, for the person who wrote it; `null` if it can.
+  public @Nullable String problem() {
     if (backoffsMs.size() > MOST_ENTRIES || noRetryOn.size() > MOST_ENTRIES)
       return "Expected at most %d entries in backoff and in noRetryOn, but there are %d and %d"
           .formatted(MOST_ENTRIES, backoffsMs.size(), noRetryOn.size());
@@ -106,7 +107,7 @@ public record RetryPolicy(
     if (hasBackoff()) {
       long firstMs = backoffsMs.getFirst();
       return maxBackoffMs == 0 || maxBackoffMs >= firstMs
-          ? ""
+          ? null
           : expected(
               "maxBackoff to be the first backoff, %s, or more".formatted(text(firstMs)),
               text(maxBackoffMs));
@@ -115,7 +116,7 @@ public record RetryPolicy(
       return "Expected a backoff beside multiplier, maxBackoff or jitter, but there is none: add one, such as PT10S";
     return noRetryOn.isEmpty()
         ? "Expected a retry policy with a backoff or with noRetryOn, but it has neither"
-        : "";
+        : null;
   }
 
   private boolean isInRange() {

@@ -62,8 +62,8 @@ public final class JobTypes {
 
   private static void setRetryPolicy(SetRetryPolicy command, Turn turn) {
     RetryPolicy policy = command.policy();
-    String problem = policy == null ? "" : policy.problem();
-    if (!problem.isEmpty()) turn.reject(Reason.INVALID_ARGUMENT, problem);
+    String problem = policy == null ? null : policy.problem();
+    if (problem != null) turn.reject(Reason.INVALID_ARGUMENT, problem);
     else change(command, before -> before.retrying(policy), turn);
   }
 
