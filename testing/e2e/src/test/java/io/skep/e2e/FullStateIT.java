@@ -82,6 +82,30 @@ class FullStateIT {
     assertHasMessagesAndSubscriptions(second);
   }
 
+  @Test
+  void shouldRestartWithMoreVersionsThanFitIntoTheHeap() {
+    // given: 8 partitions times 150 versions of 200 KB
+    first = broker(0).with("ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT", 8).start();
+    var api = new RestApi(first.ports.rest());
+    var files = new LargeFiles(200_000, 10);
+    IntConsumer version = i -> deploy(api, "order.bpmn", files.process("order", i));
+    for (int i = 0; i < 150; i++) assertTrue(isAccepted(version, i), first::log);
+
+    // when
+    first.terminate();
+    first.start();
+
+    // then
+    String instance =
+        """
+        {"processDefinitionId": "order", "processDefinitionVersion": %d, "variables": {"key": "k"}}
+        """;
+    for (int number : List.of(1, 75, 150)) {
+      var created = patiently(() -> api.post("/v2/process-instances", instance.formatted(number)));
+      assertEquals(number, created.path("processDefinitionVersion").asInt());
+    }
+  }
+
   private SkepProcess broker(int nodeId) {
     return SkepProcess.broker(directory.resolve("broker-" + nodeId))
         .with("JAVA_OPTS", "-Xmx%dm".formatted(HEAP_MB))
