@@ -1,5 +1,74 @@
 package io.skep.cli;
 
+import io.skep.cli.access.Audit;
+import io.skep.cli.access.Directory;
+import io.skep.cli.access.Grant;
+import io.skep.cli.access.Login;
+import io.skep.cli.access.Logout;
+import io.skep.cli.access.Member;
+import io.skep.cli.access.Revoke;
+import io.skep.cli.access.Why;
+import io.skep.cli.batch.Batch;
+import io.skep.cli.batch.Operations;
+import io.skep.cli.cluster.Cluster;
+import io.skep.cli.cluster.ResetTime;
+import io.skep.cli.cluster.Scale;
+import io.skep.cli.cluster.ShowBackups;
+import io.skep.cli.cluster.Status;
+import io.skep.cli.cluster.TakeBackup;
+import io.skep.cli.connection.Monitoring;
+import io.skep.cli.connection.Server;
+import io.skep.cli.definition.Decisions;
+import io.skep.cli.definition.Deploy;
+import io.skep.cli.definition.Evaluate;
+import io.skep.cli.definition.Processes;
+import io.skep.cli.definition.Resources;
+import io.skep.cli.event.Broadcast;
+import io.skep.cli.event.Fire;
+import io.skep.cli.event.Messages;
+import io.skep.cli.event.Publish;
+import io.skep.cli.event.Reschedule;
+import io.skep.cli.event.StartTimers;
+import io.skep.cli.event.TimerSelection;
+import io.skep.cli.event.Timers;
+import io.skep.cli.instance.AssignBusinessId;
+import io.skep.cli.instance.Cancel;
+import io.skep.cli.instance.Delete;
+import io.skep.cli.instance.Erase;
+import io.skep.cli.instance.History;
+import io.skep.cli.instance.Incidents;
+import io.skep.cli.instance.Instance;
+import io.skep.cli.instance.Instances;
+import io.skep.cli.instance.Migrate;
+import io.skep.cli.instance.Modify;
+import io.skep.cli.instance.Restart;
+import io.skep.cli.instance.Resume;
+import io.skep.cli.instance.Retry;
+import io.skep.cli.instance.SetVariables;
+import io.skep.cli.instance.Start;
+import io.skep.cli.instance.Suspend;
+import io.skep.cli.job.Complete;
+import io.skep.cli.job.Fail;
+import io.skep.cli.job.Job;
+import io.skep.cli.job.JobPause;
+import io.skep.cli.job.Jobs;
+import io.skep.cli.job.Limit;
+import io.skep.cli.job.RetryPolicies;
+import io.skep.cli.job.Workers;
+import io.skep.cli.move.Convert;
+import io.skep.cli.move.ExportCommand;
+import io.skep.cli.move.ImportCommand;
+import io.skep.cli.output.Controls;
+import io.skep.cli.output.Keyboard;
+import io.skep.cli.output.Problem;
+import io.skep.cli.output.ProgressBar;
+import io.skep.cli.statistics.Durations;
+import io.skep.cli.statistics.Throughput;
+import io.skep.cli.task.Assign;
+import io.skep.cli.task.Claim;
+import io.skep.cli.task.Task;
+import io.skep.cli.task.Tasks;
+import io.skep.cli.task.Unassign;
 import io.skep.converter.DeploymentCheck;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -21,10 +90,10 @@ import picocli.CommandLine.ScopeType;
     synopsisSubcommandLabel = "COMMAND")
 public final class Terminal {
   /// The server refused, or was not there.
-  static final int FAILED = 1;
+  public static final int FAILED = 1;
 
   /// The arguments make no sense.
-  static final int MISUSED = 2;
+  public static final int MISUSED = 2;
 
   @Option(
       names = {"--help", "-h"},

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.skep.cli.connection.Api;
+import io.skep.cli.output.Keyboard;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,29 +21,29 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// A fake REST API that gives prepared responses and records the requests.
-final class FakeApi implements AutoCloseable, Keyboard {
-  record Request(String line, String authorization, String body) {
-    JsonNode json() throws IOException {
+public final class FakeApi implements AutoCloseable, Keyboard {
+  public record Request(String line, String authorization, String body) {
+    public JsonNode json() throws IOException {
       return body.isEmpty() ? MissingNode.getInstance() : Api.JSON.readTree(body);
     }
   }
 
   record Answer(int status, String type, String body) {}
 
-  record Result(int code, String out, String err) {}
+  public record Result(int code, String out, String err) {}
 
-  final List<Request> requests = new CopyOnWriteArrayList<>();
-  final Map<String, String> variables = new HashMap<>();
+  public final List<Request> requests = new CopyOnWriteArrayList<>();
+  public final Map<String, String> variables = new HashMap<>();
   private final Map<String, Answer> answers = new ConcurrentHashMap<>();
   private final Map<String, Queue<Answer>> earlierAnswers = new ConcurrentHashMap<>();
   private final HttpServer server;
 
   /// What is typed to a question; `null` without a terminal.
-  String reply;
+  public String reply;
 
-  final List<String> questions = new CopyOnWriteArrayList<>();
+  public final List<String> questions = new CopyOnWriteArrayList<>();
 
-  FakeApi() throws IOException {
+  public FakeApi() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::answer);
     server.start();
@@ -52,19 +54,19 @@ final class FakeApi implements AutoCloseable, Keyboard {
   /// Prepares the response to a request.
   ///
   /// @param line method and path, such as `GET /v2/topology`
-  void answers(String line, String json) {
+  public void answers(String line, String json) {
     answers.put(line, new Answer(200, "application/json", json));
   }
 
   /// Prepares a response that is given once, before the one that stays.
-  void answersOnce(String line, int status, String json) {
+  public void answersOnce(String line, int status, String json) {
     earlierAnswers
         .computeIfAbsent(line, _ -> new ConcurrentLinkedQueue<>())
         .add(new Answer(status, "application/json", json));
   }
 
   /// The requests with this method and path.
-  List<Request> sent(String line) {
+  public List<Request> sent(String line) {
     return requests.stream().filter(each -> each.line().equals(line)).toList();
   }
 
@@ -79,7 +81,7 @@ final class FakeApi implements AutoCloseable, Keyboard {
     return reply;
   }
 
-  void refuses(String line, int status, String detail) {
+  public void refuses(String line, int status, String detail) {
     String body = "{\"title\":\"T\",\"status\":%d,\"detail\":\"%s\"}".formatted(status, detail);
     answers.put(line, new Answer(status, "application/problem+json", body));
   }
@@ -107,7 +109,7 @@ final class FakeApi implements AutoCloseable, Keyboard {
   }
 
   /// Types a command.
-  Result type(String... words) {
+  public Result type(String... words) {
     var out = new StringWriter();
     var err = new StringWriter();
     int code =

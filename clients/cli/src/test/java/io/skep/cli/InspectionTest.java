@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.cli.FakeApi.Result;
+import io.skep.cli.connection.Api;
+import io.skep.cli.output.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

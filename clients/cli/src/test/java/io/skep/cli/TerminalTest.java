@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.cli.FakeApi.Result;
+import io.skep.cli.connection.Api;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -1,0 +1,118 @@
+package io.skep.cli.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.cli.argument.TimeSpans;
+import io.skep.cli.connection.Search;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Table;
+import java.time.Instant;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "audit",
+    description = "Lists who changed what and when, and who was refused; the newest first.")
+public final class Audit implements Runnable {
+  enum Category {
+    DEPLOYED_RESOURCES,
+    USER_TASKS,
+    ADMIN
+  }
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "PROCESS",
+      description = "Only entries of this process; 'order*' for all that begin like that")
+  private @Nullable String process;
+
+  @Option(names = "--actor", paramLabel = "NAME", description = "Only those of this user or client")
+  private @Nullable String actor;
+
+  @Option(names = "--instance", paramLabel = "KEY", description = "Only those of this instance")
+  private @Nullable String instance;
+
+  @Option(
+      names = "--about",
+      paramLabel = "KEY",
+      description = "Only those about this task, user, group or other thing, by its key or id")
+  private @Nullable String about;
+
+  @Option(names = "--batch", paramLabel = "KEY", description = "Only those of this batch operation")
+  private @Nullable String batch;
+
+  @Option(names = "--category", paramLabel = "CATEGORY", description = "${COMPLETION-CANDIDATES}")
+  private @Nullable Category category;
+
+  @Option(names = "--failed", description = "Only attempts that were refused")
+  private boolean failed;
+
+  @Option(names = "--last", paramLabel = "SPAN", description = "Only those of the last 12h, 7d ...")
+  private @Nullable String last;
+
+  @Option(names = "--limit", paramLabel = "N", description = "How many at most: 50")
+  private int limit = 50;
+
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    Search search =
+        new Search("audit-logs")
+            .where("processDefinitionId", process)
+            .where("actorId", actor)
+            .where("processInstanceKey", instance)
+            .where("entityKey", about)
+            .where("batchOperationKey", batch)
+            .where("category", category == null ? null : category.name())
+            .where("result", failed ? "FAIL" : null)
+            .newestFirst("timestamp")
+            .thenNewestFirst("auditLogKey")
+            .limit(limit);
+    if (last != null) {
+      long fromMs = Math.max(0, System.currentTimeMillis() - TimeSpans.parse("--last", last));
+      search.matching(
+          "timestamp",
+          JsonNodeFactory.instance
+              .objectNode()
+              .put("$gte", Instant.ofEpochMilli(fromMs).toString()));
+    }
+    JsonNode answer = search.ask(server);
+    var table = new Table("TIME", "WHO", "ACTION", "KEY", "PROCESS", "RESULT", "DETAILS");
+    for (JsonNode entry : answer.path("items"))
+      table.row(
+          Output.text(entry, "timestamp"),
+          Output.text(entry, "actorId"),
+          Output.text(entry, "operationType") + " " + Output.text(entry, "entityType"),
+          Output.text(entry, "entityKey"),
+          Output.text(entry, "processDefinitionId"),
+          result(entry),
+          details(entry));
+    output.page(answer, table, "The audit log has no such entries");
+  }
+
+  private static String result(JsonNode entry) {
+    if (!entry.hasNonNull("failureReason")) return Output.text(entry, "result");
+    long times = entry.path("attempts").asLong();
+    return Output.text(entry, "failureReason") + (times > 1 ? " (%d times)".formatted(times) : "");
+  }
+
+  private static String details(JsonNode entry) {
+    var details = new StringJoiner("; ");
+    if (entry.hasNonNull("relatedEntityType"))
+      details.add(
+          Output.text(entry, "relatedEntityType") + " " + Output.text(entry, "relatedEntityKey"));
+    if (entry.hasNonNull("entityDescription")) details.add(Output.text(entry, "entityDescription"));
+    if (entry.path("entityType").asText().equals("BATCH"))
+      details.add(Output.text(entry, "batchOperationType"));
+    else if (entry.hasNonNull("batchOperationKey"))
+      details.add("batch " + Output.text(entry, "batchOperationKey"));
+    return details.toString();
+  }
+}

@@ -1,0 +1,52 @@
+package io.skep.cli.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "grant", description = "Gives an owner permissions on a resource.")
+public final class Grant implements Runnable {
+  @Parameters(index = "0", paramLabel = "OWNER", description = Party.OWNERS)
+  private String owner;
+
+  @Parameters(index = "1", paramLabel = "TYPE", description = "Such as process-definition")
+  private String type;
+
+  @Parameters(
+      index = "2",
+      paramLabel = "ID",
+      description =
+          "Of the resource, or '*'. For user-task: assignee, candidateUsers, candidateGroups or '*'")
+  private String id;
+
+  @Parameters(
+      index = "3..*",
+      arity = "1..*",
+      split = ",",
+      paramLabel = "PERMISSION",
+      description = "Such as read-process-instance")
+  private List<String> permissions;
+
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    String resourceType = Party.constant(type);
+    boolean isProperty = resourceType.equals("USER_TASK") && !id.equals("*");
+    ObjectNode body =
+        Party.owner(owner)
+            .asOwner()
+            .put("resourceType", resourceType)
+            .put(isProperty ? "resourcePropertyName" : "resourceId", id);
+    permissions.stream().map(Party::constant).forEach(body.putArray("permissionTypes")::add);
+    JsonNode answer = server.post("/authorizations", body);
+    if (!output.tookJson(answer))
+      output.say("Granted, as authorization %s", Output.text(answer, "authorizationKey"));
+  }
+}

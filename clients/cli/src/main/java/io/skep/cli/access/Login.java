@@ -1,0 +1,115 @@
+package io.skep.cli.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.cli.connection.ClientCredentials;
+import io.skep.cli.connection.Credentials;
+import io.skep.cli.connection.DeviceFlow;
+import io.skep.cli.connection.SavedLogin;
+import io.skep.cli.connection.Server;
+import io.skep.cli.connection.Tokens;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "login",
+    description =
+        "Signs in at the gateway's identity provider, with a browser on any device. Later commands to the same address use that.")
+public final class Login implements Runnable {
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Option(names = "--provider", paramLabel = "ID", description = "Which one, if there are several")
+  private @Nullable String providerId;
+
+  @Option(
+      names = "--client-id",
+      paramLabel = "ID",
+      description = "A public client of the provider; else the one that the gateway names")
+  private @Nullable String clientId;
+
+  @Option(
+      names = "--scope",
+      paramLabel = "WORDS",
+      description = "What to ask the provider for; else what the gateway names")
+  private @Nullable String scope;
+
+  @Option(
+      names = "--show-token",
+      description = "Only prints an access token of the present sign-in, for other programs")
+  private boolean showsToken;
+
+  @Override
+  public void run() {
+    SavedLogin login = server.savedLogin();
+    if (showsToken) {
+      showToken(login);
+      return;
+    }
+    JsonNode provider = provider(login);
+    Tokens tokens =
+        new DeviceFlow(
+                provider.path("issuer").asText(),
+                clientId != null ? clientId : provider.path("cliClientId").asText(),
+                scope != null ? scope : String.join(" ", texts(provider.path("scope"))),
+                ClientCredentials.value(server.variables(), "TOKEN_AUDIENCE"))
+            .run(output::warn);
+    JsonNode me = server.getAs(tokens.header(), "/v2/authentication/me");
+    login.save(tokens);
+    if (!(Credentials.of(server.variables(), login.server()) instanceof SavedLogin))
+      output.warn("The environment has credentials too, and commands take those first");
+    if (output.tookJson(me)) return;
+    output.say("Signed in at %s as %s", login.server(), me.path("username").asText());
+    if (tokens.refreshToken().isEmpty())
+      output.say(
+          "That ends with the provider's token. For longer, add offline_access to the --scope");
+  }
+
+  private void showToken(SavedLogin login) {
+    String header = login.atHand();
+    if (header == null) header = login.instead(null);
+    if (header == null)
+      throw new Problem(
+          "Expected a sign-in at %s, but there is none. Run 'skep login'"
+              .formatted(login.server()));
+    output.say("%s", header.substring(header.indexOf(' ') + 1));
+  }
+
+  private JsonNode provider(SavedLogin login) {
+    JsonNode ways = server.getAs(null, "/session");
+    var providers = new ArrayList<JsonNode>();
+    for (JsonNode provider : ways.path("providers"))
+      if (provider.path("issuer").isTextual()) providers.add(provider);
+    if (providers.isEmpty())
+      throw new Problem(
+          "Expected %s to name the issuer of an identity provider, but %s"
+              .formatted(login.server(), otherWay(ways)));
+    if (providerId == null && providers.size() == 1) return providers.getFirst();
+    for (JsonNode provider : providers)
+      if (provider.path("id").asText().equals(providerId)) return provider;
+    throw new Problem(
+        "Expected --provider with one of %s, but got %s"
+            .formatted(
+                String.join(", ", providers.stream().map(one -> one.path("id").asText()).toList()),
+                providerId == null ? "none" : "'" + providerId + "'"));
+  }
+
+  private static String otherWay(JsonNode ways) {
+    if (ways.path("passwords").asBoolean())
+      return "it has users with passwords: set CAMUNDA_BASIC_AUTH_USERNAME and CAMUNDA_BASIC_AUTH_PASSWORD";
+    return ways.path("tokens").asBoolean()
+        ? "it knows only the provider's keys: set SKEP_TOKEN"
+        : "it asks nobody to sign in";
+  }
+
+  private static List<String> texts(JsonNode array) {
+    var texts = new ArrayList<String>();
+    array.forEach(one -> texts.add(one.asText()));
+    return texts;
+  }
+}

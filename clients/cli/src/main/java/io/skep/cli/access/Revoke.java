@@ -1,0 +1,21 @@
+package io.skep.cli.access;
+
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "revoke", description = "Deletes an authorization.")
+public final class Revoke implements Runnable {
+  @Parameters(paramLabel = "KEY", description = "As 'skep why OWNER' lists it")
+  private long key;
+
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    if (!output.tookJson(server.delete("/authorizations/" + key))) output.say("Revoked %d", key);
+  }
+}

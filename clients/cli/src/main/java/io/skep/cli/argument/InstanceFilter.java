@@ -1,0 +1,173 @@
+package io.skep.cli.argument;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.cli.output.Problem;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Stack;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/// Options that select process instances, the same for listing them and for changing them.
+public final class InstanceFilter {
+  enum State {
+    ACTIVE,
+    COMPLETED,
+    TERMINATED,
+    SUSPENDED,
+    ALL
+  }
+
+  /// The library would read an empty value, as from an unset shell variable, as false.
+  static final class NotEmpty implements IParameterPreprocessor {
+    @Override
+    public boolean preprocess(
+        Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> parsing) {
+      if ("=".equals(parsing.get("separator")) && words.peek().isBlank())
+        throw new ParameterException(
+            command.commandLine(), "Expected true or false after --incidents=, but it is empty");
+      return false;
+    }
+  }
+
+  @Option(names = "--process", paramLabel = "ID", description = "Of this process; * is any text")
+  private @Nullable String process;
+
+  @Option(names = "--version", paramLabel = "N", description = "Of this version of the process")
+  private @Nullable Long version;
+
+  @Option(names = "--tenant", paramLabel = "ID", description = "Of this tenant")
+  private @Nullable String tenant;
+
+  @Option(names = "--state", paramLabel = "STATE", description = "${COMPLETION-CANDIDATES}")
+  private @Nullable State state;
+
+  @Option(
+      names = "--incidents",
+      preprocessor = NotEmpty.class,
+      description = "With incidents; --incidents=false: without")
+  private @Nullable Boolean incidents;
+
+  @Option(
+      names = "--error",
+      paramLabel = "TEXT",
+      description = "With an incident whose message contains this")
+  private @Nullable String error;
+
+  @Option(names = "--element", paramLabel = "ID", description = "In which this element is active")
+  private @Nullable String element;
+
+  @Option(
+      names = {"--business-id", "-b"},
+      paramLabel = "ID",
+      description = "With this business id; * is any text, ? any character")
+  private @Nullable String businessId;
+
+  @Option(
+      names = "--tag",
+      paramLabel = "TAG",
+      description = "With this tag; several must all be there")
+  private List<String> tags = List.of();
+
+  @Option(names = "--trace", paramLabel = "ID", description = "In the trace with this id")
+  private @Nullable String trace;
+
+  @Mixin private VariableFilter variables;
+
+  @Option(
+      names = "--started-after",
+      paramLabel = "TIME",
+      description =
+          "Begun from this time on: 2026-01-31, 2026-01-31T12:00 (UTC), or an age: 30m, 2h, 7d")
+  private @Nullable String startedAfter;
+
+  @Option(
+      names = "--started-before",
+      paramLabel = "TIME",
+      description = "Begun before this time or age")
+  private @Nullable String startedBefore;
+
+  @Option(
+      names = "--ended-after",
+      paramLabel = "TIME",
+      description = "Ended from this time or age on")
+  private @Nullable String endedAfter;
+
+  @Option(
+      names = "--ended-before",
+      paramLabel = "TIME",
+      description = "Ended before this time or age")
+  private @Nullable String endedBefore;
+
+  /// The filter of the API; empty if nothing was said.
+  ///
+  /// @throws Problem.Misuse if a value is not understood, or is empty as that of a shell's variable
+  ///   which is not set
+  public ObjectNode read() {
+    ObjectNode filter = JsonNodeFactory.instance.objectNode();
+    if (process != null) match(filter, "processDefinitionId", filled("--process", process));
+    if (tenant != null) filter.put("tenantId", filled("--tenant", tenant));
+    if (version != null) filter.put("processDefinitionVersion", version);
+    if (state != null && state != State.ALL) filter.put("state", state.name());
+    if (incidents != null) filter.put("hasIncident", incidents);
+    if (error != null) {
+      String literal = filled("--error", error).replaceAll("[\\\\*?]", "\\\\$0");
+      filter.putObject("errorMessage").put("$like", "*" + literal + "*");
+    }
+    if (element != null)
+      filter.put("elementId", filled("--element", element)).put("elementInstanceState", "ACTIVE");
+    if (businessId != null) match(filter, "businessId", filled("--business-id", businessId));
+    for (String tag : tags) filter.withArrayProperty("tags").add(filled("--tag", tag));
+    if (trace != null) filter.put("traceId", filled("--trace", trace));
+    if (!variables.isEmpty()) filter.set("variables", variables.read());
+    bound(filter, "startDate", "$gte", startedAfter);
+    bound(filter, "startDate", "$lt", startedBefore);
+    bound(filter, "endDate", "$gte", endedAfter);
+    bound(filter, "endDate", "$lt", endedBefore);
+    return filter;
+  }
+
+  /// Whether `--state` was given, `ALL` too.
+  public boolean hasState() {
+    return state != null;
+  }
+
+  public @Nullable String process() {
+    return process;
+  }
+
+  public @Nullable Long version() {
+    return version;
+  }
+
+  public @Nullable String tenant() {
+    return tenant;
+  }
+
+  public static String filled(String option, String value) {
+    if (!value.isBlank()) return value;
+    throw new Problem.Misuse("Expected a value for %s, but it is empty".formatted(option));
+  }
+
+  private static void match(ObjectNode filter, String field, String pattern) {
+    if (pattern.contains("*") || pattern.contains("?"))
+      filter.putObject(field).put("$like", pattern.replace("\\", "\\\\"));
+    else filter.put(field, pattern);
+  }
+
+  private static void bound(
+      ObjectNode filter, String field, String operator, @Nullable String time) {
+    if (time == null) return;
+    Instant at = Moments.parse(time, Instant.now());
+    filter
+        .withObjectProperty(field)
+        .put(operator, Instant.ofEpochMilli(at.toEpochMilli()).toString());
+  }
+}

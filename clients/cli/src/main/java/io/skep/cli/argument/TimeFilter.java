@@ -1,0 +1,118 @@
+package io.skep.cli.argument;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.cli.connection.Search;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// Options for what statistics over time count: the period, the version and the tenant.
+public final class TimeFilter {
+  @Option(
+      names = "--last",
+      paramLabel = "SPAN",
+      description = "How long the period is, such as 12h: 7d")
+  private @Nullable String last;
+
+  @Option(
+      names = "--from",
+      paramLabel = "TIME",
+      description = "When it begins instead, such as 2026-03-01 or 2026-03-01T09:00, in UTC")
+  private @Nullable String from;
+
+  @Option(names = "--to", paramLabel = "TIME", description = "When it ends: now")
+  private @Nullable String to;
+
+  @Option(names = "--version", paramLabel = "N", description = "Only this version of the process")
+  private @Nullable Long version;
+
+  @Option(names = "--tenant", paramLabel = "ID", description = "Only what this tenant has")
+  private @Nullable String tenant;
+
+  /// Epoch milliseconds; the end is not included.
+  public record Period(long fromMs, long toMs) {}
+
+  /// Whether the period's start was typed, and so must not be rounded.
+  public boolean hasStart() {
+    return from != null;
+  }
+
+  public Period period() {
+    if (from != null && last != null)
+      throw new Problem.Misuse("Expected either --from or --last, but there are both");
+    long toMs = to == null ? System.currentTimeMillis() : time("--to", to);
+    long fromMs =
+        from != null
+            ? time("--from", from)
+            : Math.max(0, toMs - TimeSpans.parse("--last", last == null ? "7d" : last));
+    return new Period(fromMs, toMs);
+  }
+
+  public static long time(String option, String text) {
+    String iso = text.replace(' ', 'T');
+    try {
+      OffsetDateTime time;
+      if (!iso.contains("T")) time = LocalDate.parse(iso).atStartOfDay().atOffset(ZoneOffset.UTC);
+      else if (iso.matches(".*T.*[Z+-].*")) time = OffsetDateTime.parse(iso);
+      else time = LocalDateTime.parse(iso).atOffset(ZoneOffset.UTC);
+      return time.toInstant().toEpochMilli();
+    } catch (DateTimeException | ArithmeticException _) {
+      throw new Problem.Misuse(
+          "Expected %s such as 2026-03-01 or 2026-03-01T09:00, but got '%s'"
+              .formatted(option, text));
+    }
+  }
+
+  /// The body of a request.
+  ///
+  /// @param process `null` for all
+  public ObjectNode request(Server server, @Nullable String process, Period period) {
+    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    ObjectNode filter = body.putObject("filter");
+    filter.put("from", Instant.ofEpochMilli(period.fromMs).toString());
+    filter.put("to", Instant.ofEpochMilli(period.toMs).toString());
+    if (process != null) filter.put("processDefinitionId", process);
+    if (tenant != null) filter.put("tenantId", tenant);
+    if (version != null) filter.put("processDefinitionKey", key(server, process, version));
+    return body;
+  }
+
+  private String key(Server server, @Nullable String process, long version) {
+    if (process == null)
+      throw new Problem.Misuse("Expected a process beside --version, but there is none");
+    JsonNode found =
+        new Search("process-definitions")
+            .where("processDefinitionId", process)
+            .where("tenantId", tenant)
+            .whereNumber("version", version)
+            .ask(server)
+            .path("items");
+    if (found.size() == 1) return found.path(0).path("processDefinitionKey").asText();
+    throw new Problem(
+        "Expected one version %d of '%s', but %s"
+            .formatted(
+                version,
+                process,
+                found.isEmpty() ? "there is none" : "several tenants have one: add --tenant"));
+  }
+
+  /// Says what the figures of an answer may lack.
+  public static void tellCoverage(JsonNode answer, Period period, Output output) {
+    if (answer.path("isIncomplete").asBoolean())
+      output.say("The history has a gap in this period: what ended in it is not counted");
+    JsonNode oldest = answer.path("oldestEndDate");
+    if (oldest.isTextual() && Instant.parse(oldest.asText()).toEpochMilli() > period.fromMs)
+      output.say(
+          "The history has no instance that ended before %s", Output.text(answer, "oldestEndDate"));
+  }
+}

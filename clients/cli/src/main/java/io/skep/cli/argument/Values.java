@@ -1,0 +1,111 @@
+package io.skep.cli.argument;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.cli.output.Problem;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// Options for variables: as one JSON object, from a file, or one by one.
+public final class Values {
+  @Option(
+      names = {"--variables", "-v"},
+      paramLabel = "JSON",
+      description = "An object such as '{\"amount\": 20}', or @FILE that holds one")
+  private @Nullable String all;
+
+  @Option(
+      names = {"--set", "-s"},
+      paramLabel = "NAME=VALUE",
+      description =
+          "One variable: -s amount=20 -s name=Ada. What is no JSON is a text, unless it begins with { or [")
+  private List<String> single = List.of();
+
+  @Option(
+      names = "--set-text",
+      paramLabel = "NAME=TEXT",
+      description = "One variable that is a text, whatever it looks like: --set-text zip=8001")
+  private List<String> texts = List.of();
+
+  public boolean isEmpty() {
+    return all == null && single.isEmpty() && texts.isEmpty();
+  }
+
+  /// @throws Problem.Misuse if they are no variables; the message says what was expected
+  public ObjectNode read() {
+    ObjectNode values = all == null ? JsonNodeFactory.instance.objectNode() : object(all);
+    for (String one : single) {
+      String[] pair = pair(one);
+      values.set(pair[0], value(pair[0], pair[1]));
+    }
+    for (String one : texts) {
+      String[] pair = pair(one);
+      values.put(pair[0], pair[1]);
+    }
+    return values;
+  }
+
+  private static String[] pair(String text) {
+    if (text.indexOf('=') < 1)
+      throw new Problem.Misuse("Expected NAME=VALUE, but got '%s'".formatted(text));
+    return text.split("=", 2);
+  }
+
+  private static ObjectNode object(String all) {
+    boolean isFile = all.startsWith("@");
+    String expected =
+        "Expected variables as a JSON object "
+            + (isFile ? "in '%s'".formatted(all.substring(1)) : "such as {\"amount\": 20}");
+    try {
+      JsonNode node = JsonText.parse(isFile ? file(all.substring(1)) : all);
+      if (node instanceof ObjectNode object) return object;
+      throw new Problem.Misuse(
+          "%s, but it is a JSON %s"
+              .formatted(expected, node.getNodeType().name().toLowerCase(Locale.ROOT)));
+    } catch (JsonText.Broken e) {
+      boolean isFileName = !isFile && all.endsWith(".json");
+      throw new Problem.Misuse(
+          "%s, but %s%s"
+              .formatted(expected, e.getMessage(), isFileName ? ". A file is -v @" + all : ""));
+    }
+  }
+
+  private static String file(String name) {
+    try {
+      return text(Files.readAllBytes(Path.of(name)));
+    } catch (IOException e) {
+      throw new Problem.Misuse(
+          "Expected variables in '%s', but %s".formatted(name, Problem.reason(e)));
+    }
+  }
+
+  /// Editors on Windows begin a file with a byte-order mark, and PowerShell writes UTF-16.
+  private static String text(byte[] file) throws CharacterCodingException {
+    boolean isUtf16 = file.length > 1 && (file[0] == (byte) 0xff || file[0] == (byte) 0xfe);
+    String text = (isUtf16 ? UTF_16 : UTF_8).newDecoder().decode(ByteBuffer.wrap(file)).toString();
+    return text.startsWith("\uFEFF") ? text.substring(1) : text;
+  }
+
+  /// What is no JSON is a text, unless it is meant as an object or a list.
+  private static JsonNode value(String name, String text) {
+    try {
+      return JsonText.parse(text);
+    } catch (JsonText.Broken e) {
+      if (!JsonText.looksLikeContainer(text)) return JsonNodeFactory.instance.textNode(text);
+      throw new Problem.Misuse(
+          "Expected JSON as the value of '%s', but %s. If it is a text, give it by --set-text %s=..."
+              .formatted(name, e.getMessage(), name));
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package io.skep.cli.batch;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+
+/// What can be done to one instance by its key, or to many by a filter.
+public enum Action {
+  CANCEL("cancellation", "Cancel", "that run and are not called by another", "ACTIVE", "SUSPENDED"),
+  RETRY(
+      "incident-resolution",
+      "Retry all incidents of",
+      "with incidents of their own",
+      "ACTIVE",
+      "SUSPENDED"),
+  SUSPEND("suspension", "Suspend", "that are active", "ACTIVE"),
+  RESUME("resumption", "Resume", "that are suspended", "SUSPENDED"),
+  MIGRATE("migration", "Migrate", "that run", "ACTIVE", "SUSPENDED"),
+  MODIFY("modification", "Modify", "that run", "ACTIVE", "SUSPENDED"),
+  DELETE("deletion", "Delete the history of", "that have ended", "COMPLETED", "TERMINATED");
+
+  private final String call;
+  private final String verb;
+  private final String which;
+
+  @SuppressWarnings("ImmutableEnumChecker") // List.of
+  private final List<String> states;
+
+  Action(String call, String verb, String which, String... states) {
+    this.call = call;
+    this.verb = verb;
+    this.which = which;
+    this.states = List.of(states);
+  }
+
+  /// The end of its path in the API.
+  String call() {
+    return call;
+  }
+
+  /// Stands before "3 instances".
+  String verb() {
+    return verb;
+  }
+
+  /// Stands behind "instances", and says to which it applies.
+  String which() {
+    return which;
+  }
+
+  /// A filter for those of a selection that the server takes for it.
+  public ObjectNode within(ObjectNode selection) {
+    ObjectNode filter = selection.objectNode();
+    states.forEach(filter.putObject("state").putArray("$in")::add);
+    if (this == CANCEL) filter.putObject("parentProcessInstanceKey").put("$exists", false);
+    // Not hasIncident, which holds of those that have called them too.
+    if (this == RETRY) filter.putObject("errorMessage").put("$exists", true);
+    // Both may name the same property.
+    if (!selection.isEmpty()) filter.putArray("$or").add(selection);
+    return filter;
+  }
+}

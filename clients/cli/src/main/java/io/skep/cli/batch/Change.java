@@ -1,0 +1,109 @@
+package io.skep.cli.batch;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// Options of migrations and modifications: the target, one instance or a batch, and whether it is
+/// a dry run.
+public final class Change {
+  @Parameters(arity = "0..1", paramLabel = "KEY", description = "Of the instance; else a filter")
+  private @Nullable Long key;
+
+  @Mixin private Batch batch;
+
+  @Option(
+      names = "--dry-run",
+      description = "Tells what would happen or why not, and changes nothing")
+  private boolean isDryRun;
+
+  /// Whether it is for all instances that a filter finds.
+  ///
+  /// @throws Problem.Misuse unless there is either a key or a filter
+  public boolean isBatch() {
+    return batch.isMeant(key != null);
+  }
+
+  public long key() {
+    return requireNonNull(key);
+  }
+
+  public @Nullable String process() {
+    return batch.filter().process();
+  }
+
+  /// Of the process, `null` for all.
+  public @Nullable Long version() {
+    return batch.filter().version();
+  }
+
+  /// Ids of elements belong to one tenant's model, so a change is never for several tenants.
+  public String tenant() {
+    String tenant = batch.filter().tenant();
+    return tenant == null ? "<default>" : tenant;
+  }
+
+  /// A body with the filter.
+  public ObjectNode batch() {
+    ObjectNode filter = batch.filter().read().put("tenantId", tenant());
+    return filter.objectNode().set("filter", filter);
+  }
+
+  /// Scripts begin a batch for a whole process without `--yes`, and read its key.
+  private boolean isScriptForProcess() {
+    ObjectNode filter = batch.filter().read();
+    return batch.isUnconfirmed()
+        && filter.path("processDefinitionId").isTextual()
+        && filter
+            .without(List.of("processDefinitionId", "processDefinitionVersion", "tenantId"))
+            .isEmpty();
+  }
+
+  /// Sends it, and shows the answer.
+  ///
+  /// @param how what follows "Migrate 3 instances" and "Migrated the instance"
+  public void send(Action action, ObjectNode body, String how, Server server, Output output) {
+    if (isBatch() && !isDryRun && !isScriptForProcess()) {
+      batch.run(action, body, how, server, output);
+      return;
+    }
+    if (isBatch()) FilterReading.print(body.path("filter"), output);
+    String path = "/process-instances/" + (isBatch() ? "" : key + "/") + action.call();
+    JsonNode answer = server.post(isDryRun ? path + "/dry-run" : path, body);
+    if (!output.tookJson(answer)) {
+      if (isDryRun && isBatch()) DryRunReport.ofBatch(answer, output);
+      else if (isDryRun) DryRunReport.ofInstance(answer, output);
+      else if (isBatch()) output.say("Began batch %s", Output.text(answer, "batchOperationKey"));
+      else output.say("%s the instance%s", action == Action.MIGRATE ? "Migrated" : "Modified", how);
+    }
+    long refused = answer.path("refusedCount").asLong();
+    if (refused > 0)
+      throw new Problem(
+          "%d of %s instances would be refused"
+              .formatted(refused, Output.text(answer, "selectedCount")));
+  }
+
+  /// Splits `SOURCE=TARGET`. The target may be empty.
+  ///
+  /// @throws Problem.Misuse if there is no source
+  public static String[] pair(String text) {
+    String[] pair = text.split("=", 2);
+    if (pair.length < 2 || pair[0].isEmpty())
+      throw new Problem.Misuse("Expected SOURCE=TARGET, but got '%s'".formatted(text));
+    return pair;
+  }
+
+  /// Whether a word is a key. Ids of elements do not begin with a digit.
+  public static boolean isKey(String word) {
+    return word.matches("[0-9]+");
+  }
+}

@@ -1,0 +1,127 @@
+package io.skep.cli.batch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.cli.argument.Moments;
+import io.skep.cli.connection.Search;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import io.skep.cli.output.Table;
+import java.util.Set;
+
+/// A batch operation on the server: how far it is, and what came of it.
+public final class Operation {
+  private static final Set<String> ENDED =
+      Set.of("COMPLETED", "PARTIALLY_COMPLETED", "CANCELED", "FAILED");
+  private static final int SHOWN_FAILURES = 10;
+
+  /// With the pauses between them, long enough for another leader to take over.
+  private static final int FAILED_LOOKS = 20;
+
+  private final String key;
+  private final Server server;
+  private final Output output;
+
+  Operation(String key, Server server, Output output) {
+    this.key = key;
+    this.server = server;
+    this.output = output;
+  }
+
+  JsonNode read() {
+    return server.get("/batch-operations/" + key);
+  }
+
+  /// Tells its progress until it has ended, and then shows it.
+  ///
+  /// @throws Problem unless it was done to all its items
+  void follow() {
+    JsonNode batch = awaitEnd();
+    show(batch);
+    long failed = batch.path("operationsFailedCount").asLong();
+    if (!Output.text(batch, "state").equals("COMPLETED") || failed > 0)
+      throw new Problem(
+          "Expected operation %s to be done to all, but it is %s".formatted(key, progress(batch)));
+  }
+
+  private JsonNode awaitEnd() {
+    String told = "";
+    int failures = 0;
+    for (int looks = 1; ; looks++) {
+      Moments.pause(looks);
+      try {
+        JsonNode batch = read();
+        if (ENDED.contains(Output.text(batch, "state"))) return batch;
+        failures = 0;
+        if (!progress(batch).equals(told)) output.progress(progress(batch));
+        told = progress(batch);
+      } catch (Problem e) {
+        boolean isPassing = e instanceof Problem.Refusal refusal && refusal.isPassing();
+        if (isPassing && ++failures < FAILED_LOOKS) continue;
+        if (e instanceof Problem.Refusal refusal && refusal.isNotFound()) throw e;
+        if (e instanceof Problem.Refusal refusal && refusal.isForbidden())
+          throw new Problem(
+              "%s%nOperation %s is not stopped by this".formatted(e.getMessage(), key), e);
+        throw new Problem(
+            "%s%nThe operation is not stopped by this: 'skep operations %s --wait' follows it"
+                .formatted(e.getMessage(), key),
+            e);
+      }
+    }
+  }
+
+  /// Shows it with the first of its items that have failed.
+  void show(JsonNode batch) {
+    long failed = batch.path("operationsFailedCount").asLong();
+    var items =
+        new Search("batch-operation-items")
+            .where("batchOperationKey", key)
+            .where("state", "FAILED");
+    if (output.isJson()) {
+      ObjectNode all = batch.deepCopy();
+      output.tookJson(all.set("failedItems", failed == 0 ? all.arrayNode() : items.all(server)));
+      return;
+    }
+    output.say("Operation %s, %s, is %s", key, kind(batch), progress(batch));
+    for (JsonNode error : batch.path("errors")) output.lines(2, Output.text(error, "message"));
+    if (failed == 0) return;
+    var table = new Table("FAILED INSTANCE", "WHY");
+    for (JsonNode item : items.limit(SHOWN_FAILURES).ask(server).path("items"))
+      table.wholeRow(
+          Output.text(
+              item, item.hasNonNull("processInstanceKey") ? "processInstanceKey" : "itemKey"),
+          Output.text(item, "errorMessage"));
+    output.table(table);
+    if (failed > SHOWN_FAILURES)
+      output.say("and %,d more; 'skep operations %s --json' has all", failed - SHOWN_FAILURES, key);
+  }
+
+  static String kind(JsonNode batch) {
+    return Output.words(batch, "batchOperationType");
+  }
+
+  /// In the words of the options that bring it about.
+  static String state(JsonNode batch) {
+    return switch (Output.text(batch, "state")) {
+      case "CREATED", "ACTIVE" -> "running";
+      case "SUSPENDED" -> "paused";
+      case "CANCELED" -> "stopped";
+      default -> Output.words(batch, "state");
+    };
+  }
+
+  private static String progress(JsonNode batch) {
+    long failed = batch.path("operationsFailedCount").asLong();
+    return "%s: %,d of %,d done%s"
+        .formatted(
+            state(batch),
+            batch.path("operationsCompletedCount").asLong(),
+            batch.path("operationsTotalCount").asLong(),
+            failed == 0 ? "" : ", %,d failed".formatted(failed));
+  }
+
+  public static String counted(long count, String thing) {
+    return "%,d %s%s".formatted(count, thing, count == 1 ? "" : "s");
+  }
+}

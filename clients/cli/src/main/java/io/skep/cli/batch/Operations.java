@@ -1,0 +1,81 @@
+package io.skep.cli.batch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.cli.connection.Search;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import io.skep.cli.output.Table;
+import java.util.ArrayList;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "operations",
+    description =
+        "Lists operations on many instances, the newest first; shows, pauses, resumes or stops one.")
+public final class Operations implements Runnable {
+  @Parameters(arity = "0..1", paramLabel = "KEY", description = "Of an operation")
+  private @Nullable Long key;
+
+  @Option(names = "--pause", description = "Has it stand still")
+  private boolean pause;
+
+  @Option(names = "--resume", description = "Has it go on")
+  private boolean resume;
+
+  @Option(names = "--stop", description = "Ends it for good; what is done stays done")
+  private boolean stop;
+
+  @Option(names = "--wait", description = "Follows it to its end; exit code 1 unless all was done")
+  private boolean await;
+
+  @Option(names = "--limit", paramLabel = "N", description = "How many at most: 50")
+  private int limit = 50;
+
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    var calls = new ArrayList<String>();
+    if (pause) calls.add("suspension");
+    if (resume) calls.add("resumption");
+    if (stop) calls.add("cancellation");
+    if (calls.size() > 1)
+      throw new Problem.Misuse("Expected one of --pause, --resume and --stop, but got several");
+    if (key == null) {
+      if (await || !calls.isEmpty())
+        throw new Problem.Misuse(
+            "Expected the KEY of an operation, but got none. 'skep operations' lists them");
+      list();
+      return;
+    }
+    for (String call : calls)
+      server.post("/batch-operations/" + key + "/" + call, JsonNodeFactory.instance.objectNode());
+    var operation = new Operation(key.toString(), server, output);
+    if (await) operation.follow();
+    else operation.show(operation.read());
+  }
+
+  private void list() {
+    JsonNode answer =
+        new Search("batch-operations").newestFirst("startDate").limit(limit).ask(server);
+    var table = new Table("KEY", "WHAT", "STATE", "ITEMS", "DONE", "FAILED", "STARTED", "BY");
+    for (JsonNode item : answer.path("items"))
+      table.row(
+          Output.text(item, "batchOperationKey"),
+          Operation.kind(item),
+          Operation.state(item),
+          Output.text(item, "operationsTotalCount"),
+          Output.text(item, "operationsCompletedCount"),
+          Output.text(item, "operationsFailedCount"),
+          Output.text(item, "startDate"),
+          Output.text(item, "actorId"));
+    output.page(answer, table, "There are no operations");
+  }
+}

@@ -1,0 +1,59 @@
+package io.skep.cli.batch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import java.util.List;
+import java.util.StringJoiner;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/// The instances of a command that needs no more than them: by their keys, or by a filter.
+public final class Selection {
+  @Parameters(arity = "0..*", paramLabel = "KEY", description = "Of the instances; else a filter")
+  private List<String> words = List.of();
+
+  @Mixin private Batch batch;
+
+  /// @param done is said of each key, such as "Cancelled"
+  /// @throws Problem if it was not done to all
+  public void apply(Action action, String done, Server server, Output output) {
+    List<Long> keys = words.stream().map(Selection::key).toList();
+    if (batch.isMeant(!keys.isEmpty())) {
+      batch.run(action, server, output);
+      return;
+    }
+    var missing = new StringJoiner(", ");
+    var problems = new StringJoiner("\n");
+    for (long key : keys) {
+      try {
+        String path = "/process-instances/" + key + "/" + action.call();
+        JsonNode answer = server.post(path, JsonNodeFactory.instance.objectNode());
+        if (!output.tookJson(answer)) output.say("%s %d", done, key);
+      } catch (Problem.Refusal e) {
+        // One that has moved on meanwhile, or is forbidden, is no reason to leave out the others.
+        if (e.isNotFound()) missing.add(Long.toString(key));
+        else if (e.isOtherState()) problems.add(e.getMessage());
+        else if (e.isForbidden()) problems.add(key + ": " + e.getMessage());
+        else throw e;
+      }
+    }
+    if (missing.length() > 0)
+      problems.add(
+          "Expected keys of instances %s, but there is none with %s. 'skep instances' lists them"
+              .formatted(action == Action.DELETE ? action.which() : "that run", missing));
+    if (problems.length() > 0) throw new Problem(problems.toString());
+  }
+
+  private static long key(String word) {
+    try {
+      return Long.parseLong(word);
+    } catch (NumberFormatException _) {
+      throw new Problem.Misuse(
+          "Expected a whole number as KEY, but got '%s'. --process ID selects by the process"
+              .formatted(word));
+    }
+  }
+}

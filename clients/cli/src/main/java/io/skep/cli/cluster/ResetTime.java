@@ -1,0 +1,38 @@
+package io.skep.cli.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.cli.connection.Monitoring;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Table;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "reset-time",
+    description =
+        "Sets the time of partitions back to the brokers' clocks, after a wrong clock has moved it ahead. Correct the clocks first.")
+public final class ResetTime implements Runnable {
+  @Option(names = "--partition", paramLabel = "ID", description = "Only this partition")
+  private @Nullable Integer partitionId;
+
+  @Mixin private Monitoring monitoring;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    String query = partitionId == null ? "" : "?partitionId=" + partitionId;
+    JsonNode answer = monitoring.send("POST", "/cluster/reset-time" + query, null);
+    if (output.tookJson(answer)) return;
+    var table = new Table("PARTITION", "PREVIOUS TIME", "TIME");
+    for (JsonNode each : answer.path("partitions"))
+      table.row(
+          List.of(
+              Output.text(each, "partitionId"),
+              Output.text(each, "previousTime"),
+              Output.text(each, "time")));
+    output.table(table);
+  }
+}

@@ -1,0 +1,112 @@
+package io.skep.cli.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.cli.connection.Monitoring;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import io.skep.cli.output.Table;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "backups",
+    description = "Lists the backups of the cluster, or shows, checks or deletes one.")
+public final class ShowBackups implements Runnable {
+  @Parameters(arity = "0..1", paramLabel = "ID", description = "Of the backup to be shown")
+  private @Nullable Long id;
+
+  @Option(names = "--delete", description = "Deletes the backup instead")
+  private boolean delete;
+
+  @Option(
+      names = "--check",
+      description = "Reads all files of the backup first, and compares lengths and checksums")
+  private boolean check;
+
+  @Mixin private Monitoring monitoring;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    if (delete && check)
+      throw new Problem.Misuse("Expected either --check or --delete, but there are both");
+    if (delete) delete();
+    else if (check) check();
+    else if (id == null) list(monitoring.send("GET", "/backups", null));
+    else show(monitoring.send("GET", "/backups/" + id, null), output);
+  }
+
+  private void delete() {
+    if (id == null)
+      throw new Problem.Misuse("Expected the id of the backup to be deleted, but there is none");
+    JsonNode answer = monitoring.send("DELETE", "/backups/" + id, null);
+    if (!output.tookJson(answer)) output.say("Deleted backup %d", id);
+  }
+
+  private void check() {
+    if (id == null)
+      throw new Problem.Misuse("Expected the id of the backup to be checked, but there is none");
+    showComplete(monitoring.send("POST", "/backups/" + id + "/check", null), output);
+  }
+
+  private void list(JsonNode backups) {
+    if (output.tookJson(backups)) return;
+    var table = new Table("BACKUP", "STATE", "PARTITIONS", "BYTES", "TAKEN");
+    for (JsonNode backup : backups) {
+      JsonNode parts = backup.path("details");
+      table.row(
+          backup.path("backupId").asText(),
+          backup.path("state").asText(),
+          String.valueOf(parts.size()),
+          "%,d".formatted(bytes(parts)),
+          Output.text(parts.path(0), "createdAt"));
+    }
+    if (table.isEmpty()) output.say("There are no backups: skep backup takes one");
+    else output.table(table);
+  }
+
+  private static long bytes(JsonNode parts) {
+    long bytes = 0;
+    for (JsonNode part : parts) bytes += part.path("sizeInBytes").asLong();
+    return bytes;
+  }
+
+  /// Shows a backup, and fails unless it can be restored.
+  static void showComplete(JsonNode backup, Output output) {
+    show(backup, output);
+    String state = backup.path("state").asText();
+    if (state.equals("COMPLETED")) return;
+    // The table cuts it short.
+    String reason = backup.path("failureReason").asText();
+    throw new Problem(
+        "Expected backup %s to be complete, but it is %s%s"
+            .formatted(
+                backup.path("backupId").asText(), state, reason.isEmpty() ? "" : ": " + reason));
+  }
+
+  /// Its partitions, and what is wrong with it.
+  private static void show(JsonNode backup, Output output) {
+    if (output.tookJson(backup)) return;
+    output.say("Backup %s: %s", backup.path("backupId").asText(), backup.path("state").asText());
+    var table = new Table("PARTITION", "STATE", "BYTES", "NEW", "BROKER", "TAKEN", "PROBLEM");
+    for (JsonNode part : backup.path("details"))
+      table.row(
+          part.path("partitionId").asText(),
+          part.path("state").asText(),
+          "%,d".formatted(part.path("sizeInBytes").asLong()),
+          "%,d".formatted(part.path("newBytes").asLong()),
+          part.path("brokerId").asText(),
+          Output.text(part, "createdAt"),
+          part.path("failureReason").asText());
+    output.table(table);
+  }
+
+  /// What a request for a backup holds.
+  static JsonNode request(long id) {
+    return JsonNodeFactory.instance.objectNode().put("backupId", id);
+  }
+}

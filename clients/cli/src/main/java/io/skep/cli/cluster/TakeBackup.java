@@ -1,0 +1,55 @@
+package io.skep.cli.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.cli.connection.Monitoring;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "backup",
+    description = "Takes a backup of the cluster while it works, and waits until it is complete.")
+public final class TakeBackup implements Runnable {
+  private static final long LOOK_MS = 200;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "ID",
+      description = "Higher than those before; the time in seconds if none is given")
+  private @Nullable Long id;
+
+  @Option(names = "--no-wait", description = "Returns once the backup has begun")
+  private boolean noWait;
+
+  @Mixin private Monitoring monitoring;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    long backupId = id == null ? Instant.now().getEpochSecond() : id;
+    JsonNode begun = monitoring.send("POST", "/backups", ShowBackups.request(backupId));
+    if (noWait) {
+      if (!output.tookJson(begun)) output.say("Backup %d has begun", backupId);
+      return;
+    }
+    ShowBackups.showComplete(await(backupId), output);
+  }
+
+  private JsonNode await(long backupId) {
+    while (true) {
+      JsonNode backup = monitoring.send("GET", "/backups/" + backupId, null);
+      if (!backup.path("state").asText().equals("IN_PROGRESS")) return backup;
+      try {
+        Thread.sleep(LOOK_MS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new Problem("Interrupted before backup %d was complete".formatted(backupId), e);
+      }
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package io.skep.cli.connection;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.cli.output.Problem;
+import java.net.URI;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// Options for the server's address and credentials. The environment variables are those that
+/// Camunda's clients read.
+public final class Server {
+  private static final String DEFAULT = "http://127.0.0.1:8080";
+  private static final String OPTIONS = "--address or SKEP_ADDRESS";
+
+  @Option(
+      names = "--address",
+      paramLabel = "URL",
+      description = "Where the REST API is; else SKEP_ADDRESS, else " + DEFAULT)
+  private @Nullable String address;
+
+  private Map<String, String> variables = Map.of();
+  private @Nullable Api api;
+
+  public void use(Map<String, String> variables) {
+    this.variables = variables;
+  }
+
+  public void close() {
+    if (api != null) api.close();
+  }
+
+  private Api api() {
+    if (api == null) api = new Api(base(), "/v2", OPTIONS, Credentials.of(variables, base()));
+    return api;
+  }
+
+  public Map<String, String> variables() {
+    return variables;
+  }
+
+  public SavedLogin savedLogin() {
+    return new SavedLogin(base(), new TokenFile(variables));
+  }
+
+  /// What is at a whole path, whoever else the environment says that we are.
+  ///
+  /// @param authorization the header's value, `null` for none
+  public JsonNode getAs(@Nullable String authorization, String path) {
+    var once = new Api(base(), "", OPTIONS, () -> authorization);
+    try {
+      return once.send("GET", path, null);
+    } finally {
+      once.close();
+    }
+  }
+
+  /// What is at a path below `/v2`; a missing node if the server has nothing to say.
+  public JsonNode get(String path) {
+    return api().send("GET", path, null);
+  }
+
+  /// What is at a path and is no JSON.
+  public byte[] file(String path) {
+    return api().file(path);
+  }
+
+  public JsonNode post(String path, JsonNode body) {
+    return api().send("POST", path, body);
+  }
+
+  public JsonNode put(String path, JsonNode body) {
+    return api().send("PUT", path, body);
+  }
+
+  public JsonNode patch(String path, JsonNode body) {
+    return api().send("PATCH", path, body);
+  }
+
+  public JsonNode delete(String path) {
+    return api().send("DELETE", path, null);
+  }
+
+  public JsonNode upload(String path, Upload upload) {
+    return api().upload(path, upload);
+  }
+
+  public URI base() {
+    String text = address;
+    for (String name : new String[] {"SKEP_ADDRESS", "CAMUNDA_REST_ADDRESS", "ZEEBE_REST_ADDRESS"})
+      if (text == null || text.isBlank()) text = variables.get(name);
+    if (text == null || text.isBlank()) text = DEFAULT;
+    return uri(text.replaceAll("(/v2)?/*$", ""), DEFAULT);
+  }
+
+  /// @param example of what was expected
+  static URI uri(String text, String example) {
+    String full = text.contains("://") ? text : "http://" + text;
+    full = full.replaceAll("/+$", "");
+    try {
+      URI uri = URI.create(full);
+      String scheme = uri.getScheme().toLowerCase(Locale.ROOT);
+      if (uri.getHost() != null && (scheme.equals("http") || scheme.equals("https"))) return uri;
+    } catch (IllegalArgumentException _) {
+      // Told below.
+    }
+    throw new Problem.Misuse(
+        "Expected an address such as %s, but got '%s'".formatted(example, text));
+  }
+}

@@ -1,0 +1,5 @@
+/// HTTP calls to a cluster, and the credentials that they use.
+@NullMarked
+package io.skep.cli.connection;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,110 @@
+package io.skep.cli.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.cli.connection.Search;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import io.skep.cli.output.Table;
+import java.util.Comparator;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "decisions",
+    description =
+        "Lists evaluations of decisions with the rules that matched, the newest first; or shows one.")
+public final class Decisions implements Runnable {
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "DECISION|KEY",
+      description = "Only those of this decision; or the key of an evaluation, to show it")
+  private @Nullable String which;
+
+  @Option(names = "--instance", paramLabel = "KEY", description = "Only those of this instance")
+  private @Nullable Long instance;
+
+  @Option(names = "--failed", description = "Only those that have failed")
+  private boolean failed;
+
+  @Option(names = "--limit", paramLabel = "N", description = "How many at most: 50")
+  private int limit = 50;
+
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    // Ids of decisions do not begin with a digit.
+    if (which != null && which.matches("\\d+(-\\d+)?")) show(which);
+    else list();
+  }
+
+  private void list() {
+    JsonNode answer =
+        new Search("decision-instances")
+            .where("decisionDefinitionId", which)
+            .where("processInstanceKey", instance == null ? null : instance.toString())
+            .where("state", failed ? "FAILED" : null)
+            .newestFirst("evaluationDate")
+            .limit(limit)
+            .ask(server);
+    var table = new Table("KEY", "DECISION", "VERSION", "TIME", "INSTANCE", "RULES", "RESULT");
+    for (JsonNode item : answer.path("items")) {
+      addDetails(item);
+      var rules = new StringJoiner(", ");
+      item.path("matchedRules").forEach(rule -> rules.add(Output.text(rule, "ruleIndex")));
+      String failure = Output.text(item, "evaluationFailure");
+      table.row(
+          Output.text(item, "decisionEvaluationInstanceKey"),
+          Output.text(item, "decisionDefinitionId"),
+          Output.text(item, "decisionDefinitionVersion"),
+          Output.text(item, "evaluationDate"),
+          item.path("processInstanceKey").asLong() > 0
+              ? Output.text(item, "processInstanceKey")
+              : "",
+          rules.toString(),
+          failure.isEmpty() ? Output.text(item, "result") : "failed: " + failure);
+    }
+    output.page(answer, table, "There are no such evaluations");
+  }
+
+  /// With all decisions that were evaluated together, each after those that it requires.
+  private void show(String key) {
+    ArrayNode found =
+        new Search("decision-instances")
+            .where("decisionEvaluationKey", key.split("-", 2)[0])
+            .all(server);
+    if (found.isEmpty())
+      throw new Problem(
+          "Expected an evaluation with the key %s, but there is none. 'skep decisions' lists them"
+              .formatted(key));
+    ObjectNode answer = found.objectNode();
+    ArrayNode items = answer.putArray("items");
+    found.valueStream().sorted(Comparator.comparingInt(Decisions::number)).forEach(items::add);
+    items.forEach(this::addDetails);
+    if (!output.tookJson(answer)) items.forEach(item -> DecisionReport.of(item, output));
+  }
+
+  private static int number(JsonNode item) {
+    String key = Output.text(item, "decisionEvaluationInstanceKey");
+    return Integer.parseInt(key.substring(key.indexOf('-') + 1));
+  }
+
+  /// A search leaves out inputs and rules.
+  private void addDetails(JsonNode item) {
+    String path = "/decision-instances/" + Output.text(item, "decisionEvaluationInstanceKey");
+    try {
+      if (server.get(path) instanceof ObjectNode details) ((ObjectNode) item).setAll(details);
+    } catch (Problem.Refusal e) {
+      // It may have expired since the search.
+      if (!e.isNotFound()) throw e;
+    }
+  }
+}

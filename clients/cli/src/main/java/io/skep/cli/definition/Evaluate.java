@@ -1,0 +1,61 @@
+package io.skep.cli.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.cli.argument.Tenant;
+import io.skep.cli.argument.Values;
+import io.skep.cli.batch.Change;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "evaluate", description = "Evaluates a decision or a FEEL expression.")
+public final class Evaluate implements Runnable {
+  @Parameters(
+      paramLabel = "DECISION|=EXPRESSION",
+      description = "The id or key of a deployed decision, or an expression such as '=amount * 2'")
+  private String what;
+
+  @Mixin private Values variables;
+  @Mixin private Tenant tenant;
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    ObjectNode body = JsonNodeFactory.instance.objectNode().put("tenantId", tenant.id());
+    body.set("variables", variables.read());
+    if (what.startsWith("=")) expression(body);
+    else decision(body);
+  }
+
+  private void expression(ObjectNode body) {
+    JsonNode answer = server.post("/expression/evaluation", body.put("expression", what));
+    if (output.tookJson(answer)) return;
+    output.say("%s", answer.path("result").toPrettyString());
+    for (JsonNode warning : answer.path("warnings"))
+      output.warn("Warning: " + Output.text(warning, "message"));
+  }
+
+  private void decision(ObjectNode body) {
+    body.put(Change.isKey(what) ? "decisionDefinitionKey" : "decisionDefinitionId", what);
+    JsonNode answer;
+    try {
+      answer = server.post("/decision-definitions/evaluation", body);
+    } catch (Problem.Refusal e) {
+      if (what.matches("[\\p{L}\\w.-]+")) throw e;
+      throw new Problem(e.getMessage() + ". An expression begins with =", e);
+    }
+    String failed = Output.text(answer, "failedDecisionDefinitionId");
+    String failure = Output.text(answer, "failureMessage");
+    if (!output.tookJson(answer))
+      for (JsonNode decision : answer.path("evaluatedDecisions"))
+        if (!Output.text(decision, "decisionDefinitionId").equals(failed))
+          DecisionReport.of(decision, output);
+    if (!failure.isEmpty()) throw new Problem(failure);
+  }
+}

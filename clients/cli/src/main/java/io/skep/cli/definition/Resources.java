@@ -1,0 +1,135 @@
+package io.skep.cli.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.cli.connection.Search;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import io.skep.cli.output.Table;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "resources",
+    description = "Lists deployed files with time and author, or downloads one.")
+public final class Resources implements Runnable {
+
+  private static final List<String> KINDS = List.of("process", "decisions", "form", "other");
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "ID",
+      description =
+          "Of a process, of decisions, of a form or of another file; * stands for any text")
+  private @Nullable String id;
+
+  @Option(names = "--kind", paramLabel = "KIND", description = "process, decisions, form or other")
+  private @Nullable String kind;
+
+  @Option(
+      names = "--download",
+      paramLabel = "KEY",
+      description = "Saves that file as it was deployed")
+  private @Nullable Long key;
+
+  @Option(
+      names = "--to",
+      paramLabel = "PATH",
+      description = "The new file, or its folder; else this folder")
+  private @Nullable Path to;
+
+  @Option(names = "--limit", paramLabel = "N", description = "How many at most: 50")
+  private int limit = 50;
+
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    if (key == null && to != null)
+      throw new Problem.Misuse("Expected --download KEY beside --to, but there is none");
+    if (key != null && (id != null || kind != null))
+      throw new Problem.Misuse(
+          "Expected either --download KEY or what to list, but there are both");
+    if (key == null) list();
+    else download("/deployed-files/" + key);
+  }
+
+  private void list() {
+    if (kind != null && !KINDS.contains(kind.toLowerCase(Locale.ROOT)))
+      throw new Problem.Misuse(
+          "Expected one of %s as --kind, but got '%s'".formatted(String.join(", ", KINDS), kind));
+    JsonNode answer =
+        new Search("deployed-files")
+            .where("resourceId", id)
+            .where("kind", kind == null ? null : kind.toUpperCase(Locale.ROOT))
+            .newestFirst("resourceKey")
+            .limit(limit)
+            .ask(server);
+    var table = new Table("KIND", "ID", "VERSION", "STATE", "FILE", "DEPLOYED", "BY", "KEY");
+    Output.fill(
+        table,
+        answer,
+        List.of(
+            "kind",
+            "resourceId",
+            "version",
+            "state",
+            "resourceName",
+            "deploymentTime",
+            "deployedBy",
+            "resourceKey"));
+    output.page(
+        answer,
+        table,
+        id == null && kind == null
+            ? "Nothing is deployed: skep deploy FILE"
+            : "No such file is deployed");
+  }
+
+  private void download(String path) {
+    JsonNode found = server.get(path);
+    Path place = to == null ? Path.of("") : to;
+    Path file =
+        Files.isDirectory(place) ? within(place, found.path("resourceName").asText()) : place;
+    byte[] content = server.file(path + "/content");
+    try {
+      Files.write(file, content, StandardOpenOption.CREATE_NEW);
+    } catch (FileAlreadyExistsException e) {
+      throw new Problem(
+          "Expected a new file, but %s is there: name another by --to"
+              .formatted(Table.whole(file.toString())),
+          e);
+    } catch (IOException e) {
+      throw new Problem(
+          "Expected to write %s, but: %s".formatted(Table.whole(file.toString()), e), e);
+    }
+    if (!output.tookJson(found))
+      output.say("Saved %s, %d bytes", Table.whole(file.toString()), content.length);
+  }
+
+  /// Whoever has deployed the file chose its name, which must not lead to another folder or hide
+  /// it.
+  private static Path within(Path folder, String resourceName) {
+    String name = resourceName.replaceFirst("(?s)^.*[/\\\\:]", "");
+    try {
+      if (!name.isEmpty() && !name.startsWith(".")) return folder.resolve(name);
+    } catch (InvalidPathException _) {
+      // Told below.
+    }
+    throw new Problem(
+        "Expected a plain name for the file, but it is '%s': name one by --to"
+            .formatted(Table.printable(resourceName)));
+  }
+}

@@ -1,0 +1,23 @@
+package io.skep.cli.event;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+@Command(name = "fire", description = "Has timers fire now. A cycle keeps its next date.")
+public final class Fire implements Runnable {
+  @Mixin private TimerSelection selection;
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    JsonNode answer =
+        selection.apply("trigger", JsonNodeFactory.instance.objectNode(), "Fire", server, output);
+    if (answer != null)
+      output.say("Fired the timer in instance %s", Output.text(answer, "processInstanceKey"));
+  }
+}

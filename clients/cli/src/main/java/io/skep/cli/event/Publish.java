@@ -1,0 +1,58 @@
+package io.skep.cli.event;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.cli.argument.Tenant;
+import io.skep.cli.argument.Values;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "publish", description = "Publishes a message to those who wait for it.")
+public final class Publish implements Runnable {
+  @Parameters(paramLabel = "MESSAGE", description = "Its name, as in the model")
+  private String name;
+
+  @Option(names = "--key", paramLabel = "TEXT", description = "The correlation key: for whom it is")
+  private String correlationKey = "";
+
+  @Option(
+      names = "--keep",
+      paramLabel = "SECONDS",
+      description = "How long it is buffered for a subscriber: 0")
+  private long keepSeconds;
+
+  @Option(
+      names = "--id",
+      paramLabel = "TEXT",
+      description = "While it is kept, no second one of this id is taken")
+  private @Nullable String id;
+
+  @Option(
+      names = "--business-id",
+      paramLabel = "ID",
+      description = "Only instances with it take the message; one that it starts gets it")
+  private @Nullable String businessId;
+
+  @Mixin private Values variables;
+  @Mixin private Tenant tenant;
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    var body = JsonNodeFactory.instance.objectNode();
+    body.put("name", name).put("correlationKey", correlationKey);
+    body.put("timeToLive", keepSeconds * 1000);
+    if (id != null) body.put("messageId", id);
+    if (businessId != null) body.put("businessId", businessId);
+    body.put("tenantId", tenant.id());
+    body.set("variables", variables.read());
+    JsonNode answer = server.post("/messages/publication", body);
+    if (!output.tookJson(answer)) output.say("Published %s", answer.path("messageKey").asText());
+  }
+}

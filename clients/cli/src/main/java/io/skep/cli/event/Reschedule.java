@@ -1,0 +1,52 @@
+package io.skep.cli.event;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.cli.argument.TimeSpans;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "reschedule",
+    description = "Changes when timers fire next. A cycle keeps its later dates.")
+public final class Reschedule implements Runnable {
+  @Option(
+      names = "--to",
+      paramLabel = "TIME",
+      description = "The new date, such as 2026-03-01T09:00, in UTC")
+  private @Nullable String to;
+
+  @Option(
+      names = "--by",
+      paramLabel = "SPAN",
+      description = "So much later than it is due, such as 2d; or earlier: -30m")
+  private @Nullable String by;
+
+  @Mixin private TimerSelection selection;
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    JsonNode answer = selection.apply("rescheduling", change(), "Reschedule", server, output);
+    if (answer != null)
+      output.say("Rescheduled the timer; its key is now %s", Output.text(answer, "timerKey"));
+  }
+
+  private ObjectNode change() {
+    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    if (to != null && by == null) return body.put("dueDate", TimerFilter.time("--to", to));
+    if (by == null || to != null)
+      throw new Problem.Misuse(
+          "Expected either --to or --by, but got " + (to == null ? "neither" : "both"));
+    var shift = Duration.ofMillis(TimeSpans.parse("--by", by.replaceFirst("^[+-]", "")));
+    return body.put("shiftBy", (by.startsWith("-") ? shift.negated() : shift).toString());
+  }
+}

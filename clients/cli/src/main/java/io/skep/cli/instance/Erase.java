@@ -1,0 +1,180 @@
+package io.skep.cli.instance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.cli.argument.Moments;
+import io.skep.cli.batch.Batch;
+import io.skep.cli.batch.FilterReading;
+import io.skep.cli.batch.Operation;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import io.skep.cli.output.Table;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "erase",
+    description =
+        "Erases instances that have ended, with those they have called and their documents, from the history and from all files.")
+public final class Erase implements Runnable {
+  private static final String CALL = "/process-instances/erasure";
+
+  @Parameters(arity = "0..*", paramLabel = "KEY", description = "Of the instances; else a filter")
+  private List<Long> keys = List.of();
+
+  @Mixin private Batch batch;
+
+  @Option(names = "--dry-run", description = "Only says how many it would erase")
+  private boolean dryRun;
+
+  @Option(
+      names = "--status",
+      description = "Only says where values of the last erasure may still be")
+  private boolean status;
+
+  @Option(names = "--wait", description = "Ends once they have left the files of all brokers")
+  private boolean waits;
+
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    ObjectNode result = JsonNodeFactory.instance.objectNode();
+    if (!status) {
+      ObjectNode body = JsonNodeFactory.instance.objectNode().set("filter", filter());
+      if (dryRun) {
+        JsonNode extent = server.post(CALL + "/dry-run", body);
+        if (!output.tookJson(extent)) tell("Would erase " + instances(extent), extent);
+        FilterReading.print(conditions(body), output);
+        return;
+      }
+      result.setAll(erase(body));
+    } else if (dryRun || !keys.isEmpty() || !batch.filter().read().isEmpty()) {
+      throw new Problem.Misuse(
+          "Expected --status without instances or --dry-run: it is of all erasures");
+    }
+    JsonNode left = readStatus();
+    if (!output.tookJson(result.setAll((ObjectNode) left))) tellStatus(left);
+    if (waits && !left.path("files").isEmpty())
+      throw new Problem(
+          "Expected the values to have left all files by now, but see the list above");
+  }
+
+  private ObjectNode filter() {
+    if (batch.isMeant(!keys.isEmpty())) return batch.filter().read();
+    ObjectNode filter = JsonNodeFactory.instance.objectNode();
+    var wanted = filter.putObject("processInstanceKey").putArray("$in");
+    keys.forEach(key -> wanted.add(key.toString()));
+    return filter;
+  }
+
+  /// Keys need no explanation.
+  private JsonNode conditions(ObjectNode body) {
+    return keys.isEmpty() ? body.path("filter") : body.objectNode();
+  }
+
+  private ObjectNode erase(ObjectNode body) {
+    batch.confirm(
+        () -> "Erase %s for good".formatted(instances(server.post(CALL + "/dry-run", body))),
+        conditions(body),
+        output);
+    JsonNode begun = server.post(CALL, body);
+    if (!output.isJson()) {
+      tell(
+          "Erased %s and %s, by operation %s"
+              .formatted(
+                  instances(begun),
+                  Operation.counted(begun.path("erasedDocuments").asLong(), "document"),
+                  Output.text(begun, "batchOperationKey")),
+          begun);
+    }
+    return (ObjectNode) begun;
+  }
+
+  private static String instances(JsonNode extent) {
+    return Operation.counted(extent.path("erasedInstances").asLong(), "instance");
+  }
+
+  private void tell(String what, JsonNode extent) {
+    output.say("%s", what);
+    long running = extent.path("runningInstances").asLong();
+    if (running > 0)
+      output.say(
+          "Still running, and not erased: %s. Cancel them, and erase again",
+          Operation.counted(running, "instance"));
+    long shared = extent.path("sharedDocuments").asLong();
+    if (shared > 0)
+      output.say(
+          "Kept, as other instances or cluster variables refer to them: %s",
+          Operation.counted(shared, "document"));
+  }
+
+  private JsonNode readStatus() {
+    for (int looks = 1; ; looks++) {
+      JsonNode left = server.get("/personal-data/erasure");
+      boolean isLate =
+          !left.hasNonNull("filesGoneBy")
+              || Instant.now().isAfter(Instant.parse(left.path("filesGoneBy").asText()));
+      if (!waits || isLate || left.path("files").isEmpty()) return left;
+      Moments.pause(looks);
+    }
+  }
+
+  private void tellStatus(JsonNode left) {
+    JsonNode files = left.path("files");
+    if (!left.hasNonNull("erasedAt") && files.isEmpty()) {
+      output.say("Nothing has been erased");
+      return;
+    }
+    if (files.isEmpty()) {
+      output.say(
+          "What was erased up to %s UTC is in no file of any broker",
+          Output.text(left, "erasedAt"));
+    } else {
+      if (left.hasNonNull("filesGoneBy"))
+        output.say(
+            "The last log, state and record files with the values are gone by %s UTC, if all brokers run and exporters keep up",
+            Output.text(left, "filesGoneBy"));
+      if (status || waits) tellFiles(files);
+      else output.say("'skep erase --status' tells what is left");
+    }
+    tellBackups(left);
+  }
+
+  private void tellFiles(JsonNode files) {
+    var table = new Table("BROKER", "PARTITION", "MAY STILL BE IN");
+    for (JsonNode each : files)
+      table.wholeRow(
+          Output.text(each, "brokerId"),
+          Output.text(each, "partitionId"),
+          Output.text(each, "what"));
+    output.table(table);
+  }
+
+  private void tellBackups(JsonNode left) {
+    String ids =
+        left.path("backups")
+            .valueStream()
+            .map(each -> Output.text(each, "backupId"))
+            .collect(Collectors.joining(", "));
+    if (left.hasNonNull("backupsProblem"))
+      output.say("Backups cannot be listed: %s", Output.text(left, "backupsProblem"));
+    else if (ids.isEmpty()) output.say("No backup has them");
+    else if (left.hasNonNull("backupsGoneBy"))
+      output.say(
+          "Backups that may have them: %s. The schedule deletes the last by %s UTC",
+          ids, Output.text(left, "backupsGoneBy"));
+    else
+      output.say(
+          "Backups that may have them: %s. No schedule deletes these: take a new one, then delete them",
+          ids);
+  }
+}

@@ -1,0 +1,90 @@
+package io.skep.cli.instance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.cli.argument.InstanceFilter;
+import io.skep.cli.connection.Search;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import io.skep.cli.output.Table;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "instances",
+    description = {
+      "Lists instances, the newest first: the active ones, unless --state says otherwise.",
+      "A search by business id, by trace or by the time of their end is among all."
+    })
+public final class Instances implements Runnable {
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "PROCESS",
+      description = "Only those of this process; 'order*' for all that begin like that")
+  private @Nullable String process;
+
+  @Mixin private InstanceFilter filter;
+
+  @Option(names = "--limit", paramLabel = "N", description = "How many at most: 50")
+  private int limit = 50;
+
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    if (process != null && filter.process() != null)
+      throw new Problem.Misuse("Expected either PROCESS or --process, but got both");
+    if (process != null && process.matches(".*[=<>].*"))
+      throw new Problem.Misuse(
+          "Expected the id of a process, but got '%s'. Variables are searched by --where"
+              .formatted(process));
+    ObjectNode conditions = filter.read();
+    boolean isOfActive =
+        !filter.hasState()
+            && !conditions.has("businessId")
+            && !conditions.has("traceId")
+            && !conditions.has("endDate");
+    JsonNode answer =
+        new Search("process-instances")
+            .matching(conditions)
+            .where("processDefinitionId", process)
+            .where("state", isOfActive ? "ACTIVE" : null)
+            .newestFirst("startDate")
+            .limit(limit)
+            .ask(server);
+    output.page(
+        answer,
+        table(answer.path("items")),
+        "There are no such instances"
+            + (isOfActive ? " that are active; --state ALL looks among all" : ""));
+  }
+
+  private static Table table(JsonNode items) {
+    var headings =
+        new ArrayList<>(
+            List.of("KEY", "PROCESS", "VERSION", "STATE", "INCIDENT", "STARTED", "ENDED"));
+    if (items.valueStream().anyMatch(item -> item.hasNonNull("businessId")))
+      headings.add("BUSINESS ID");
+    var table = new Table(headings.toArray(String[]::new));
+    for (JsonNode item : items)
+      table.row(
+          List.of(
+                  Output.text(item, "processInstanceKey"),
+                  Output.text(item, "processDefinitionId"),
+                  Output.text(item, "processDefinitionVersion"),
+                  Output.text(item, "state"),
+                  item.path("hasIncident").asBoolean() ? "yes" : "",
+                  Output.text(item, "startDate"),
+                  Output.text(item, "endDate"),
+                  Output.text(item, "businessId"))
+              .subList(0, headings.size()));
+    return table;
+  }
+}

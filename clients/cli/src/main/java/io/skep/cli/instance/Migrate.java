@@ -1,0 +1,111 @@
+package io.skep.cli.instance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.cli.batch.Action;
+import io.skep.cli.batch.Change;
+import io.skep.cli.connection.Search;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import io.skep.cli.output.Table;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "migrate",
+    description =
+        "Has instances go on by another version or process. Elements with the same id are mapped to each other.")
+public final class Migrate implements Runnable {
+  @Mixin private Change change;
+
+  @Option(names = "--to-process", paramLabel = "ID", description = "The target: the same process")
+  private @Nullable String toProcess;
+
+  @Option(names = "--to-version", paramLabel = "N", description = "Of the target: the newest")
+  private @Nullable Long toVersion;
+
+  @Option(
+      names = {"--map", "-m"},
+      paramLabel = "SOURCE=TARGET",
+      description =
+          "Ids of an element or sequence flow and of what takes its place. SOURCE= maps it to nothing: a timer is then set anew")
+  private List<String> mapped = List.of();
+
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    var mappings = new LinkedHashMap<String, String>();
+    for (String each : mapped) mappings.put(Change.pair(each)[0], Change.pair(each)[1]);
+    if (change.isBatch() && !isOfOneVersion())
+      throw new Problem.Misuse(
+          "Expected --process without * and --version in the filter: a mapping is for one version");
+    @SuppressWarnings("NullAway") // A batch has a process.
+    JsonNode source =
+        change.isBatch()
+            ? definition(change.process(), change.version(), change.tenant())
+            : server.get("/process-instances/" + change.key());
+    String sourceId = Output.text(source, "processDefinitionId");
+    JsonNode target =
+        definition(
+            toProcess == null ? sourceId : toProcess, toVersion, Output.text(source, "tenantId"));
+    Set<String> inTarget = elementsOf(target);
+    for (String id : elementsOf(source))
+      if (inTarget.contains(id) && !mappings.containsValue(id)) mappings.putIfAbsent(id, id);
+
+    ObjectNode plan = plan(target, mappings);
+    String how =
+        " to %s, version %s"
+            .formatted(
+                Table.printable(Output.text(target, "processDefinitionId")),
+                Output.text(target, "version"));
+    ObjectNode body = change.isBatch() ? change.batch().set("migrationPlan", plan) : plan;
+    change.send(Action.MIGRATE, body, how, server, output);
+  }
+
+  private boolean isOfOneVersion() {
+    return change.version() != null && change.batch().at("/filter/processDefinitionId").isTextual();
+  }
+
+  /// Finds a version of a process; the newest if it is `null`.
+  private JsonNode definition(String id, @Nullable Long version, String tenant) {
+    Search search =
+        new Search("process-definitions")
+            .where("processDefinitionId", id)
+            .where("tenantId", tenant);
+    if (version != null) search.whereNumber("version", version);
+    JsonNode found = search.newestFirst("version").limit(1).ask(server).path("items").path(0);
+    if (!found.isMissingNode()) return found;
+    throw new Problem(
+        "Expected %sprocess '%s', but there is none. 'skep processes --all-versions' lists them"
+            .formatted(version == null ? "a " : "version " + version + " of ", id));
+  }
+
+  private Set<String> elementsOf(JsonNode definition) {
+    String key = Output.text(definition, "processDefinitionKey");
+    byte[] file = server.file("/process-definitions/" + key + "/xml");
+    return ElementIds.of(file, Output.text(definition, "processDefinitionId"));
+  }
+
+  private static ObjectNode plan(JsonNode target, Map<String, String> mappings) {
+    ObjectNode plan = JsonNodeFactory.instance.objectNode();
+    plan.put("targetProcessDefinitionKey", Output.text(target, "processDefinitionKey"));
+    ArrayNode instructions = plan.putArray("mappingInstructions");
+    mappings.forEach(
+        (from, to) -> {
+          if (!to.isEmpty())
+            instructions.addObject().put("sourceElementId", from).put("targetElementId", to);
+        });
+    return plan;
+  }
+}

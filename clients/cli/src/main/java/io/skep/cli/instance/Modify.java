@@ -1,0 +1,104 @@
+package io.skep.cli.instance;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.cli.argument.Values;
+import io.skep.cli.batch.Action;
+import io.skep.cli.batch.Change;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "modify",
+    description =
+        "Moves tokens of instances, activates elements and terminates them, all or nothing.")
+public final class Modify implements Runnable {
+  @Mixin private Change change;
+
+  @Option(
+      names = "--move",
+      paramLabel = "SOURCE=TARGET",
+      description =
+          "From all instances of an element, or from the one with a key, to another element")
+  private List<String> moves = List.of();
+
+  @Option(
+      names = "--activate",
+      paramLabel = "ID[@KEY]",
+      description = "An element; with KEY within that element instance")
+  private List<String> activations = List.of();
+
+  @Option(
+      names = "--terminate",
+      paramLabel = "ID|KEY",
+      description = "All instances of an element, or the one with a key")
+  private List<String> terminations = List.of();
+
+  @Mixin private Values values;
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    if (moves.isEmpty() && activations.isEmpty() && terminations.isEmpty())
+      throw new Problem.Misuse("Expected --move, --activate or --terminate, but got none of them");
+    ObjectNode body = change.isBatch() ? ofBatch() : ofInstance();
+    change.send(Action.MODIFY, body, "", server, output);
+  }
+
+  private ObjectNode ofBatch() {
+    if (!activations.isEmpty() || !terminations.isEmpty() || !values.isEmpty())
+      throw new Problem.Misuse("Expected only --move with a filter: a batch can do nothing else");
+    ObjectNode body = change.batch();
+    ArrayNode instructions = body.putArray("moveInstructions");
+    for (String each : moves) {
+      String[] move = move(each);
+      instructions.addObject().put("sourceElementId", move[0]).put("targetElementId", move[1]);
+    }
+    return body;
+  }
+
+  private ObjectNode ofInstance() {
+    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    ArrayNode moved = body.putArray("moveInstructions");
+    for (String each : moves) add(move(each), moved.addObject());
+    ArrayNode activated = body.putArray("activateInstructions");
+    for (String each : activations) {
+      String[] parts = each.split("@", 2);
+      ObjectNode activation = activated.addObject().put("elementId", parts[0]);
+      if (parts.length > 1) activation.put("ancestorElementInstanceKey", parts[1]);
+    }
+    ArrayNode terminated = body.putArray("terminateInstructions");
+    for (String each : terminations)
+      terminated.addObject().put(Change.isKey(each) ? "elementInstanceKey" : "elementId", each);
+    if (values.isEmpty()) return body;
+    // Variables travel with an instruction, and are set in the process.
+    if (!((activated.isEmpty() ? moved : activated).path(0) instanceof ObjectNode first))
+      throw new Problem.Misuse(
+          "Expected variables with --move or --activate. 'skep set' sets them alone");
+    first.putArray("variableInstructions").addObject().set("variables", values.read());
+    return body;
+  }
+
+  private static void add(String[] move, ObjectNode instruction) {
+    ObjectNode source = instruction.putObject("sourceElementInstruction");
+    if (Change.isKey(move[0]))
+      source.put("sourceType", "byKey").put("sourceElementInstanceKey", move[0]);
+    else source.put("sourceType", "byId").put("sourceElementId", move[0]);
+    instruction.put("targetElementId", move[1]);
+    instruction.putObject("ancestorScopeInstruction").put("ancestorScopeType", "inferred");
+  }
+
+  private static String[] move(String text) {
+    String[] move = Change.pair(text);
+    if (move[1].isEmpty())
+      throw new Problem.Misuse("Expected SOURCE=TARGET, but got '%s'".formatted(text));
+    return move;
+  }
+}

@@ -1,0 +1,151 @@
+package io.skep.cli.instance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.cli.argument.Values;
+import io.skep.cli.batch.Batch;
+import io.skep.cli.batch.FilterReading;
+import io.skep.cli.batch.Operation;
+import io.skep.cli.connection.Search;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import io.skep.cli.output.Table;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "restart",
+    description =
+        "Begins instances that have ended anew, with their variables: from their start, or at an element.")
+public final class Restart implements Runnable {
+  /// How many instances go into one call.
+  private static final int AT_ONCE = 100;
+
+  @Parameters(arity = "0..*", paramLabel = "KEY", description = "Of the instances; else a filter")
+  private List<Long> keys = List.of();
+
+  @Mixin private Batch batch;
+
+  @Option(
+      names = "--at",
+      paramLabel = "ELEMENT",
+      description = "Begins there; may be given several times")
+  private List<String> elementIds = List.of();
+
+  @Option(
+      names = "--to-version",
+      paramLabel = "N",
+      description = "Runs this version of the process; -1 is the newest")
+  private @Nullable Long version;
+
+  @Mixin private Values values;
+
+  @Option(names = "--again", description = "Also those that were restarted before")
+  private boolean again;
+
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    ObjectNode plan = plan();
+    ArrayNode results = plan.arrayNode();
+    try {
+      if (batch.isMeant(!keys.isEmpty())) restartFound(plan, results);
+      else for (long key : keys) results.add(restart(key, plan));
+    } finally {
+      show(results);
+    }
+    long failed = results.valueStream().filter(result -> result.has("message")).count();
+    if (failed > 0)
+      throw new Problem(
+          "Expected to restart %s, but %,d were not. The same command restarts none twice, unless it has --again"
+              .formatted(Operation.counted(results.size(), "instance"), failed));
+  }
+
+  private ObjectNode plan() {
+    ObjectNode plan = JsonNodeFactory.instance.objectNode().put("again", again);
+    for (String id : elementIds)
+      plan.withArrayProperty("startInstructions").addObject().put("elementId", id);
+    if (version != null) plan.put("processDefinitionVersion", version);
+    return plan.set("variables", values.read());
+  }
+
+  /// One that is refused is no reason to leave out the others.
+  private JsonNode restart(long key, ObjectNode plan) {
+    try {
+      return server.post("/process-instances/" + key + "/restart", plan);
+    } catch (Problem.Refusal e) {
+      return plan.objectNode()
+          .put("endedProcessInstanceKey", Long.toString(key))
+          .put("status", e.isPassing() ? "FAILED" : "REFUSED")
+          .put("message", e.getMessage());
+    }
+  }
+
+  /// Lists them first: a new instance may end at once, and must not be found in its turn.
+  private void restartFound(ObjectNode plan, ArrayNode results) {
+    ObjectNode conditions = batch.filter().read();
+    ObjectNode filter = conditions.deepCopy();
+    filter.putObject("parentProcessInstanceKey").put("$exists", false);
+    filter.withObjectProperty("endDate").put("$exists", true);
+    List<String> found = keysOf(new Search("process-instances").matching(filter).all(server));
+    if (found.isEmpty()) {
+      if (!output.isJson())
+        output.say("Nothing to do: the filter finds no root instances that have ended");
+      FilterReading.print(conditions, output);
+      return;
+    }
+    batch.confirm(
+        () -> "Restart " + Operation.counted(found.size(), "instance"), conditions, output);
+    for (int from = 0; from < found.size(); from += AT_ONCE) {
+      ObjectNode body = plan.deepCopy();
+      ArrayNode some = body.putObject("filter").putObject("processInstanceKey").putArray("$in");
+      found.subList(from, Math.min(found.size(), from + AT_ONCE)).forEach(some::add);
+      server.post("/process-instances/restart", body).path("results").forEach(results::add);
+      if (found.size() > AT_ONCE)
+        output.progress("%,d of %,d".formatted(results.size(), found.size()));
+    }
+  }
+
+  /// Without the restarts of others among them, which an earlier run of the command has made.
+  private List<String> keysOf(JsonNode instances) {
+    Set<String> marks =
+        instances
+            .valueStream()
+            .map(each -> "restartOf:" + Output.text(each, "processInstanceKey"))
+            .collect(Collectors.toSet());
+    return instances
+        .valueStream()
+        .filter(
+            each ->
+                again
+                    || each.path("tags")
+                        .valueStream()
+                        .noneMatch(tag -> marks.contains(tag.asText())))
+        .map(each -> Output.text(each, "processInstanceKey"))
+        .toList();
+  }
+
+  private void show(ArrayNode results) {
+    if (output.tookJson(results.objectNode().set("results", results)) || results.isEmpty()) return;
+    var table = new Table("ENDED", "NEW", "RESULT");
+    for (JsonNode result : results) {
+      String why = result.has("message") ? ": " + Output.text(result, "message") : "";
+      table.wholeRow(
+          Output.text(result, "endedProcessInstanceKey"),
+          Output.text(result, "processInstanceKey"),
+          Output.words(result, "status") + why);
+    }
+    output.table(table);
+  }
+}

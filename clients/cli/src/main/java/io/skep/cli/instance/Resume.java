@@ -1,0 +1,20 @@
+package io.skep.cli.instance;
+
+import io.skep.cli.batch.Action;
+import io.skep.cli.batch.Selection;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+@Command(name = "resume", description = "Has suspended instances go on.")
+public final class Resume implements Runnable {
+  @Mixin private Selection selection;
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    selection.apply(Action.RESUME, "Resumed", server, output);
+  }
+}

@@ -1,0 +1,35 @@
+package io.skep.cli.instance;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.cli.argument.Values;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "set", description = "Sets variables of an instance or of one of its elements.")
+public final class SetVariables implements Runnable {
+  @Parameters(paramLabel = "KEY", description = "Of the instance, or of an element in it")
+  private long key;
+
+  @Option(names = "--local", description = "Only there, and not in the scopes above")
+  private boolean local;
+
+  @Mixin private Values variables;
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    if (variables.isEmpty())
+      throw new Problem.Misuse("Expected what to set, such as -s amount=20, but there is nothing");
+    var body = JsonNodeFactory.instance.objectNode();
+    body.set("variables", variables.read());
+    body.put("local", local);
+    var answer = server.put("/element-instances/" + key + "/variables", body);
+    if (!output.tookJson(answer)) output.say("Set");
+  }
+}

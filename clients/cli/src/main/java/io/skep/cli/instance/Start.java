@@ -1,0 +1,105 @@
+package io.skep.cli.instance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.cli.argument.Tenant;
+import io.skep.cli.argument.Values;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import java.util.List;
+import java.util.Map;
+import java.util.Stack;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "start", description = "Starts an instance of a process.")
+public final class Start implements Runnable {
+  @Parameters(paramLabel = "PROCESS", description = "The id of the process, as in its model")
+  private String process;
+
+  @Option(names = "--process-version", paramLabel = "N", description = "Else the newest")
+  private int version = -1;
+
+  @Option(
+      names = "--wait",
+      paramLabel = "SECONDS",
+      arity = "0..1",
+      fallbackValue = "60",
+      preprocessor = OnlyNumbers.class,
+      description = "Waits for the end and shows the variables; 60 if no number is given")
+  private @Nullable Integer waitSeconds;
+
+  @Option(
+      names = {"--business-id", "-b"},
+      paramLabel = "ID",
+      description = "What the instance is about, such as the number of an order")
+  private @Nullable String businessId;
+
+  @Option(names = "--tag", paramLabel = "TAG", description = "A word to find it by; up to 10")
+  private List<String> tags = List.of();
+
+  @Mixin private Values variables;
+  @Mixin private Tenant tenant;
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    if (version < 1 && version != -1)
+      throw new Problem.Misuse("Expected a version from 1 on, but got " + version);
+    var body = JsonNodeFactory.instance.objectNode();
+    body.put("processDefinitionId", process);
+    if (version > 0) body.put("processDefinitionVersion", version);
+    body.put("tenantId", tenant.id());
+    body.set("variables", variables.read());
+    if (businessId != null && businessId.isBlank())
+      throw new Problem.Misuse("Expected a value for --business-id, but it is empty");
+    if (businessId != null) body.put("businessId", businessId);
+    for (String tag : tags) body.withArrayProperty("tags").add(tag);
+    if (waitSeconds != null) {
+      body.put("awaitCompletion", true);
+      body.put("requestTimeout", waitSeconds * 1000L);
+    }
+    JsonNode answer = create(body);
+    if (output.tookJson(answer)) return;
+    output.say(
+        "%s %s of %s, version %d",
+        waitSeconds == null ? "Started" : "Ended",
+        answer.path("processInstanceKey").asText(),
+        process,
+        answer.path("processDefinitionVersion").asInt());
+    if (waitSeconds != null) output.say("%s", answer.path("variables").toPrettyString());
+  }
+
+  /// In `--wait order` the word is the process.
+  static final class OnlyNumbers implements IParameterPreprocessor {
+    @Override
+    public boolean preprocess(
+        Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+      boolean isAttached = "=".equals(info.get("separator"));
+      if (!isAttached && !words.isEmpty() && !words.peek().matches("-?\\d+"))
+        words.push(((OptionSpec) option).fallbackValue());
+      return false;
+    }
+  }
+
+  private JsonNode create(JsonNode body) {
+    try {
+      return server.post("/process-instances", body);
+    } catch (Problem.Refusal e) {
+      if (waitSeconds == null || !e.isTimeOut()) throw e;
+      throw new Problem(
+          "Expected the instance to end within %d s, but it has not. It is not cancelled: see 'skep instances %s'"
+              .formatted(waitSeconds, process),
+          e);
+    }
+  }
+}

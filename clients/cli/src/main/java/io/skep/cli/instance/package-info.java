@@ -1,0 +1,5 @@
+/// Commands that start, inspect and change process instances.
+@NullMarked
+package io.skep.cli.instance;
+
+import org.jspecify.annotations.NullMarked;

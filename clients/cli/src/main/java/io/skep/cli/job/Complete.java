@@ -1,0 +1,83 @@
+package io.skep.cli.job;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.cli.argument.Values;
+import io.skep.cli.connection.Search;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "complete", description = "Completes a job, or a task for people.")
+public final class Complete implements Runnable {
+  @Parameters(paramLabel = "KEY", description = "Of the job or task")
+  private long key;
+
+  @Option(
+      names = "--as",
+      paramLabel = "USER",
+      description = "Who completes the task; refused if it is assigned to somebody else")
+  private @Nullable String user;
+
+  @Mixin private Values variables;
+  @Mixin private LeaseOverride lease;
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    var body = JsonNodeFactory.instance.objectNode();
+    body.set("variables", variables.read());
+    try {
+      JsonNode answer = user != null || isListed() ? completeTask(body) : completeUnlisted(body);
+      if (!output.tookJson(answer)) output.say("Completed");
+    } catch (Problem.Refusal e) {
+      if (!e.isNotFound()) throw e;
+      throw new Problem(
+          "Expected an open job or task with the key %d, but there is none. 'skep jobs' and 'skep tasks' list them"
+              .formatted(key),
+          e);
+    }
+  }
+
+  private boolean isListed() {
+    try {
+      return !new Search("tasks").where("userTaskKey", key).ask(server).path("items").isEmpty();
+    } catch (Problem.Refusal _) {
+      // The server keeps no history, or is of a version without this search.
+      return false;
+    }
+  }
+
+  private JsonNode completeTask(ObjectNode body) {
+    body.put("completedBy", user).put("allowOverride", user == null);
+    return server.post("/tasks/" + key + "/completion", body);
+  }
+
+  private JsonNode completeUnlisted(ObjectNode body) {
+    try {
+      return lease.post(server, "/jobs/" + key + "/completion", body);
+    } catch (Problem.Refusal e) {
+      if (!e.isNotFound() && !e.isForbidden()) throw e;
+      return completeAsNoJob(body, e);
+    }
+  }
+
+  /// Who may not complete jobs is refused before anybody looks whether the key is a job's.
+  private JsonNode completeAsNoJob(ObjectNode body, Problem.Refusal asJob) {
+    try {
+      return server.post("/user-tasks/" + key + "/completion", body);
+    } catch (Problem.Refusal e) {
+      if (asJob.isForbidden() && e.isNotFound()) throw asJob;
+      if (!asJob.isForbidden() || !e.isForbidden()) throw e;
+      throw new Problem(
+          "As a job: %s%nAs a task: %s".formatted(asJob.getMessage(), e.getMessage()), e);
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package io.skep.cli.job;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.cli.argument.Values;
+import io.skep.cli.connection.Search;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import io.skep.cli.output.Table;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "fail",
+    description = "Fails a job as a worker would, or has it throw a BPMN error.")
+public final class Fail implements Runnable {
+  @Parameters(paramLabel = "KEY", description = "Of the job")
+  private long key;
+
+  @Option(
+      names = {"--message", "-m"},
+      paramLabel = "TEXT",
+      description = "What went wrong")
+  private String message = "Failed from the command line";
+
+  @Option(
+      names = "--retries",
+      paramLabel = "N",
+      description = "How often it may be tried again: 0, which raises an incident")
+  private @Nullable Integer retries;
+
+  @Option(
+      names = "--backoff",
+      paramLabel = "SECONDS",
+      description = "With --retries: how long no worker gets it")
+  private @Nullable Integer backoffSeconds;
+
+  @Option(
+      names = "--error",
+      paramLabel = "CODE",
+      description = "Throws a BPMN error with this code, for the model to catch")
+  private @Nullable String errorCode;
+
+  @Mixin private Values variables;
+  @Mixin private LeaseOverride lease;
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    JsonNode answer = send(body());
+    if (output.tookJson(answer)) return;
+    if (errorCode == null) output.say("Failed job %d; retries left: %d", key, retriesLeft());
+    else output.say("Job %d has thrown the error %s", key, Table.whole(errorCode));
+    var raised = new Search("incidents").where("jobKey", key).where("state", "ACTIVE");
+    for (JsonNode incident : raised.ask(server).path("items"))
+      output.say(
+          "Incident %s: %s",
+          Output.text(incident, "incidentKey"), Output.text(incident, "errorMessage"));
+  }
+
+  private int retriesLeft() {
+    return retries == null ? 0 : retries;
+  }
+
+  private ObjectNode body() {
+    ObjectNode body = JsonNodeFactory.instance.objectNode().put("errorMessage", message);
+    body.set("variables", variables.read());
+    if (errorCode != null) {
+      if (retries != null || backoffSeconds != null)
+        throw new Problem.Misuse(
+            "Expected either --error or --retries and --backoff, but got both: an error is not retried");
+      return body.put("errorCode", errorCode);
+    }
+    if (retriesLeft() < 0)
+      throw new Problem.Misuse("Expected retries from 0 on, but got " + retries);
+    body.put("retries", retriesLeft());
+    if (backoffSeconds == null) return body;
+    if (retriesLeft() == 0 || backoffSeconds < 0)
+      throw new Problem.Misuse(
+          "Expected a backoff from 0 s on and --retries 1 or more, but got %d s and %d retries"
+              .formatted(backoffSeconds, retriesLeft()));
+    return body.put("retryBackOff", backoffSeconds * 1000L);
+  }
+
+  private JsonNode send(ObjectNode body) {
+    try {
+      return lease.post(server, "/jobs/" + key + (errorCode == null ? "/failure" : "/error"), body);
+    } catch (Problem.Refusal e) {
+      if (!e.isNotFound()) throw e;
+      throw new Problem(
+          "Expected an open job with the key %d, but there is none. 'skep jobs' lists them"
+              .formatted(key),
+          e);
+    }
+  }
+}

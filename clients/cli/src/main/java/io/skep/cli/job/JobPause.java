@@ -1,0 +1,67 @@
+package io.skep.cli.job;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.cli.argument.Tenant;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import io.skep.cli.output.Table;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// What the commands that pause and resume jobs have in common.
+public abstract class JobPause implements Runnable {
+
+  @Option(names = "--type", paramLabel = "TYPE", description = "All jobs of this type")
+  private @Nullable String type;
+
+  @Option(
+      names = "--process",
+      paramLabel = "ID",
+      description = "All jobs of this process, in all its versions")
+  private @Nullable String process;
+
+  @Mixin private Tenant tenant;
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Command(
+      name = "pause-jobs",
+      description =
+          "Hands out no more jobs of a type or a process. Workers finish those that they have.")
+  public static final class Begin extends JobPause {
+    @Override
+    public void run() {
+      change(true);
+    }
+  }
+
+  @Command(name = "resume-jobs", description = "Hands out the jobs of a type or a process again.")
+  public static final class End extends JobPause {
+    @Override
+    public void run() {
+      change(false);
+    }
+  }
+
+  final void change(boolean pauses) {
+    if (type != null && process == null)
+      change(pauses, JobControls.path("job-types", type, "/pause", tenant), "type " + type);
+    else if (process != null && type == null)
+      change(
+          pauses, JobControls.path("paused-processes", process, "", tenant), "process " + process);
+    else
+      throw new Problem.Misuse(
+          "Expected either --type or --process, but got " + (type == null ? "neither" : "both"));
+  }
+
+  private void change(boolean pauses, String path, String what) {
+    JsonNode answer =
+        pauses ? server.put(path, JsonNodeFactory.instance.objectNode()) : server.delete(path);
+    if (!output.tookJson(answer))
+      output.say("%s the jobs of %s", pauses ? "Paused" : "Resumed", Table.printable(what));
+  }
+}

@@ -1,0 +1,100 @@
+package io.skep.cli.move;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.cli.move.ConvertedFiles.Entry;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Table;
+import io.skep.converter.Finding;
+import io.skep.converter.Finding.Severity;
+import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
+
+/// What `skep convert` prints. A finding begins with `FILE:LINE:`, which editors can follow.
+record ConversionReport(List<Entry> entries, Output output) {
+  private static final int WIDEST_PATH = 70;
+
+  /// @param destination a last line; empty for none
+  void print(boolean showsNotes, String destination) {
+    if (output.isJson()) {
+      output.tookJson(json());
+      return;
+    }
+    for (Entry entry : entries) {
+      for (Finding finding : entry.conversion().findings())
+        if (showsNotes || finding.severity() != Severity.NOTE) print(entry, finding);
+    }
+    var table = new Table("FILE", "STATUS", "ERRORS", "HANDWORK", "REVIEW", "NOTES");
+    for (Entry entry : entries) {
+      table.row(
+          endOf(entry.model().file().toString()),
+          status(entry),
+          count(entry, Severity.ERROR),
+          count(entry, Severity.HANDWORK),
+          count(entry, Severity.REVIEW),
+          count(entry, Severity.NOTE));
+    }
+    output.table(table);
+    var summary = new StringJoiner(", ", "", ".");
+    for (String status : List.of("converted", "unchanged", "failed")) {
+      long files = entries.stream().filter(entry -> status(entry).equals(status)).count();
+      if (files > 0) summary.add(files + " " + status);
+    }
+    output.say("%s", (summary + " " + destination).strip());
+  }
+
+  private void print(Entry entry, Finding finding) {
+    output.say(
+        "%s%s: %s: %s%s",
+        entry.model().file(),
+        finding.line() == 0 ? "" : ":" + finding.line(),
+        name(finding.severity()),
+        finding.elementId().isEmpty() ? "" : finding.elementId() + ": ",
+        finding.message());
+    output.lines(4, "To do: " + finding.advice());
+  }
+
+  private ObjectNode json() {
+    ObjectNode report = JsonNodeFactory.instance.objectNode();
+    ArrayNode files = report.putArray("files");
+    for (Entry entry : entries) {
+      ObjectNode file = files.addObject();
+      file.put("file", entry.model().file().toString()).put("status", status(entry));
+      ArrayNode results = file.putArray("results");
+      entry.results().forEach(result -> results.add(result.name()));
+      ArrayNode findings = file.putArray("findings");
+      for (Finding finding : entry.conversion().findings()) {
+        findings
+            .addObject()
+            .put("severity", name(finding.severity()))
+            .put("elementId", finding.elementId())
+            .put("line", finding.line())
+            .put("message", finding.message())
+            .put("advice", finding.advice());
+      }
+    }
+    return report;
+  }
+
+  /// A table would cut off the end, which tells files apart.
+  private static String endOf(String path) {
+    int surplus = path.codePointCount(0, path.length()) - WIDEST_PATH;
+    return surplus <= 0 ? path : "…" + path.substring(path.offsetByCodePoints(0, surplus));
+  }
+
+  private static String status(Entry entry) {
+    if (entry.conversion().has(Severity.ERROR)) return "failed";
+    return entry.conversion().isChanged() ? "converted" : "unchanged";
+  }
+
+  private static String count(Entry entry, Severity severity) {
+    return String.valueOf(
+        entry.conversion().findings().stream().filter(each -> each.severity() == severity).count());
+  }
+
+  private static String name(Severity severity) {
+    return severity.name().toLowerCase(Locale.ROOT);
+  }
+}

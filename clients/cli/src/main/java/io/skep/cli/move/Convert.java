@@ -1,0 +1,116 @@
+package io.skep.cli.move;
+
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import io.skep.converter.Conversion;
+import io.skep.converter.ConversionOptions;
+import io.skep.converter.Converter;
+import io.skep.converter.DeploymentCheck;
+import io.skep.converter.Finding.Severity;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "convert",
+    description = {
+      "Converts processes, decisions and forms of Camunda 7 and Operaton, and says what is left to do. Needs no server.",
+      "Exit code 1 if a file cannot be read or will not deploy."
+    })
+public final class Convert implements Callable<Integer> {
+  private static final Path DEFAULT_FOLDER = Path.of("converted");
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "FILE",
+      description =
+          "Files, or folders whose .bpmn, .bpmn20.xml, .dmn, .dmn11.xml and .form files are taken. Give models together with their decisions and forms")
+  private List<Path> files = List.of();
+
+  @Option(
+      names = {"--out", "-o"},
+      paramLabel = "FOLDER",
+      description = "Where the results go; else ./converted")
+  private @Nullable Path out;
+
+  @Option(names = "--in-place", description = "Replaces the files by their results")
+  private boolean inPlace;
+
+  @Option(names = "--dry-run", description = "Reports, and writes nothing")
+  private boolean dryRun;
+
+  @Option(names = "--force", description = "Replaces results of an earlier run that differ")
+  private boolean force;
+
+  @Option(
+      names = "--correlation-key",
+      paramLabel = "FEEL",
+      description = "The correlation key of messages; else the business id, or the instance's key")
+  private @Nullable String correlationKey;
+
+  @Option(
+      names = "--message-key",
+      paramLabel = "MESSAGE=FEEL",
+      description = "The correlation key of the message with that name")
+  private Map<String, String> messageKeys = Map.of();
+
+  @Option(
+      names = "--fail-on",
+      paramLabel = "SEVERITY",
+      description = "The least finding that gives exit code 1: error (default), handwork or review")
+  private Severity failOn = Severity.ERROR;
+
+  @Option(names = "--notes", description = "Also shows notes on what has kept its meaning")
+  private boolean showsNotes;
+
+  @Mixin private Output output;
+
+  private DeploymentCheck check = DeploymentCheck.NONE;
+
+  public void use(DeploymentCheck given) {
+    check = given;
+  }
+
+  @Override
+  public Integer call() {
+    if (inPlace && out != null)
+      throw new Problem.Misuse("Expected either --out or --in-place, but got both");
+    ConversionOptions options = options();
+    Path folder = out == null ? DEFAULT_FOLDER : out;
+    ModelFiles models = ModelFiles.find(files, inPlace ? null : folder);
+    List<Conversion> conversions = new Converter(options, check).convert(models.read());
+    var results = new ConvertedFiles(models, conversions);
+    if (!dryRun) results.write(force);
+    for (String message : messageKeys.keySet()) {
+      if (conversions.stream().noneMatch(each -> each.messages().contains(message)))
+        output.warn(
+            "Warning: --message-key has no effect for '%s': no converted element waits for a message of that name"
+                .formatted(message));
+    }
+    String destination =
+        dryRun ? "Nothing was written." : inPlace ? "" : "The results are in " + folder;
+    new ConversionReport(results.entries(), output).print(showsNotes, destination);
+    return conversions.stream().anyMatch(each -> each.has(failOn))
+        ? ExitCode.SOFTWARE
+        : ExitCode.OK;
+  }
+
+  private ConversionOptions options() {
+    ConversionOptions options = ConversionOptions.defaults();
+    try {
+      if (correlationKey != null) options = options.withCorrelationKey(correlationKey);
+      for (var key : messageKeys.entrySet())
+        options = options.withCorrelationKey(key.getKey(), key.getValue());
+    } catch (IllegalArgumentException e) {
+      throw new Problem.Misuse(String.valueOf(e.getMessage()));
+    }
+    return options;
+  }
+}

@@ -1,0 +1,127 @@
+package io.skep.cli.move;
+
+import io.skep.cli.output.Problem;
+import io.skep.converter.Converter;
+import io.skep.converter.Resource;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The files that `skep convert` reads.
+///
+/// @param folder where results go; null if they replace the files
+record ModelFiles(List<Model> all, @Nullable Path folder) {
+  /// Have copies that a build has made, or what is not the user's.
+  private static final Set<String> SKIPPED = Set.of("target", "node_modules", "__MACOSX");
+
+  /// @param file as the user would type it
+  /// @param real the same without links
+  /// @param destination where its result goes, but for a change of the ending
+  record Model(Path file, Path real, Path destination) {}
+
+  /// A file that is named twice is taken once. Results keep their paths below the folder that was
+  /// named; of several, below the folder that has them all.
+  ///
+  /// @throws Problem.Misuse if an argument is not there, or has no model
+  static ModelFiles find(List<Path> arguments, @Nullable Path folder) {
+    Path base = commonFolder(arguments);
+    Map<Path, Model> models = new LinkedHashMap<>();
+    for (Path argument : arguments) {
+      try {
+        for (Path file : modelsOf(argument, folder)) {
+          Path destination =
+              folder == null ? file : folder.resolve(base.relativize(absolute(file)));
+          Path real = file.toRealPath();
+          models.putIfAbsent(real, new Model(file, real, destination));
+        }
+      } catch (IOException e) {
+        throw unreadable(argument, e);
+      }
+    }
+    return new ModelFiles(List.copyOf(models.values()), folder);
+  }
+
+  /// In their order, named by their destinations.
+  List<Resource> read() {
+    var resources = new ArrayList<Resource>();
+    for (Model model : all) {
+      try {
+        String name = model.destination().toString().replace(File.separatorChar, '/');
+        resources.add(new Resource(name, Files.readAllBytes(model.file())));
+      } catch (IOException e) {
+        throw unreadable(model.file(), e);
+      }
+    }
+    return resources;
+  }
+
+  private static List<Path> modelsOf(Path argument, @Nullable Path folder) throws IOException {
+    Path real = argument.toRealPath();
+    if (!Files.isDirectory(real)) {
+      if (Converter.reads(argument.toString())) return List.of(argument);
+      throw new Problem.Misuse(
+          "Expected a .bpmn, .bpmn20.xml, .dmn, .dmn11.xml or .form file, but got '%s'. Rename it"
+              .formatted(argument));
+    }
+    Path results = folder != null && Files.exists(folder) ? folder.toRealPath() : null;
+    var found = new ArrayList<Path>();
+    Files.walkFileTree(
+        real,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult preVisitDirectory(Path inner, BasicFileAttributes attributes) {
+            boolean isSkipped = !inner.equals(real) && (isHidden(inner) || inner.equals(results));
+            return isSkipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            if (Converter.reads(file.toString()) && !isHidden(file) && Files.isRegularFile(file))
+              found.add(argument.resolve(real.relativize(file)));
+            return FileVisitResult.CONTINUE;
+          }
+        });
+    if (found.isEmpty())
+      throw new Problem.Misuse(
+          "Expected .bpmn, .dmn or .form files in '%s', but there are none".formatted(argument));
+    return found.stream().sorted().toList();
+  }
+
+  private static boolean isHidden(Path path) {
+    String name = path.getFileName().toString();
+    return name.startsWith(".") || SKIPPED.contains(name);
+  }
+
+  private static Path commonFolder(List<Path> arguments) {
+    Path common = folderOf(arguments.getFirst());
+    for (Path argument : arguments) {
+      while (!folderOf(argument).startsWith(common) && common.getParent() != null)
+        common = common.getParent();
+    }
+    return common;
+  }
+
+  private static Path folderOf(Path argument) {
+    Path path = absolute(argument);
+    return Files.isDirectory(path) || path.getParent() == null ? path : path.getParent();
+  }
+
+  private static Path absolute(Path path) {
+    return path.toAbsolutePath().normalize();
+  }
+
+  private static Problem unreadable(Path file, IOException failure) {
+    return new Problem.Misuse(
+        "Expected to read '%s', but %s".formatted(file, Problem.reason(failure)));
+  }
+}

@@ -1,0 +1,32 @@
+package io.skep.cli.output;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.Console;
+
+/// Whoever has typed the command, and can be asked.
+public interface Keyboard {
+  /// Whether somebody is there: input and output are a terminal.
+  boolean isAttended();
+
+  /// The line that is typed in answer; empty at the end of input.
+  String ask(String question);
+
+  /// That of this process.
+  static Keyboard ofProcess() {
+    return new Keyboard() {
+      @Override
+      @SuppressWarnings("SystemConsoleNull") // From JDK 25 on it is null again without a terminal.
+      public boolean isAttended() {
+        Console console = System.console();
+        return console != null && console.isTerminal();
+      }
+
+      @Override
+      public String ask(String question) {
+        String line = requireNonNull(System.console()).readLine("%s", question);
+        return line == null ? "" : line;
+      }
+    };
+  }
+}

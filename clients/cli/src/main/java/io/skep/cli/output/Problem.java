@@ -1,0 +1,73 @@
+package io.skep.cli.output;
+
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+
+/// The failure of a command, with a message for the user.
+public class Problem extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  public Problem(String message) {
+    super(message);
+  }
+
+  public Problem(String message, Throwable cause) {
+    super(message, cause);
+  }
+
+  /// Why a file could not be read, without the name of an exception.
+  public static String reason(IOException failure) {
+    return switch (failure) {
+      case NoSuchFileException _ -> "there is no such file";
+      case AccessDeniedException _ -> "you may not read it";
+      case CharacterCodingException _ -> "it is no text in UTF-8";
+      default -> "that failed: " + failure.getMessage();
+    };
+  }
+
+  /// The server has answered, with a status of HTTP that says no.
+  public static final class Refusal extends Problem {
+    private static final long serialVersionUID = 1L;
+
+    private final int status;
+
+    public Refusal(int status, String message) {
+      super(message);
+      this.status = status;
+    }
+
+    public boolean isNotFound() {
+      return status == 404;
+    }
+
+    /// The caller lacks a role or a permission.
+    public boolean isForbidden() {
+      return status == 403;
+    }
+
+    /// What it is about is not in a state for it.
+    public boolean isOtherState() {
+      return status == 409;
+    }
+
+    /// Whether the same question may be answered in a moment.
+    public boolean isPassing() {
+      return status == 503 || isTimeOut();
+    }
+
+    public boolean isTimeOut() {
+      return status == 504;
+    }
+  }
+
+  /// The arguments make no sense, so nobody was asked.
+  public static final class Misuse extends Problem {
+    private static final long serialVersionUID = 1L;
+
+    public Misuse(String message) {
+      super(message);
+    }
+  }
+}

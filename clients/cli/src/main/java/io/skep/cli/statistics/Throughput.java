@@ -1,0 +1,79 @@
+package io.skep.cli.statistics;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.cli.argument.TimeFilter;
+import io.skep.cli.argument.TimeSpans;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "throughput",
+    description = "Shows how many instances have started and ended, and incidents, over time.")
+public final class Throughput implements Runnable {
+  private static final List<String> COUNTS =
+      List.of("started", "completed", "canceled", "incidents");
+
+  /// What a terminal shows without scrolling.
+  private static final int USUAL_ROWS = 31;
+
+  @Parameters(arity = "0..1", paramLabel = "PROCESS", description = "Only those of this process")
+  private @Nullable String process;
+
+  @Option(
+      names = "--every",
+      paramLabel = "SPAN",
+      description = "How much time a row has, such as 15m; else a round span for about 30 rows")
+  private @Nullable String every;
+
+  @Mixin private TimeFilter filter;
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    TimeFilter.Period period = filter.period();
+    long bucketMs = every == null ? roundMs(period) : TimeSpans.parse("--every", every);
+    if (!filter.hasStart())
+      period = new TimeFilter.Period(period.fromMs() / bucketMs * bucketMs, period.toMs());
+    JsonNode answer =
+        server.post(
+            "/process-definitions/statistics/throughput",
+            filter.request(server, process, period).put("bucketMs", bucketMs));
+    if (output.tookJson(answer)) return;
+    output.table(table(answer.path("buckets")));
+    TimeFilter.tellCoverage(answer, period, output);
+  }
+
+  private static long roundMs(TimeFilter.Period period) {
+    long leastMs = Math.ceilDiv(period.toMs() - period.fromMs(), USUAL_ROWS);
+    long dayMs = TimeSpans.parse("", "1d");
+    return Stream.of("1s", "10s", "1m", "5m", "15m", "1h", "3h")
+        .map(span -> TimeSpans.parse("", span))
+        .filter(ms -> ms >= leastMs)
+        .findFirst()
+        .orElse(Math.ceilDiv(leastMs, dayMs) * dayMs);
+  }
+
+  private static Table table(JsonNode buckets) {
+    var table = new Table("FROM (UTC)", "STARTED", "COMPLETED", "CANCELED", "INCIDENTS");
+    for (JsonNode bucket : buckets) {
+      var cells = new ArrayList<>(List.of(Output.text(bucket, "from")));
+      for (String count : COUNTS) cells.add(Output.text(bucket, count));
+      table.row(cells);
+    }
+    var sums = new ArrayList<>(List.of("all"));
+    for (String count : COUNTS)
+      sums.add(Long.toString(buckets.findValues(count).stream().mapToLong(JsonNode::asLong).sum()));
+    table.row(sums);
+    return table;
+  }
+}

@@ -1,0 +1,5 @@
+/// Commands that report durations and throughput.
+@NullMarked
+package io.skep.cli.statistics;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,33 @@
+package io.skep.cli.task;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Table;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "claim", description = "Assigns an unassigned user task to a user.")
+public final class Claim implements Runnable {
+  @Parameters(paramLabel = "KEY", description = "Of the task")
+  private long key;
+
+  @Parameters(paramLabel = "USER", description = "Who does it")
+  private String user;
+
+  @Option(names = "--force", description = "Also if it is assigned")
+  private boolean force;
+
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    var body = JsonNodeFactory.instance.objectNode();
+    body.put("assignee", user).put("allowOverride", force);
+    var answer = TaskChange.run(server, key, path -> server.post(path + "/assignment", body));
+    if (!output.tookJson(answer)) output.say("%s has it", Table.printable(user));
+  }
+}

@@ -1,0 +1,35 @@
+package io.skep.cli.task;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.cli.connection.Search;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Problem;
+import java.util.function.Function;
+
+/// Changes a user task, and explains why one with a job does not take a change.
+final class TaskChange {
+  private TaskChange() {}
+
+  /// @param call gets the path of the user task
+  static JsonNode run(Server server, long key, Function<String, JsonNode> call) {
+    try {
+      return call.apply("/user-tasks/" + key);
+    } catch (Problem.Refusal e) {
+      if (!e.isNotFound() || !hasJob(server, key)) throw e;
+      throw new Problem(
+          "Expected a task that takes this change, but %d is a job and stays as its model says. It can be completed, and assigned once all brokers are upgraded. Add zeebe:userTask to the model for more"
+              .formatted(key),
+          e);
+    }
+  }
+
+  private static boolean hasJob(Server server, long key) {
+    var search = new Search("tasks").where("userTaskKey", key).where("implementation", "JOB");
+    try {
+      return !search.ask(server).path("items").isEmpty();
+    } catch (Problem.Refusal _) {
+      // Without a history the first refusal is all that is known.
+      return false;
+    }
+  }
+}

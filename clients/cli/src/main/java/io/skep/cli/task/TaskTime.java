@@ -1,0 +1,35 @@
+package io.skep.cli.task;
+
+import io.skep.cli.argument.Moments;
+import io.skep.cli.argument.TimeSpans;
+import io.skep.cli.output.Problem;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/// The times of tasks, as people type them. Unlike other [Moments] they lie ahead.
+final class TaskTime {
+  static final String FORMS = "2026-03-01 (its end), 2026-03-01T09:30, now, or from now on: 4h, 2d";
+
+  private TaskTime() {}
+
+  /// The time as the API takes it. One without an offset is in UTC, as all that is printed.
+  ///
+  /// @throws Problem.Misuse if it is none
+  static String read(String option, String text) {
+    try {
+      return time(option, text).truncatedTo(ChronoUnit.SECONDS).toString();
+    } catch (Problem.Misuse _) {
+      throw new Problem.Misuse(
+          "Expected %s to be a time, but it is '%s'. Write %s".formatted(option, text, FORMS));
+    }
+  }
+
+  private static Instant time(String option, String text) {
+    Instant now = Instant.now();
+    if (text.equals("now")) return now;
+    if (!text.contains("-")) return now.plusMillis(TimeSpans.parse(option, text));
+    Instant start = Moments.parse(text, now);
+    return text.contains(":") ? start : start.plus(Duration.ofDays(1)).minusSeconds(1);
+  }
+}

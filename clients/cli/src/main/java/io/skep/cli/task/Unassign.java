@@ -1,0 +1,22 @@
+package io.skep.cli.task;
+
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "unassign", description = "Takes a user task from its assignee.")
+public final class Unassign implements Runnable {
+  @Parameters(paramLabel = "KEY", description = "Of the task")
+  private long key;
+
+  @Mixin private Server server;
+  @Mixin private Output output;
+
+  @Override
+  public void run() {
+    var answer = TaskChange.run(server, key, path -> server.delete(path + "/assignee"));
+    if (!output.tookJson(answer)) output.say("Unassigned");
+  }
+}

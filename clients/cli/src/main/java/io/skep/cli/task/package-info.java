@@ -1,0 +1,5 @@
+/// Commands for user tasks.
+@NullMarked
+package io.skep.cli.task;
+
+import org.jspecify.annotations.NullMarked;
