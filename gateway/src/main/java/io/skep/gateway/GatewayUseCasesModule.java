@@ -5,9 +5,13 @@ import io.skep.gateway.admin.AdminModule;
 import io.skep.gateway.audit.AuditModule;
 import io.skep.gateway.batch.BatchesModule;
 import io.skep.gateway.commands.CommandsModule;
+import io.skep.gateway.instance.InstancesModule;
 import io.skep.gateway.jobs.JobsModule;
+import io.skep.gateway.privacy.PrivacyModule;
 import io.skep.gateway.query.QueryModule;
 import io.skep.gateway.secret.SecretUseCasesModule;
+import io.skep.gateway.statistics.StatisticsModule;
+import io.skep.gateway.task.TasksModule;
 import io.skep.gateway.transfer.TransferModule;
 import io.skep.gateway.workers.WorkersModule;
 import io.skep.port.in.GatewaySettings;
@@ -25,6 +29,10 @@ import io.skep.port.in.admin.ProcessTestSettings;
       BatchesModule.class,
       TransferModule.class,
       QueryModule.class,
+      TasksModule.class,
+      StatisticsModule.class,
+      PrivacyModule.class,
+      InstancesModule.class,
       AdminModule.class
     })
 public interface GatewayUseCasesModule {}

@@ -25,7 +25,6 @@ import io.skep.adapter.rest.console.ConsoleRoutes;
 import io.skep.adapter.rest.document.DocumentRoutes;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.mcp.McpRoutes;
-import io.skep.adapter.rest.search.SearchModule;
 import io.skep.adapter.rest.session.SessionRoutes;
 import io.skep.adapter.rest.v1.V1Routes;
 import io.skep.http.Mount;

@@ -5,6 +5,8 @@ import dagger.Module;
 import io.skep.port.in.BatchDryRuns;
 import io.skep.port.in.Batches;
 import io.skep.port.in.InstanceDeletion;
+import io.skep.port.in.query.BatchSelection;
+import io.skep.port.in.query.ResourceHistory;
 
 /// Binds the ports for batch operations.
 @Module
@@ -17,4 +19,10 @@ public interface BatchesModule {
 
   @Binds
   InstanceDeletion instanceDeletion(InstanceDeletionUseCase useCase);
+
+  @Binds
+  BatchSelection selection(BatchSelectionUseCase useCase);
+
+  @Binds
+  ResourceHistory resourceHistory(ResourceHistoryUseCase useCase);
 }

@@ -1,4 +1,4 @@
-/// Batch operations and their dry runs.
+/// Batch operations, the items that they select, and their dry runs.
 @NullMarked
 package io.skep.gateway.batch;
 

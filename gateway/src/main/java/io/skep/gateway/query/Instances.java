@@ -12,24 +12,24 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Conditions of process instances that several queries have.
-final class Instances {
-  static final List<ProcessInstanceState> RUNNING_STATES =
+public final class Instances {
+  public static final List<ProcessInstanceState> RUNNING_STATES =
       Stream.of(ProcessInstanceState.values()).filter(ProcessInstanceState::isRunning).toList();
 
-  static final List<ProcessInstanceState> ENDED_STATES =
+  public static final List<ProcessInstanceState> ENDED_STATES =
       Stream.of(ProcessInstanceState.values()).filter(state -> !state.isRunning()).toList();
 
-  static final Condition RUNNING = STATE.in(RUNNING_STATES);
+  public static final Condition RUNNING = STATE.in(RUNNING_STATES);
 
   /// No other instance has called it.
-  static final Condition ROOT = PARENT_PROCESS_INSTANCE_KEY.exists(false);
+  public static final Condition ROOT = PARENT_PROCESS_INSTANCE_KEY.exists(false);
 
   private Instances() {}
 
   /// An item belongs to an instance of which a condition holds.
   ///
   /// @param instanceKey the item's field
-  static Condition having(TypedField<Long> instanceKey, Condition ofInstance) {
+  public static Condition having(TypedField<Long> instanceKey, Condition ofInstance) {
     return new Condition.Related(
         Entity.PROCESS_INSTANCE, PROCESS_INSTANCE_KEY, instanceKey, ofInstance);
   }

@@ -53,7 +53,7 @@ import java.util.function.Function;
 ///
 /// @param permits each of them opens some items; refusals name them
 /// @param readable gives [Condition#ALWAYS] if the grants open all items
-record ReadRule(List<Permit> permits, Function<Grants, Condition> readable) {
+public record ReadRule(List<Permit> permits, Function<Grants, Condition> readable) {
   static final Condition NEVER = new Condition.Any(List.of());
 
   /// Has no default, so that a new entity does not compile without a rule.
@@ -177,7 +177,7 @@ record ReadRule(List<Permit> permits, Function<Grants, Condition> readable) {
     return new ReadRule(List.of(permit), grants -> within(grants.reach(permit), id));
   }
 
-  static Condition within(Reach reach, TypedField<String> id) {
+  public static Condition within(Reach reach, TypedField<String> id) {
     if (reach.isAll()) return Condition.ALWAYS;
     return reach.isEmpty() ? NEVER : id.in(reach.ids());
   }

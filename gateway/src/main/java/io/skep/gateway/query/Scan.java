@@ -22,19 +22,19 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param pages gives one page
 /// @param whole see [Search#whole]
-record Scan(
+public record Scan(
     Function<Search, CompletionStage<Hits>> pages,
     Entity entity,
     Condition condition,
     boolean whole) {
 
   /// Without long values.
-  static Scan of(Queries queries, TenantScope scope, Entity entity, Condition condition) {
+  public static Scan of(Queries queries, TenantScope scope, Entity entity, Condition condition) {
     return new Scan(search -> queries.search(scope, search), entity, condition, false);
   }
 
   /// Keeps a part of each hit: so many hits with all their texts may not fit into memory.
-  <T> CompletionStage<List<T>> map(Function<Hit, T> part) {
+  public <T> CompletionStage<List<T>> map(Function<Hit, T> part) {
     var found = new ArrayList<T>();
     return forEachPage(
             hits -> {
@@ -45,7 +45,7 @@ record Scan(
   }
 
   /// @param taker the next page is read once its stage has completed, and none if that fails
-  CompletionStage<Void> forEachPage(Function<List<Hit>, CompletionStage<Void>> taker) {
+  public CompletionStage<Void> forEachPage(Function<List<Hit>, CompletionStage<Void>> taker) {
     return from(null, taker);
   }
 

@@ -16,33 +16,33 @@ import java.util.Set;
 /// The reasons for which a use case searches with more than its caller's permissions. The tenants
 /// always stay the caller's. Metrics of jobs and usage are widened when they are admitted, see
 /// [io.skep.port.in.access.Operation#countsAllProcesses].
-final class Widening {
+public final class Widening {
   private Widening() {}
 
   /// For what belongs to an item that was found in the caller's own scope: a task's variables and
   /// form, a process' start form, a decision's file. Each search has to be limited to that item.
   ///
   /// @param readable is asked for so that nobody widens before having found it
-  static TenantScope toPartsOf(Hit readable, TenantScope scope) {
+  public static TenantScope toPartsOf(Hit readable, TenantScope scope) {
     return scope.granting(Grants.ALL);
   }
 
   /// For the target of something else than reading. The use case checks that permission on what it
   /// finds, before it tells anything of it, or has it in its condition.
-  static TenantScope toFindTarget(TenantScope scope) {
+  public static TenantScope toFindTarget(TenantScope scope) {
     return scope.granting(Grants.ALL);
   }
 
   /// For names and versions of the processes whose instances the caller may read, which these show
   /// anyway. It finds nothing but definitions.
-  static TenantScope toNameProcesses(TenantScope scope) {
+  public static TenantScope toNameProcesses(TenantScope scope) {
     Reach reach = scope.grants().reach(PROCESS_DEFINITION, READ_PROCESS_INSTANCE);
     return only(READ_PROCESS_DEFINITION, reach, scope);
   }
 
   /// For the instances to which the caller may do something, in place of those that the caller may
   /// read. It finds nothing but these and what is in them.
-  static TenantScope toInstancesWith(PermissionType permission, TenantScope scope) {
+  public static TenantScope toInstancesWith(PermissionType permission, TenantScope scope) {
     return only(READ_PROCESS_INSTANCE, scope.grants().reach(PROCESS_DEFINITION, permission), scope);
   }
 

@@ -1,5 +1,5 @@
-/// Reads the history of all partitions for a caller: tenant scope, statistics, and what a batch
-/// selects.
+/// Reads the history of all partitions for a caller: searches, tenant scope, permissions and change
+/// events.
 @NullMarked
 package io.skep.gateway.query;
 

@@ -15,7 +15,11 @@ import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Hit;
+import io.skep.gateway.batch.BatchUseCases;
 import io.skep.gateway.commands.TopologyWatch;
+import io.skep.gateway.instance.InstanceUseCases;
+import io.skep.gateway.statistics.StatisticsUseCases;
+import io.skep.gateway.task.TaskUseCases;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.query.BatchSelection;
 import io.skep.port.in.query.DefinitionFiles;
@@ -79,15 +83,15 @@ public final class QueryFixture {
             time,
             GatewaySettings.defaults());
     queries = new QueriesUseCase(partitions, new BatchOperations(partitions));
-    trees = new InstanceTreesUseCase(queries);
-    tasks = new TasksUseCase(queries);
-    inbox = new InboxUseCase(queries, trees);
+    trees = InstanceUseCases.trees(queries);
+    tasks = TaskUseCases.tasks(queries);
+    inbox = TaskUseCases.inbox(queries, trees);
     files = new DefinitionFilesUseCase(queries);
-    selection = new BatchSelectionUseCase(queries, trees);
-    jobs = new JobStatisticsUseCase(queries, () -> completedFuture(statuses));
-    instances = new InstanceStatisticsUseCase(queries);
-    times = new TimeStatisticsUseCase(queries, () -> completedFuture(statuses));
-    usage = new UsageStatisticsUseCase(queries);
+    selection = BatchUseCases.selection(queries, trees);
+    jobs = StatisticsUseCases.jobs(queries, () -> completedFuture(statuses));
+    instances = StatisticsUseCases.instances(queries);
+    times = StatisticsUseCases.times(queries, () -> completedFuture(statuses));
+    usage = StatisticsUseCases.usage(queries);
   }
 
   /// Adds an item on the partition of its id, or on the first if all partitions would have it.

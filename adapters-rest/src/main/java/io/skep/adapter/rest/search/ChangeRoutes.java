@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Routes that stream changes as server-sent events, so that clients need not poll.
-final class ChangeRoutes implements RouteTable.Source {
+public final class ChangeRoutes implements RouteTable.Source {
   private final ChangeWatch watch;
   private final Scheduler scheduler;
   private final Access access;

@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /// Reads one cluster variable by its name.
-final class ClusterVariableReads implements RouteTable.Source {
+public final class ClusterVariableReads implements RouteTable.Source {
   private static final Entity VARIABLE = Entity.CLUSTER_VARIABLE;
   private static final Permit READ = new Permit(ResourceType.CLUSTER_VARIABLE, PermissionType.READ);
 

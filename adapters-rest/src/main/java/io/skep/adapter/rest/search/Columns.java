@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Describes results that belong to no entity, such as counts, as rows that clients can sort and
 /// page through.
-final class Columns<T> {
+public final class Columns<T> {
   private final List<Field> fields = new ArrayList<>();
   private final List<Function<T, Object>> values = new ArrayList<>();
 
@@ -39,7 +39,7 @@ final class Columns<T> {
   /// One page of things. Without a sort they stay in their order.
   ///
   /// @param body with sort and page, or `null`
-  Response page(List<T> things, @Nullable JsonNode body) {
+  public Response page(List<T> things, @Nullable JsonNode body) {
     var rows = new ArrayList<Hit>();
     for (T thing : things)
       rows.add(new Hit(rows.size(), values.stream().map(value -> value.apply(thing)).toList()));
@@ -47,7 +47,7 @@ final class Columns<T> {
   }
 
   /// @param value gives what the [FieldType] says
-  Columns<T> add(String name, FieldType type, Function<T, Object> value) {
+  public Columns<T> add(String name, FieldType type, Function<T, Object> value) {
     fields.add(column(fields.size(), name, type));
     values.add(value);
     return this;

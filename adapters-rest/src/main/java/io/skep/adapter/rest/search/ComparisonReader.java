@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /// Reads a filter's condition on one field: a plain value, or an object of operators, all of which
 /// must hold. An empty array means that nothing was said.
-final class ComparisonReader {
+public final class ComparisonReader {
   private static final Map<String, Operator> OPERATORS = new LinkedHashMap<>();
 
   static {
@@ -37,7 +37,7 @@ final class ComparisonReader {
   private final List<String> path;
 
   /// @param isVariable whether the field has the values of variables, see [VariableTexts]
-  ComparisonReader(Field field, boolean isVariable) {
+  public ComparisonReader(Field field, boolean isVariable) {
     this(field, isVariable, List.of());
   }
 
@@ -51,7 +51,7 @@ final class ComparisonReader {
   /// @param at the property, for errors
   /// @return [Condition#ALWAYS] if nothing was said
   /// @throws Problem if the field cannot be compared so
-  Condition read(JsonNode said, String at) {
+  public Condition read(JsonNode said, String at) {
     if (isNothing(said)) return Condition.ALWAYS;
     if (said.isObject()) return operators(said, at);
     if (!said.isArray()) return compare(Operator.EQUAL, said, at);

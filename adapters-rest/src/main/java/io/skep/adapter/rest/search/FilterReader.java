@@ -27,7 +27,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the filter of a search: all given properties must hold.
-final class FilterReader {
+public final class FilterReader {
   /// Those whose values are JSON as text.
   private static final Set<Entity> VARIABLES = EnumSet.of(Entity.VARIABLE, Entity.CLUSTER_VARIABLE);
 
@@ -54,7 +54,7 @@ final class FilterReader {
   /// @param body of the call, `null` if there is none
   /// @param others the properties of the body beside `filter` and `operationReference`
   /// @throws Problem if there is no such filter, or the body has an unknown property
-  static Condition selection(Entity entity, @Nullable JsonNode body, String... others) {
+  public static Condition selection(Entity entity, @Nullable JsonNode body, String... others) {
     if (body == null || !body.path("filter").isObject())
       throw Problem.invalid("No filter provided");
     var known = new HashSet<>(List.of("filter", "operationReference"));

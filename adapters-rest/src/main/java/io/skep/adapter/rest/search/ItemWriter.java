@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /// Writes items in the API's format: every field is present, keys are strings, times are ISO 8601.
-final class ItemWriter {
+public final class ItemWriter {
   private static final long NO_KEY = -1;
 
   private static final Set<Field> TRUNCATION =
@@ -55,7 +55,7 @@ final class ItemWriter {
   }
 
   /// @param withDetails whether fields that a search does not give are there, see [Use#DETAIL]
-  static ItemWriter of(Entity entity, boolean withDetails) {
+  public static ItemWriter of(Entity entity, boolean withDetails) {
     var fields =
         entity.fields().stream()
             .filter(field -> field.is(Use.SHOW) && (withDetails || !field.is(Use.DETAIL)))
@@ -63,16 +63,16 @@ final class ItemWriter {
     return new ItemWriter(fields, entity == Entity.DECISION_INSTANCE, (_, _) -> {});
   }
 
-  static ItemWriter of(List<Field> fields) {
+  public static ItemWriter of(List<Field> fields) {
     return new ItemWriter(fields, false, (_, _) -> {});
   }
 
   /// The same, with properties behind the fields.
-  ItemWriter and(BiConsumer<Hit, JsonWriter> more) {
+  public ItemWriter and(BiConsumer<Hit, JsonWriter> more) {
     return new ItemWriter(fields, hasNumbersForKeys, more);
   }
 
-  void write(Hit hit, JsonWriter out) {
+  public void write(Hit hit, JsonWriter out) {
     out.open();
     for (Field field : fields) {
       Object value = hit.value(field);

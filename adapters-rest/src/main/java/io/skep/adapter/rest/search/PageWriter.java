@@ -22,16 +22,16 @@ public final class PageWriter {
 
   /// The same as an answer. Strict clients refuse further properties in a page, so a header says if
   /// it has ended early because of its size.
-  static Response response(Search search, Hits hits) {
+  public static Response response(Search search, Hits hits) {
     return response(ItemWriter.of(search.entity(), false), search, hits);
   }
 
-  static Response response(ItemWriter items, Search search, Hits hits) {
+  public static Response response(ItemWriter items, Search search, Hits hits) {
     Response page = Response.json(page(items, search.orders(), hits));
     return hits.isCut() ? page.with("skep-page-cut", "true") : page;
   }
 
-  static byte[] page(ItemWriter items, List<Order> orders, Hits hits) {
+  public static byte[] page(ItemWriter items, List<Order> orders, Hits hits) {
     var out = new JsonWriter().open().openArray("items");
     for (Hit hit : hits.hits()) items.write(hit, out);
     out.closeArray().open("page");
@@ -47,7 +47,7 @@ public final class PageWriter {
   }
 
   /// All items, without pages.
-  static byte[] items(Entity entity, List<Hit> hits) {
+  public static byte[] items(Entity entity, List<Hit> hits) {
     var out = new JsonWriter().open().openArray("items");
     ItemWriter items = ItemWriter.of(entity, false);
     for (Hit hit : hits) items.write(hit, out);
@@ -59,7 +59,7 @@ public final class PageWriter {
     return item(ItemWriter.of(entity, true), hit);
   }
 
-  static byte[] item(ItemWriter items, Hit hit) {
+  public static byte[] item(ItemWriter items, Hit hit) {
     var out = new JsonWriter();
     items.write(hit, out);
     return out.bytes();

@@ -123,7 +123,7 @@ public final class ReadCall {
   ///
   /// @throws Problem if it is no JSON
   /// @throws io.skep.domain.limit.LimitExceededException if it has too much
-  static @Nullable JsonNode body(Request request) {
+  public static @Nullable JsonNode body(Request request) {
     byte[] bytes = request.bytes();
     // A value takes two bytes at least.
     if (bytes.length > Limit.SEARCH_VALUES.max())
@@ -143,7 +143,7 @@ public final class ReadCall {
   }
 
   /// Whether the client wants long values as they are.
-  static boolean wantsWhole(Request request) {
+  public static boolean wantsWhole(Request request) {
     String truncate = request.query("truncateValues");
     return truncate != null && truncate.equalsIgnoreCase("false");
   }

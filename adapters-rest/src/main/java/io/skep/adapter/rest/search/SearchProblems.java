@@ -4,12 +4,12 @@ import io.skep.http.Problem;
 import org.jspecify.annotations.Nullable;
 
 /// Problem responses for invalid properties of a search.
-final class SearchProblems {
+public final class SearchProblems {
   private SearchProblems() {}
 
   /// @param at the property, such as `filter.state`
   /// @param expected what it should have been
-  static Problem property(String at, String expected, Object found) {
+  public static Problem property(String at, String expected, Object found) {
     return because(at, "expected %s, but it is %s".formatted(expected, found));
   }
 

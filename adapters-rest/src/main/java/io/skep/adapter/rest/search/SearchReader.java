@@ -45,13 +45,13 @@ public final class SearchReader {
   }
 
   /// The condition of a body whose order and pages are of something else.
-  static Condition filterOnly(Entity entity, @Nullable JsonNode body) {
+  public static Condition filterOnly(Entity entity, @Nullable JsonNode body) {
     if (body == null || body.isNull()) return Condition.ALWAYS;
     checkNames(body, Set.of("filter", "sort", "page"), "");
     return new FilterReader(entity).read(body.path("filter"), "filter");
   }
 
-  static void checkNames(JsonNode object, Set<String> known, String at) {
+  public static void checkNames(JsonNode object, Set<String> known, String at) {
     if (!object.isObject()) {
       throw SearchProblems.property(
           at.isEmpty() ? "body" : at.substring(0, at.length() - 1), "an object", object);
@@ -68,7 +68,7 @@ public final class SearchReader {
   // ---- order
 
   /// @param fields among which those with [Use#SORT] can be named
-  static List<Order> orders(List<Field> fields, JsonNode sort) {
+  public static List<Order> orders(List<Field> fields, JsonNode sort) {
     if (sort.isNull() || sort.isMissingNode()) return List.of();
     if (!sort.isArray())
       throw SearchProblems.property("sort", "an array of {\"field\":..,\"order\":..}", sort);
@@ -110,7 +110,7 @@ public final class SearchReader {
 
   // ---- page
 
-  static Page page(JsonNode page, List<Order> orders) {
+  public static Page page(JsonNode page, List<Order> orders) {
     if (page.isNull() || page.isMissingNode()) return Page.first(Page.DEFAULT_LIMIT);
     checkNames(page, Set.of("limit", "from", "after", "before"), "page.");
     int limit = number(page.path("limit"), 1, Page.MAX_LIMIT, Page.DEFAULT_LIMIT, "page.limit");

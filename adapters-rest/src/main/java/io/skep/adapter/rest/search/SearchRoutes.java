@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /// Routes that search items or get one by its key, the same for all entities.
-final class SearchRoutes implements RouteTable.Source {
+public final class SearchRoutes implements RouteTable.Source {
 
   /// Those that are a part of other answers only.
   private static final Set<Entity> NOT_SEARCHED =

@@ -7,7 +7,7 @@ import io.skep.http.IsoTime;
 import java.time.DateTimeException;
 
 /// Reads a value that a client compares a field with.
-final class ValueReader {
+public final class ValueReader {
   private ValueReader() {}
 
   /// @param at the property, for errors
@@ -25,7 +25,7 @@ final class ValueReader {
     };
   }
 
-  static String text(JsonNode value, String expected, String at) {
+  public static String text(JsonNode value, String expected, String at) {
     if (!value.isTextual()) throw SearchProblems.property(at, expected, value);
     return value.textValue();
   }
@@ -55,7 +55,7 @@ final class ValueReader {
     throw SearchProblems.property(at, "a whole number", value);
   }
 
-  static Long date(JsonNode value, String at) {
+  public static Long date(JsonNode value, String at) {
     String expected = "a time such as 2026-12-20T11:12:13.456Z";
     try {
       return IsoTime.parse(text(value, expected, at));
@@ -64,7 +64,7 @@ final class ValueReader {
     }
   }
 
-  static Boolean flag(JsonNode value, String at) {
+  public static Boolean flag(JsonNode value, String at) {
     if (!value.isBoolean()) throw SearchProblems.property(at, "true or false", value);
     return value.booleanValue();
   }

@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 
 /// Lists the names of the variables that the instances of a process definition have.
-final class VariableNameRoutes implements RouteTable.Source {
+public final class VariableNameRoutes implements RouteTable.Source {
   private final Queries queries;
 
   @Inject

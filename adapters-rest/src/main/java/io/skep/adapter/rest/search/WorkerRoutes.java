@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /// Tells how each type of job is served.
-final class WorkerRoutes implements RouteTable.Source {
+public final class WorkerRoutes implements RouteTable.Source {
   private static final int USUAL_MINUTES = 15;
   private static final int MOST_MINUTES = 7 * 24 * 60;
 

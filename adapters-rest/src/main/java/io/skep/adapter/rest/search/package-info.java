@@ -1,4 +1,4 @@
-/// Routes that read the history: searches, statistics, batch operations and change events.
+/// Searches and change events, and the filter readers and page writers that other routes share.
 @NullMarked
 package io.skep.adapter.rest.search;
 

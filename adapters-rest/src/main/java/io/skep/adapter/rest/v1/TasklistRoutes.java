@@ -2,10 +2,10 @@ package io.skep.adapter.rest.v1;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.skep.adapter.rest.definition.ModelTexts;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
-import io.skep.adapter.rest.search.ModelTexts;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.Search;
 import io.skep.http.Problem;

@@ -3,8 +3,21 @@ package io.skep.adapter.rest.search;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.skep.adapter.rest.batch.BatchDryRunCall;
+import io.skep.adapter.rest.batch.BatchRoutes;
+import io.skep.adapter.rest.batch.BatchStart;
+import io.skep.adapter.rest.batch.DeletionRoutes;
+import io.skep.adapter.rest.batch.RecordedBatches;
+import io.skep.adapter.rest.definition.DefinitionRoutes;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.instance.InstanceDetailRoutes;
+import io.skep.adapter.rest.statistics.ElementCounts;
+import io.skep.adapter.rest.statistics.InstanceCounts;
+import io.skep.adapter.rest.statistics.JobCounts;
+import io.skep.adapter.rest.statistics.TimeCounts;
+import io.skep.adapter.rest.statistics.UsageCounts;
+import io.skep.adapter.rest.task.TaskSearchRoutes;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.view.Entity;
 import io.skep.gateway.query.QueryFixture;
@@ -25,22 +38,22 @@ import java.util.List;
 import java.util.Map;
 
 /// Calls routes without HTTP, over three partitions with a history in memory.
-final class SearchFixture {
+public final class SearchFixture {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /// Keys from here on are of the second of the three partitions.
-  static final long K = Routing.key(2, 0);
+  public static final long K = Routing.key(2, 0);
 
-  final QueryFixture cluster = new QueryFixture();
-  final RouteTable table = new RouteTable();
-  final List<RecordedBatches.Begun> batches = new ArrayList<>();
+  public final QueryFixture cluster = new QueryFixture();
+  public final RouteTable table = new RouteTable();
+  public final List<RecordedBatches.Begun> batches = new ArrayList<>();
 
   /// Set by a test that asks for one.
-  BatchDryRuns dryRuns;
+  public BatchDryRuns dryRuns;
 
   private TenantScope tenants = TenantScope.OFF;
 
-  SearchFixture() {
+  public SearchFixture() {
     var recorded = new RecordedBatches(batches);
     var start = new BatchStart(cluster.selection, recorded);
     for (RouteTable.Source source :
@@ -66,25 +79,25 @@ final class SearchFixture {
   }
 
   /// A key of which those with the next two numbers are on the other partitions.
-  static long spread(long number) {
+  public static long spread(long number) {
     return Routing.key(1 + (int) (number % QueryFixture.PARTITIONS), number);
   }
 
   /// From now on as somebody who may use these tenants.
-  SearchFixture by(String... tenantIds) {
+  public SearchFixture by(String... tenantIds) {
     tenants = new TenantScope(true, List.of(tenantIds));
     return this;
   }
 
   /// Adds an item under its key, on the partition of that.
-  SearchFixture with(Entity entity, long id, Object... namesAndValues) {
+  public SearchFixture with(Entity entity, long id, Object... namesAndValues) {
     cluster.with(entity, id, namesAndValues);
     return this;
   }
 
   /// @param call method and path
   /// @param body with ' for "
-  Response response(String call, String body) {
+  public Response response(String call, String body) {
     String method = call.substring(0, call.indexOf(' '));
     String path = call.substring(call.indexOf(' ') + 1);
     var query = new HashMap<String, String>();
@@ -129,7 +142,7 @@ final class SearchFixture {
     throw new AssertionError("No call " + call);
   }
 
-  JsonNode json(String call, String body) {
+  public JsonNode json(String call, String body) {
     try {
       return JSON.readTree(response(call, body).body());
     } catch (JsonProcessingException e) {
@@ -139,7 +152,7 @@ final class SearchFixture {
     }
   }
 
-  JsonNode json(String call) {
+  public JsonNode json(String call) {
     return json(call, "");
   }
 

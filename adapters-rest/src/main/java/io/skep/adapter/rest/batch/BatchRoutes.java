@@ -1,0 +1,185 @@
+package io.skep.adapter.rest.batch;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.rest.command.JobRoutes;
+import io.skep.adapter.rest.command.TimerRoutes;
+import io.skep.adapter.rest.http.Handler;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.search.FilterReader;
+import io.skep.adapter.rest.search.ReadCall;
+import io.skep.adapter.rest.search.SearchProblems;
+import io.skep.adapter.rest.search.SearchReader;
+import io.skep.adapter.rest.search.ValueReader;
+import io.skep.domain.engine.batch.BatchStatus;
+import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.engine.batch.BatchWork;
+import io.skep.domain.engine.instance.Ancestry;
+import io.skep.domain.engine.instance.ModificationCommand.Mapping;
+import io.skep.domain.engine.instance.ModificationCommand.Move;
+import io.skep.domain.engine.job.JobChanges;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.field.Condition;
+import io.skep.http.Problem;
+import io.skep.http.Response;
+import io.skep.port.in.Batches;
+import io.skep.port.in.access.Operation;
+import io.skep.port.in.query.BatchSelection;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/// Routes for batch operations, which act in the background on all process instances, jobs or
+/// timers that a filter finds.
+public final class BatchRoutes implements RouteTable.Source {
+  private final BatchSelection selection;
+  private final Batches batches;
+  private final BatchStart start;
+  private final BatchDryRunCall dryRun;
+
+  @Inject
+  public BatchRoutes(
+      BatchSelection selection, Batches batches, BatchStart start, BatchDryRunCall dryRun) {
+    this.selection = selection;
+    this.batches = batches;
+    this.start = start;
+    this.dryRun = dryRun;
+  }
+
+  @Override
+  public void addTo(RouteTable table) {
+    String many = "/v2/process-instances/";
+    String one = "/v2/batch-operations/{key}/";
+    table
+        .requiring(Operation.BATCH_CANCEL_INSTANCES)
+        .post(many + "cancellation", many(BatchType.CANCEL_PROCESS_INSTANCE))
+        .requiring(Operation.BATCH_RESOLVE_INCIDENTS)
+        .post(many + "incident-resolution", many(BatchType.RESOLVE_INCIDENT))
+        .requiring(Operation.REPAIR_INSTANCE)
+        .post(many + "{key}/incident-resolution", ReadCall.of(this::resolveOfOne))
+        .requiring(Operation.BATCH_MIGRATE_INSTANCES)
+        .post(many + "migration", ReadCall.of(request -> migrate(request, start::run)))
+        .post(many + "migration/dry-run", ReadCall.of(request -> migrate(request, dryRun::run)))
+        .requiring(Operation.BATCH_MODIFY_INSTANCES)
+        .post(many + "modification", ReadCall.of(request -> modify(request, start::run)))
+        .post(many + "modification/dry-run", ReadCall.of(request -> modify(request, dryRun::run)))
+        .post("/v2/timers/rescheduling", ReadCall.of(this::rescheduleTimers))
+        .post("/v2/timers/trigger", ReadCall.of(this::triggerTimers))
+        .requiring(Operation.BATCH_SUSPEND_INSTANCES)
+        .post(many + "suspension", many(BatchType.SUSPEND_PROCESS_INSTANCE))
+        .post(many + "resumption", many(BatchType.RESUME_PROCESS_INSTANCE))
+        .requiring(Operation.BATCH_DELETE_INSTANCES)
+        .post(many + "deletion", many(BatchType.DELETE_PROCESS_INSTANCE))
+        .requiring(Operation.BATCH_UPDATE_JOBS)
+        .post("/v2/jobs/batch-update", ReadCall.of(this::updateJobs))
+        .requiring(Operation.UPDATE_BATCH)
+        .post(one + "cancellation", ReadCall.of(request -> change(request, BatchStatus.CANCELED)))
+        .post(one + "suspension", ReadCall.of(request -> change(request, BatchStatus.SUSPENDED)))
+        .post(one + "resumption", ReadCall.of(request -> change(request, BatchStatus.ACTIVE)));
+  }
+
+  private CompletionStage<Response> change(Request request, BatchStatus status) {
+    return batches
+        .change(request.key("key"), status, request.tenants().tenantIds(), request.caller())
+        .thenApply(_ -> Response.done());
+  }
+
+  // ---- what is done
+
+  /// For work that needs no more than its type.
+  private Handler many(BatchType type) {
+    return ReadCall.of(request -> start.run(request, BatchWork.of(type), filter(request)));
+  }
+
+  /// Begins a batch, or tries it.
+  private interface Run {
+    CompletionStage<Response> of(Request request, BatchWork work, Condition filter);
+  }
+
+  private static CompletionStage<Response> migrate(Request request, Run run) {
+    Condition filter = filter(request, "migrationPlan");
+    JsonNode plan = needed(ReadCall.body(request), "migrationPlan");
+    String target = needed(plan, "targetProcessDefinitionKey").asText();
+    var mappings = new ArrayList<Mapping>();
+    for (JsonNode each : needed(plan, "mappingInstructions"))
+      mappings.add(new Mapping(text(each, "sourceElementId"), text(each, "targetElementId")));
+    long targetKey;
+    try {
+      targetKey = Long.parseLong(target);
+    } catch (NumberFormatException e) {
+      throw SearchProblems.property(
+          "migrationPlan.targetProcessDefinitionKey", "a key, which is a whole number", target);
+    }
+    return run.of(
+        request,
+        new BatchWork(BatchType.MIGRATE_PROCESS_INSTANCE, targetKey, mappings, List.of()),
+        filter);
+  }
+
+  private static CompletionStage<Response> modify(Request request, Run run) {
+    Condition filter = filter(request, "moveInstructions");
+    var moves = new ArrayList<Move>();
+    for (JsonNode each : needed(ReadCall.body(request), "moveInstructions")) {
+      String source = text(each, "sourceElementId");
+      String target = text(each, "targetElementId");
+      moves.add(new Move(source, -1, target, Ancestry.INFERRED, -1, List.of()));
+    }
+    return run.of(
+        request, new BatchWork(BatchType.MODIFY_PROCESS_INSTANCE, 0, List.of(), moves), filter);
+  }
+
+  private CompletionStage<Response> updateJobs(Request request) {
+    Condition filter = FilterReader.selection(Entity.JOB, ReadCall.body(request), "changeset");
+    SearchReader.checkNames(
+        needed(ReadCall.body(request), "changeset"),
+        Set.of("retries", "timeout", "priority"),
+        "changeset.");
+    JobChanges changes = JobRoutes.changes(request.body());
+    if (changes.hasRetries() && changes.retries() < 1) {
+      throw Problem.invalid(
+          "Expected changeset.retries to be 1 or more, but it is %d".formatted(changes.retries()));
+    }
+    return start.run(request, BatchWork.updating(changes), filter);
+  }
+
+  private CompletionStage<Response> rescheduleTimers(Request request) {
+    Condition filter =
+        FilterReader.selection(Entity.TIMER, ReadCall.body(request), "dueDate", "shiftBy");
+    return start.run(request, BatchWork.rescheduling(TimerRoutes.change(request.body())), filter);
+  }
+
+  private CompletionStage<Response> triggerTimers(Request request) {
+    Condition filter = FilterReader.selection(Entity.TIMER, ReadCall.body(request));
+    return start.run(request, BatchWork.of(BatchType.TRIGGER_TIMER), filter);
+  }
+
+  private CompletionStage<Response> resolveOfOne(Request request) {
+    BatchStart.refuseAllButReference(request);
+    return selection
+        .incidentsOf(request.tenants(), request.key("key"))
+        .thenCompose(
+            items -> start.begin(request, BatchWork.of(BatchType.RESOLVE_INCIDENT), items));
+  }
+
+  // ---- the request
+
+  private static Condition filter(Request request, String... others) {
+    return FilterReader.selection(Entity.PROCESS_INSTANCE, ReadCall.body(request), others);
+  }
+
+  private static JsonNode needed(@Nullable JsonNode object, String name) {
+    JsonNode value = requireNonNull(object).path(name);
+    if (value.isMissingNode() || value.isNull())
+      throw Problem.invalid("No %s provided".formatted(name));
+    return value;
+  }
+
+  private static String text(JsonNode object, String name) {
+    return ValueReader.text(needed(object, name), "a text", name);
+  }
+}

@@ -1,0 +1,58 @@
+package io.skep.adapter.rest.batch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.search.ReadCall;
+import io.skep.adapter.rest.search.SearchReader;
+import io.skep.domain.engine.batch.BatchItem;
+import io.skep.domain.engine.batch.BatchWork;
+import io.skep.domain.view.field.Condition;
+import io.skep.http.JsonWriter;
+import io.skep.http.Response;
+import io.skep.port.in.Batches;
+import io.skep.port.in.query.BatchSelection;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
+/// Starts a batch operation on behalf of a request's caller.
+public final class BatchStart {
+  private final BatchSelection selection;
+  private final Batches batches;
+
+  @Inject
+  public BatchStart(BatchSelection selection, Batches batches) {
+    this.selection = selection;
+    this.batches = batches;
+  }
+
+  /// For what a filter finds. Answers with the key of the batch.
+  CompletionStage<Response> run(Request request, BatchWork work, Condition filter) {
+    return selection
+        .select(request.tenants(), work.type(), filter)
+        .thenCompose(items -> begin(request, work, items));
+  }
+
+  /// For items that are selected already. Answers with the key of the batch.
+  CompletionStage<Response> begin(Request request, BatchWork work, List<BatchItem> items) {
+    long reference = request.body().number("operationReference", 0);
+    return batches
+        .create(work.referenced(reference), items, request.tenants(), request.caller())
+        .thenApply(
+            key ->
+                Response.json(
+                    new JsonWriter()
+                        .open()
+                        .key("batchOperationKey", key)
+                        .text("batchOperationType", work.type().name())
+                        .close()));
+  }
+
+  /// The path names what is meant. A filter in the body would be passed over, so it is refused.
+  static void refuseAllButReference(Request request) {
+    JsonNode body = ReadCall.body(request);
+    if (body != null && !body.isNull())
+      SearchReader.checkNames(body, Set.of("operationReference"), "");
+  }
+}

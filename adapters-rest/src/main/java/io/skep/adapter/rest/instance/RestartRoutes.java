@@ -1,0 +1,105 @@
+package io.skep.adapter.rest.instance;
+
+import io.skep.adapter.rest.command.Problems;
+import io.skep.adapter.rest.definition.ModelTexts;
+import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.search.FilterReader;
+import io.skep.adapter.rest.search.ReadCall;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.field.Condition;
+import io.skep.http.JsonWriter;
+import io.skep.http.Problem;
+import io.skep.http.Response;
+import io.skep.port.in.Restarts;
+import io.skep.port.in.Restarts.Plan;
+import io.skep.port.in.Restarts.Result;
+import io.skep.port.in.access.Operation;
+import io.skep.port.out.Reply;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/// Routes that begin ended process instances anew.
+public final class RestartRoutes implements RouteTable.Source {
+  private static final String[] OF_PLAN = {
+    "startInstructions", "processDefinitionVersion", "variables", "again"
+  };
+
+  private final Restarts restarts;
+
+  @Inject
+  RestartRoutes(Restarts restarts) {
+    this.restarts = restarts;
+  }
+
+  @Override
+  public void addTo(RouteTable table) {
+    table
+        .requiring(Operation.RESTART_INSTANCES)
+        .post("/v2/process-instances/{key}/restart", ReadCall.of(this::one))
+        .post("/v2/process-instances/restart", ReadCall.of(this::many));
+  }
+
+  private CompletionStage<Response> one(Request request) {
+    Plan plan = plan(request.body());
+    request.body().refuseRest();
+    return restarts
+        .restart(request.tenants(), request.caller(), request.key("key"), plan, new ModelTexts())
+        .thenApply(
+            result -> {
+              if (result instanceof Result.NotRestarted(_, Reply reply)) throw problemOf(reply);
+              return Response.json(write(result, new JsonWriter()));
+            });
+  }
+
+  private CompletionStage<Response> many(Request request) {
+    Condition filter =
+        FilterReader.selection(Entity.PROCESS_INSTANCE, ReadCall.body(request), OF_PLAN);
+    return restarts
+        .restartAll(
+            request.tenants(), request.caller(), filter, plan(request.body()), new ModelTexts())
+        .thenApply(
+            results -> {
+              var body = new JsonWriter().open().openArray("results");
+              results.forEach(result -> write(result, body));
+              return Response.json(body.closeArray().close());
+            });
+  }
+
+  private static Plan plan(JsonBody body) {
+    List<String> elementIds =
+        body.children("startInstructions").stream()
+            .map(each -> each.neededText("elementId"))
+            .toList();
+    int version = body.smallNumber("processDefinitionVersion", 0);
+    if (version < -1 || (version == 0 && body.has("processDefinitionVersion")))
+      throw body.unreadable("processDefinitionVersion", "1 or more, or -1 for the newest");
+    return new Plan(elementIds, version, body.object("variables"), body.bool("again", false));
+  }
+
+  private static JsonWriter write(Result result, JsonWriter body) {
+    body.open().key("endedProcessInstanceKey", result.endedKey());
+    switch (result) {
+      case Result.Restarted(_, long key) ->
+          body.text("status", "RESTARTED").key("processInstanceKey", key);
+      case Result.RestartedBefore(_, long key) ->
+          body.text("status", "ALREADY_RESTARTED").key("processInstanceKey", key);
+      case Result.NotRestarted(_, Reply reply) ->
+          body.text("status", reply instanceof Reply.Refused ? "FAILED" : "REFUSED")
+              .text("message", String.valueOf(problemOf(reply).getMessage()));
+    }
+    return body.close();
+  }
+
+  private static Problem problemOf(Reply reply) {
+    return switch (reply) {
+      case Reply.Refused refused -> Problems.of(refused);
+      case Reply.Answered(Rejection rejection) -> Problems.of(rejection, rejection.message());
+      case Reply.Answered answered ->
+          throw new IllegalStateException("Expected a process instance, but got " + answered);
+    };
+  }
+}

@@ -1,0 +1,205 @@
+package io.skep.adapter.rest.task;
+
+import io.skep.adapter.rest.command.Problems;
+import io.skep.adapter.rest.definition.ModelTexts;
+import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.search.PageWriter;
+import io.skep.adapter.rest.search.ReadCall;
+import io.skep.adapter.rest.search.SearchReader;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.search.Search;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.VariableFields;
+import io.skep.http.JsonWriter;
+import io.skep.http.Problem;
+import io.skep.http.Response;
+import io.skep.port.in.CommandGateway;
+import io.skep.port.in.access.Operation;
+import io.skep.port.in.query.Inbox;
+import io.skep.port.in.query.Tasks;
+import io.skep.port.out.Reply;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/// Routes for tasks of both implementations, beside their search: what somebody needs to do one,
+/// and its completion.
+public final class TaskRoutes implements RouteTable.Source {
+  private static final String TASK = "/v2/tasks/{key}";
+  private static final int MOST_TASKS = 100;
+  private static final int MOST_NAMES = 10;
+  private static final int MOST_MEMBERS = 100;
+  private static final int MOST_STEPS = 32;
+  private static final int MOST_NAME_CHARS = 256;
+
+  private final Inbox inbox;
+  private final Tasks tasks;
+  private final CommandGateway commands;
+
+  @Inject
+  TaskRoutes(Inbox inbox, Tasks tasks, CommandGateway commands) {
+    this.inbox = inbox;
+    this.tasks = tasks;
+    this.commands = commands;
+  }
+
+  @Override
+  public void addTo(RouteTable table) {
+    table
+        .requiring(Operation.READ_TASK)
+        .get(TASK + "/form", ReadCall.of(this::form))
+        .get(TASK + "/documentation", ReadCall.of(this::documentation))
+        .post(TASK + "/effective-variables/search", ReadCall.of(this::variablesOfOne))
+        .requiring(Operation.SEARCH_TASKS)
+        .post("/v2/tasks/variables", ReadCall.of(this::variablesOfMany))
+        .requiring(Operation.COMPLETE_TASK)
+        .post(TASK + "/completion", ReadCall.of(this::complete));
+  }
+
+  private CompletionStage<Response> form(Request request) {
+    return tasks
+        .form(request.tenants(), request.key("key"), new ModelTexts())
+        .thenApply(form -> form.map(TaskRoutes::json).orElseGet(Response::done));
+  }
+
+  private static Response json(Tasks.Form form) {
+    return Response.json(
+        new JsonWriter()
+            .open()
+            .keyOrNull("formKey", form.formKey())
+            .text("formId", form.formId())
+            .number("version", form.version())
+            .text("tenantId", form.tenantId())
+            .text("schema", form.schema())
+            .close());
+  }
+
+  private CompletionStage<Response> documentation(Request request) {
+    return tasks
+        .documentation(request.tenants(), request.key("key"), new ModelTexts())
+        .thenApply(
+            text ->
+                Response.json(
+                    new JsonWriter().open().text("documentation", text.orElse(null)).close()));
+  }
+
+  private CompletionStage<Response> variablesOfOne(Request request) {
+    long key = request.key("key");
+    Search search =
+        SearchReader.read(Entity.VARIABLE, ReadCall.body(request), ReadCall.wantsWhole(request));
+    return inbox
+        .effectiveVariables(request.tenants(), Entity.TASK, key, search)
+        .thenApply(hits -> PageWriter.response(search, hits));
+  }
+
+  private CompletionStage<Response> variablesOfMany(Request request) {
+    JsonBody body = request.body();
+    List<Long> keys =
+        atMost(MOST_TASKS, "userTaskKeys", body).stream().map(key -> key(key, body)).toList();
+    List<String> names = atMost(MOST_NAMES, "names", body);
+    body.refuseRest();
+    return tasks.variables(request.tenants(), keys, names).thenApply(TaskRoutes::json);
+  }
+
+  private static List<String> atMost(int most, String name, JsonBody body) {
+    if (!body.has(name)) throw body.missing(name);
+    List<String> texts = body.texts(name).stream().distinct().toList();
+    if (texts.size() <= most) return texts;
+    throw Problem.invalid(
+        "Expected at most %d %s, but there are %d: ask for them in parts"
+            .formatted(most, name, texts.size()));
+  }
+
+  private static long key(String text, JsonBody body) {
+    try {
+      return Long.parseLong(text);
+    } catch (NumberFormatException e) {
+      throw body.unreadable("userTaskKeys", "an array of keys");
+    }
+  }
+
+  private static Response json(List<Tasks.Seen> variables) {
+    var out = new JsonWriter().open().openArray("items");
+    for (Tasks.Seen each : variables) {
+      out.open()
+          .key("userTaskKey", each.taskKey())
+          .text("name", VariableFields.NAME.of(each.variable()))
+          .text("value", VariableFields.VALUE.of(each.variable()))
+          .bool("isTruncated", Boolean.TRUE.equals(VariableFields.IS_TRUNCATED.of(each.variable())))
+          .close();
+    }
+    return Response.json(out.closeArray().close());
+  }
+
+  private CompletionStage<Response> complete(Request request) {
+    long key = request.key("key");
+    JsonBody body = request.body();
+    JsonObject variables = body.object("variables");
+    List<Tasks.MemberUpdate> members =
+        body.children("memberUpdates").stream().map(TaskRoutes::member).toList();
+    if (members.size() > MOST_MEMBERS) {
+      throw Problem.invalid(
+          "Expected at most %d memberUpdates, but there are %d"
+              .formatted(MOST_MEMBERS, members.size()));
+    }
+    String username = username(request.caller().name(), body.text("completedBy", "").strip());
+    boolean allowOverride = body.bool("allowOverride", false);
+    body.refuseRest();
+    return tasks
+        .completion(request.tenants(), key, variables, members, username, allowOverride)
+        .thenApply(request.caller()::attribute)
+        .thenCompose(this::send);
+  }
+
+  private static Tasks.MemberUpdate member(JsonBody update) {
+    List<String> path = update.texts("path");
+    if (path.size() < 2 || path.size() > MOST_STEPS) {
+      throw Problem.invalid(
+          "Expected the path of a member update to have 2 to %d names, the variable's first, but it has %d"
+              .formatted(MOST_STEPS, path.size()));
+    }
+    if (!update.names().contains("value")) throw update.missing("value");
+    byte[] value = update.value("value");
+    return new Tasks.MemberUpdate(
+        path, value == null ? "null" : new String(value, StandardCharsets.UTF_8));
+  }
+
+  /// Only where nobody has to sign in does a caller say who they are.
+  private static @Nullable String username(@Nullable String signedIn, String said) {
+    if (said.isEmpty() || said.equals(signedIn)) return signedIn;
+    if (said.length() > MOST_NAME_CHARS) {
+      throw Problem.invalid(
+          "Expected completedBy to have at most %d characters, but it has %d"
+              .formatted(MOST_NAME_CHARS, said.length()));
+    }
+    if (signedIn == null) return said;
+    throw new Problem(
+        403,
+        "FORBIDDEN",
+        "Expected completedBy to be '%s', who is signed in, but it is '%s': leave it out"
+            .formatted(signedIn, said));
+  }
+
+  private CompletionStage<Response> send(Command command) {
+    var answer = new CompletableFuture<Response>();
+    commands.send(
+        command,
+        0,
+        reply -> {
+          switch (reply) {
+            case Reply.Answered(Rejection rejection) ->
+                answer.completeExceptionally(Problems.of(rejection, command.itself()));
+            case Reply.Answered _ -> answer.complete(Response.done());
+            case Reply.Refused refused -> answer.completeExceptionally(Problems.of(refused));
+          }
+        });
+    return answer;
+  }
+}

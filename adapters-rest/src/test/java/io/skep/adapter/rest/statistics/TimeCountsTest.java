@@ -1,0 +1,295 @@
+package io.skep.adapter.rest.statistics;
+
+import static io.skep.adapter.rest.search.SearchFixture.spread;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.rest.search.SearchFixture;
+import io.skep.domain.Seeds;
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.protocol.QueryResult.HistoryStatus;
+import io.skep.domain.search.HistoryGap;
+import io.skep.domain.search.HistoryState;
+import io.skep.domain.view.Entity;
+import io.skep.http.Problem;
+import io.skep.port.out.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Durations and throughput over three partitions. The period is the second minute of 1970.
+class TimeCountsTest {
+  private static final String DURATIONS = "POST /v2/process-definitions/statistics/durations";
+  private static final String THROUGHPUT = "POST /v2/process-definitions/statistics/throughput";
+  private static final String PERIOD = "'from':'1970-01-01T00:01:00Z','to':'1970-01-01T00:02:00Z'";
+  private static final String OF_ORDER =
+      "{'filter':{'processDefinitionId':'order'," + PERIOD + "}}";
+  private static final long FROM = 60_000;
+  private static final long TO = 120_000;
+
+  private SearchFixture api = new SearchFixture();
+  private long number;
+  private String process = "order";
+  private long version = 1;
+  private String tenant = "a";
+
+  private void add(Entity entity, long key, Object... values) {
+    Stream<Object> shared =
+        Stream.of(
+            "processDefinitionId", process, "processDefinitionKey", version, "tenantId", tenant);
+    api.with(entity, key, Stream.concat(shared, Stream.of(values)).toArray());
+  }
+
+  private void instance(long key, String state, Long start, Long end) {
+    add(
+        Entity.PROCESS_INSTANCE,
+        key,
+        "processDefinitionVersion",
+        version,
+        "state",
+        state,
+        "startDate",
+        start,
+        "endDate",
+        end);
+  }
+
+  private void instance(String state, Long start, Long end) {
+    instance(spread(++number), state, start, end);
+  }
+
+  private void element(String id, String type, String state, Long start, Long end) {
+    add(
+        Entity.ELEMENT_INSTANCE,
+        spread(++number),
+        "elementId",
+        id,
+        "type",
+        type,
+        "state",
+        state,
+        "startDate",
+        start,
+        "endDate",
+        end);
+  }
+
+  private void incident(String elementId, long time) {
+    add(Entity.INCIDENT, spread(++number), "elementId", elementId, "creationTime", time);
+  }
+
+  /// The values of each, in their order.
+  private static List<String> rows(JsonNode items) {
+    var rows = new ArrayList<String>();
+    items.forEach(item -> rows.add(row(item)));
+    return rows;
+  }
+
+  private static String row(JsonNode item) {
+    var cells = new ArrayList<String>();
+    item.forEach(value -> cells.add(value.asText()));
+    return String.join(" ", cells);
+  }
+
+  @Test
+  void shouldGiveThePercentilesOfAllPartitionsTogether() {
+    Seeds.of(
+        30,
+        random -> {
+          // given partitions that differ in speed and in size
+          api = new SearchFixture();
+          var all = new ArrayList<Long>();
+          for (int partition = 1; partition <= 3; partition++) {
+            long longest = 1L << random.nextInt(4, 34);
+            for (int i = random.nextInt(1, 60); i > 0; i--) {
+              all.add(random.nextLong(longest));
+              instance(Routing.key(partition, i), "COMPLETED", FROM - all.getLast(), FROM);
+            }
+          }
+
+          // when
+          JsonNode told = api.json(DURATIONS, OF_ORDER).get("instances");
+
+          // then
+          all.sort(null);
+          assertEquals(all.size(), told.get("completed").asInt());
+          assertClose(all.get(Math.ceilDiv(all.size(), 2) - 1), told.get("medianMs"));
+          assertClose(all.get(Math.ceilDiv(all.size() * 95, 100) - 1), told.get("p95Ms"));
+          assertClose(all.getLast(), told.get("maxMs"));
+        });
+  }
+
+  private static void assertClose(long exact, JsonNode told) {
+    assertTrue(told.asLong() <= exact && told.asLong() >= exact * 0.975, told + " for " + exact);
+  }
+
+  @Test
+  void shouldCountWhatEndedInThePeriodByVersion() {
+    // given
+    instance("COMPLETED", 0L, FROM - 1);
+    instance("COMPLETED", FROM - 1_000, FROM);
+    instance("COMPLETED", null, FROM);
+    instance("TERMINATED", 0L, TO - 1);
+    instance("COMPLETED", 0L, TO);
+    version = 2;
+    instance("COMPLETED", FROM, FROM + 30);
+    instance("SUSPENDED", 0L, null);
+    incident("pay", FROM);
+    incident("pay", TO);
+    process = "other";
+    instance("COMPLETED", FROM, FROM);
+
+    // when
+    JsonNode answer = api.json(DURATIONS, OF_ORDER);
+
+    // then
+    assertEquals("3 1 1 1 30 1000 1000", row(answer.get("instances")));
+    assertEquals(
+        List.of("2 2 a 1 0 1 1 30 30 30", "1 1 a 2 1 0 0 1000 1000 1000"),
+        rows(answer.get("versions")));
+    assertEquals("1970-01-01T00:00:59.999Z", answer.get("oldestEndDate").asText());
+    assertFalse(answer.get("isIncomplete").asBoolean());
+    String ofSecond = "{'filter':{'processDefinitionKey':'1'," + PERIOD + "}}";
+    assertEquals("2 1 0 0 1000 1000 1000", row(api.json(DURATIONS, ofSecond).get("instances")));
+  }
+
+  @Test
+  void shouldCountTheItemsOfAMultiInstanceAndNotItsBody() {
+    // given
+    element("pay", "MULTI_INSTANCE_BODY", "COMPLETED", 0L, FROM + 90);
+    element("pay", "SERVICE_TASK", "COMPLETED", FROM, FROM + 10);
+    element("pay", "SERVICE_TASK", "COMPLETED", FROM, FROM + 90);
+    element("pay", "SERVICE_TASK", "TERMINATED", 0L, FROM);
+    element("ship", "MULTI_INSTANCE_BODY", "ACTIVE", 0L, null);
+    element("ship", "USER_TASK", "ACTIVE", 0L, null);
+    incident("ship", FROM);
+
+    // when
+    JsonNode answer = api.json(DURATIONS, OF_ORDER);
+
+    // then
+    assertEquals(
+        List.of("pay 2 1 0 0 10 90 90", "ship 0 0 1 1 null null null"),
+        rows(answer.get("elements")));
+  }
+
+  @Test
+  void shouldCountInBucketsUpToTheEndOfThePeriod() {
+    // given
+    instance("COMPLETED", FROM - 1, FROM);
+    instance("COMPLETED", FROM, FROM + 24_999);
+    instance("TERMINATED", FROM, TO - 1);
+    instance("COMPLETED", FROM + 50_000, TO);
+    process = "other";
+    incident("pay", FROM + 50_000);
+
+    // when
+    JsonNode answer = api.json(THROUGHPUT, "{'bucketMs':25000,'filter':{" + PERIOD + "}}");
+
+    // then
+    assertEquals(
+        List.of(
+            "1970-01-01T00:01:00.000Z 2 2 0 0",
+            "1970-01-01T00:01:25.000Z 0 0 0 0",
+            "1970-01-01T00:01:50.000Z 1 0 1 1"),
+        rows(answer.get("buckets")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1970-01-01T00:00:00.001Z,1", "1970-01-02,96", "1970-04-01,90", "9999-12-31,100"})
+  void shouldChooseBucketsThatFitAChart(String to, int buckets) {
+    String body = "{'filter':{'from':'1970-01-01','to':'" + to + "'}}";
+    assertEquals(buckets, api.json(THROUGHPUT, body).get("buckets").size());
+  }
+
+  @Test
+  void shouldTellNothingOfOtherTenants() {
+    // given
+    instance("COMPLETED", FROM, FROM + 1);
+    element("secret", "SERVICE_TASK", "COMPLETED", FROM, FROM + 1);
+    incident("secret", FROM);
+    tenant = "b";
+    version = 2;
+    instance("COMPLETED", FROM, FROM + 7);
+
+    // when
+    JsonNode durations = api.by("b").json(DURATIONS, OF_ORDER);
+    JsonNode throughput = api.json(THROUGHPUT, OF_ORDER);
+
+    // then
+    assertEquals(List.of("2 2 b 1 0 0 0 7 7 7"), rows(durations.get("versions")));
+    assertEquals(List.of(), rows(durations.get("elements")));
+    assertEquals("1970-01-01T00:01:00.007Z", durations.get("oldestEndDate").asText());
+    assertEquals("1970-01-01T00:01:00.000Z 1 1 0 0", row(throughput.get("buckets").get(0)));
+    String ofOther = OF_ORDER.replace("'from'", "'tenantId':'a','from'");
+    assertEquals(404, assertThrows(Problem.class, () -> api.json(DURATIONS, ofOther)).status());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"119999,true", "120000,false"})
+  void shouldTellOfAGapInThePeriod(long gapFromMs, boolean isIncomplete) {
+    // given
+    var gaps = List.of(new HistoryGap(1, 2, gapFromMs, 2 * TO));
+    api.cluster.statuses.add(new HistoryStatus(2, HistoryState.READY, 9, 0, gaps, ""));
+
+    // then
+    assertEquals(isIncomplete, api.json(THROUGHPUT, OF_ORDER).get("isIncomplete").asBoolean());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          durations  | {'filter':{PERIOD}} | Expected a processDefinitionId or
+          durations  | {'filter':{PERIOD,'processDefinitionId':'x'}} | Expected a process with id 'x'
+          durations  | {'filter':{PERIOD,'version':1}} | [filter.version]
+          throughput | {} | No filter.from provided
+          throughput | {'filter':{'from':'2026-01-02','to':'2026-01-02'}} | begins before it ends
+          throughput | {'filter':{'from':'1969-01-02','to':'2026-01-02'}} | the years 1970 to 9999
+          throughput | {'filter':{PERIOD},'bucketMs':59} | at most 1000 buckets, which for this period are 60 ms
+          throughput | {'filter':{PERIOD},'bucketMs':0} | but bucketMs is 0
+          """)
+  void shouldSayWhatIsWrongWithARequest(String route, String body, String said) {
+    // when
+    String call = "POST /v2/process-definitions/statistics/" + route;
+    var problem = assertThrows(Problem.class, () -> api.json(call, body.replace("PERIOD", PERIOD)));
+
+    // then
+    assertTrue(problem.getMessage().contains(said), problem::getMessage);
+  }
+
+  @Test
+  void shouldSayThatABrokerIsTooOld() {
+    // given
+    api.cluster.refusal =
+        new Reply.Answered(new Rejection(Rejection.Reason.INVALID_ARGUMENT, "it is 4"));
+
+    // when
+    var problem = assertThrows(Problem.class, () -> api.json(THROUGHPUT, OF_ORDER));
+
+    // then
+    assertTrue(problem.getMessage().endsWith("finish the upgrade"), problem::getMessage);
+  }
+
+  @Test
+  void shouldSayTheSameOfAnySearch() {
+    // given
+    api.cluster.refusal =
+        new Reply.Answered(new Rejection(Rejection.Reason.INVALID_ARGUMENT, "no such field"));
+
+    // when
+    var problem = assertThrows(Problem.class, () -> api.json("POST /v2/jobs/search", "{}"));
+
+    // then
+    assertEquals(501, problem.status());
+  }
+}

@@ -1,0 +1,20 @@
+package io.skep.gateway.instance;
+
+import dagger.Binds;
+import dagger.Module;
+import io.skep.port.in.Restarts;
+import io.skep.port.in.query.InstanceTrees;
+import io.skep.port.in.query.MessageDiagnoses;
+
+/// Binds the ports for process instances.
+@Module
+public interface InstancesModule {
+  @Binds
+  Restarts restarts(RestartsUseCase useCase);
+
+  @Binds
+  InstanceTrees trees(InstanceTreesUseCase useCase);
+
+  @Binds
+  MessageDiagnoses messageDiagnoses(MessageDiagnosesUseCase useCase);
+}

@@ -1,0 +1,325 @@
+package io.skep.gateway.instance;
+
+import static io.skep.domain.view.ProcessInstanceFields.BUSINESS_ID;
+import static io.skep.domain.view.ProcessInstanceFields.PARENT_PROCESS_INSTANCE_KEY;
+import static io.skep.domain.view.ProcessInstanceFields.PROCESS_DEFINITION_ID;
+import static io.skep.domain.view.ProcessInstanceFields.PROCESS_DEFINITION_KEY;
+import static io.skep.domain.view.ProcessInstanceFields.ROOT_PROCESS_INSTANCE_KEY;
+import static io.skep.domain.view.ProcessInstanceFields.STATE;
+import static io.skep.domain.view.ProcessInstanceFields.TAGS;
+import static io.skep.domain.view.ProcessInstanceFields.TENANT_ID;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.skep.domain.access.MaskedVariables;
+import io.skep.domain.access.PermissionType;
+import io.skep.domain.access.Permit;
+import io.skep.domain.access.ResourceType;
+import io.skep.domain.engine.Answer.InstanceCreated;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.element.InstanceDetails;
+import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.search.Page;
+import io.skep.domain.search.Search;
+import io.skep.domain.view.ElementInstanceFields;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessDefinitionFields;
+import io.skep.domain.view.VariableFields;
+import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Hit;
+import io.skep.domain.view.field.Operator;
+import io.skep.domain.view.value.BpmnElementType;
+import io.skep.gateway.query.Instances;
+import io.skep.gateway.query.Scan;
+import io.skep.gateway.query.Widening;
+import io.skep.port.in.Caller;
+import io.skep.port.in.CommandGateway;
+import io.skep.port.in.Restarts;
+import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.Queries;
+import io.skep.port.in.query.QueryRejectedException;
+import io.skep.port.in.query.ReadForbiddenException;
+import io.skep.port.in.query.ReadingException;
+import io.skep.port.in.query.Tasks.ModelReader;
+import io.skep.port.out.Reply;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// Restarts by ordinary creations. A tag ties each new instance to the ended one, so that a call
+/// can be repeated without doubles.
+final class RestartsUseCase implements Restarts {
+  private static final long CONFIGURED_TIMEOUT = 0;
+
+  private static final Permit CREATE =
+      new Permit(ResourceType.PROCESS_DEFINITION, PermissionType.CREATE_PROCESS_INSTANCE);
+
+  /// So many instances have their variables in memory at a time.
+  private static final int AT_ONCE = 8;
+
+  private final Queries queries;
+  private final CommandGateway gateway;
+
+  @Inject
+  RestartsUseCase(Queries queries, CommandGateway gateway) {
+    this.queries = queries;
+    this.gateway = gateway;
+  }
+
+  @Override
+  public CompletionStage<Result> restart(
+      TenantScope scope, Caller caller, long key, Plan plan, ModelReader reader) {
+    return queries
+        .one(scope, Entity.PROCESS_INSTANCE, key)
+        .thenCompose(ended -> new Run(scope, caller, plan, reader).all(List.of(checked(ended))))
+        .thenApply(List::getFirst);
+  }
+
+  private static Hit checked(Hit instance) {
+    if (!Instances.ENDED_STATES.contains(STATE.of(instance))) {
+      throw new QueryRejectedException(
+          Rejection.Reason.INVALID_STATE,
+          "Expected process instance '%d' to have ended, but it is %s: cancel it first, or modify it"
+              .formatted(instance.id(), STATE.of(instance)));
+    }
+    if (PARENT_PROCESS_INSTANCE_KEY.of(instance) == null) return instance;
+    throw new QueryRejectedException(
+        Rejection.Reason.INVALID_ARGUMENT,
+        "Expected a root instance, but '%d' was called by another: restart instance '%d'"
+            .formatted(instance.id(), ROOT_PROCESS_INSTANCE_KEY.of(instance)));
+  }
+
+  @Override
+  public CompletionStage<List<Result>> restartAll(
+      TenantScope scope, Caller caller, Condition filter, Plan plan, ModelReader reader) {
+    Condition wanted = Condition.all(Instances.ROOT, STATE.in(Instances.ENDED_STATES), filter);
+    var found = new ArrayList<Hit>();
+    return Scan.of(queries, scope, Entity.PROCESS_INSTANCE, wanted)
+        .forEachPage(
+            hits -> {
+              hits.forEach(each -> requirePermission(each, scope));
+              found.addAll(hits);
+              if (found.size() <= MAX_INSTANCES) return completedFuture(null);
+              throw new QueryRejectedException(
+                  Rejection.Reason.INVALID_ARGUMENT,
+                  "Expected a filter for at most %d ended instances, but it finds more: narrow it down, or use 'skep restart'"
+                      .formatted(MAX_INSTANCES));
+            })
+        .thenCompose(
+            _ ->
+                new Run(scope, caller, plan, reader)
+                    .all(plan.isAgain() ? found : withoutRestartsOfOthers(found)));
+  }
+
+  /// Before any is restarted.
+  private static void requirePermission(Hit ended, TenantScope scope) {
+    if (!scope.grants().reach(CREATE).has(requireNonNull(PROCESS_DEFINITION_ID.of(ended))))
+      throw new ReadForbiddenException(
+          List.of(CREATE), "process instance with key '%d'".formatted(ended.id()));
+  }
+
+  /// A filter that is used again finds the new instances too, once they have ended.
+  private static List<Hit> withoutRestartsOfOthers(List<Hit> found) {
+    Set<String> marks =
+        found.stream().map(each -> TAG_PREFIX + each.id()).collect(Collectors.toSet());
+    return found.stream().filter(each -> Collections.disjoint(marks, tagsOf(each))).toList();
+  }
+
+  private static List<String> tagsOf(Hit instance) {
+    return requireNonNullElse(TAGS.of(instance), List.of());
+  }
+
+  /// Without the mark that it is a restart itself.
+  private static List<String> ownTags(Hit instance) {
+    return tagsOf(instance).stream().filter(tag -> !tag.startsWith(TAG_PREFIX)).toList();
+  }
+
+  /// The restarts of one call.
+  private final class Run {
+    private final TenantScope scope;
+    private final Caller caller;
+    private final Plan plan;
+    private final ModelReader reader;
+
+    Run(TenantScope scope, Caller caller, Plan plan, ModelReader reader) {
+      this.scope = scope;
+      this.caller = caller;
+      this.plan = plan;
+      this.reader = reader;
+    }
+
+    CompletionStage<List<Result>> all(List<Hit> ended) {
+      var results = new ArrayList<Result>();
+      CompletionStage<Map<Long, Long>> earlier = earlierRestarts(ended);
+      for (int from = 0; from < ended.size(); from += AT_ONCE) {
+        List<Hit> some = ended.subList(from, Math.min(ended.size(), from + AT_ONCE));
+        earlier =
+            earlier.thenCompose(
+                known -> {
+                  var begun =
+                      some.stream().map(each -> one(each, known).toCompletableFuture()).toList();
+                  return CompletableFuture.allOf(begun.toArray(CompletableFuture[]::new))
+                      .thenRun(() -> begun.forEach(result -> results.add(result.join())))
+                      .thenApply(_ -> known);
+                });
+      }
+      return earlier.thenApply(_ -> results);
+    }
+
+    /// The keys of new instances by those of the ended ones.
+    private CompletionStage<Map<Long, Long>> earlierRestarts(List<Hit> ended) {
+      if (plan.isAgain() || ended.isEmpty()) return completedFuture(Map.of());
+      var keysByTag = new HashMap<String, Long>();
+      for (Hit each : ended) keysByTag.put(TAG_PREFIX + each.id(), each.id());
+      Condition tagged =
+          Condition.all(
+              Instances.ROOT, Condition.compare(TAGS, Operator.IN, keysByTag.keySet().toArray()));
+      return queries
+          .all(scope, Entity.PROCESS_INSTANCE, tagged, false)
+          .thenApply(
+              restarts -> {
+                var newKeys = new HashMap<Long, Long>();
+                for (Hit restart : restarts)
+                  for (String tag : tagsOf(restart))
+                    if (keysByTag.containsKey(tag)) newKeys.put(keysByTag.get(tag), restart.id());
+                return newKeys;
+              });
+    }
+
+    /// Never fails: others of the call may have been restarted already.
+    private CompletionStage<Result> one(Hit ended, Map<Long, Long> earlier) {
+      Long before = earlier.get(ended.id());
+      if (before != null) return completedFuture(new Result.RestartedBefore(ended.id(), before));
+      if (!plan.isAgain() && ownTags(ended).size() == InstanceDetails.MAX_TAGS) {
+        var full =
+            new Rejection(
+                Rejection.Reason.INVALID_STATE,
+                "Expected room for the tag that marks a restart, but instance '%d' has %d tags. With 'again' it is restarted without the mark"
+                    .formatted(ended.id(), InstanceDetails.MAX_TAGS));
+        return completedFuture(new Result.NotRestarted(ended.id(), new Reply.Answered(full)));
+      }
+      // The values are copied, and not shown.
+      TenantScope parts = Widening.toPartsOf(ended, scope).masking(MaskedVariables.NONE);
+      return variables(ended, parts)
+          .thenCombine(
+              elementIds(ended, parts), (variables, ids) -> creation(ended, variables, ids))
+          .thenCompose(this::send)
+          .exceptionally(ReadingException::replyOf)
+          .thenApply(
+              reply ->
+                  reply instanceof Reply.Answered(InstanceCreated created)
+                      ? new Result.Restarted(ended.id(), created.processInstanceKey())
+                      : new Result.NotRestarted(ended.id(), reply));
+    }
+
+    private CompletionStage<JsonObject> variables(Hit ended, TenantScope parts) {
+      Condition its =
+          Condition.all(
+              VariableFields.PROCESS_INSTANCE_KEY.equalTo(ended.id()),
+              VariableFields.SCOPE_KEY.equalTo(ended.id()));
+      JsonObject given = scope.guard().filter(plan.variables());
+      return queries
+          .all(parts, Entity.VARIABLE, its, true)
+          .thenApply(
+              found -> {
+                var values = new LinkedHashMap<String, byte[]>();
+                for (Hit each : found)
+                  values.put(
+                      VariableFields.NAME.of(each),
+                      requireNonNull(VariableFields.VALUE.of(each)).getBytes(UTF_8));
+                for (int i = 0; i < given.size(); i++) values.put(given.name(i), given.value(i));
+                return JsonObject.of(List.copyOf(values.keySet()), List.copyOf(values.values()));
+              });
+    }
+
+    /// A message, signal or timer does not come again: the new instance begins behind its event.
+    private CompletionStage<List<String>> elementIds(Hit ended, TenantScope parts) {
+      if (!plan.elementIds().isEmpty()) return completedFuture(plan.elementIds());
+      Condition start =
+          Condition.all(
+              ElementInstanceFields.PROCESS_INSTANCE_KEY.equalTo(ended.id()),
+              ElementInstanceFields.ELEMENT_INSTANCE_SCOPE_KEY.equalTo(ended.id()),
+              ElementInstanceFields.TYPE.equalTo(BpmnElementType.START_EVENT));
+      return queries
+          .search(
+              parts, new Search(Entity.ELEMENT_INSTANCE, start, List.of(), Page.first(1), false))
+          .thenCompose(
+              found ->
+                  found.hits().isEmpty()
+                      ? behindOnlyStartEvent(ended, parts)
+                      : behind(found.hits().getFirst(), parts));
+    }
+
+    private CompletionStage<List<String>> behind(Hit startEvent, TenantScope parts) {
+      String id = requireNonNull(ElementInstanceFields.ELEMENT_ID.of(startEvent));
+      long definition = requireNonNull(ElementInstanceFields.PROCESS_DEFINITION_KEY.of(startEvent));
+      return fromModel(definition, parts, xml -> reader.behindTrigger(xml, id));
+    }
+
+    /// For an instance that was imported or has begun at an element, as restarts may.
+    private CompletionStage<List<String>> behindOnlyStartEvent(Hit ended, TenantScope parts) {
+      return fromModel(
+          requireNonNull(PROCESS_DEFINITION_KEY.of(ended)),
+          parts,
+          xml -> {
+            List<String> ids =
+                reader.startEvents(xml, requireNonNull(PROCESS_DEFINITION_ID.of(ended)));
+            if (ids.size() > 1) {
+              String why =
+                  "Expected to know at which of the start events %s instance '%d' began, but it was imported or began at an element. Name the element behind one of them, by 'startInstructions' or --at"
+                      .formatted(String.join(", ", ids), ended.id());
+              throw new ReadingException(
+                  why, new Reply.Answered(new Rejection(Rejection.Reason.INVALID_STATE, why)));
+            }
+            return ids.isEmpty() ? List.of() : reader.behindTrigger(xml, ids.getFirst());
+          });
+    }
+
+    /// None if the model is gone.
+    private CompletionStage<List<String>> fromModel(
+        long definition, TenantScope parts, Function<String, List<String>> elementIds) {
+      return queries
+          .search(parts, Search.one(Entity.PROCESS_DEFINITION, definition))
+          .thenApply(
+              found ->
+                  found.hits().isEmpty()
+                      ? List.of()
+                      : elementIds.apply(
+                          requireNonNull(ProcessDefinitionFields.XML.of(found.hits().getFirst()))));
+    }
+
+    private CreateProcessInstance creation(
+        Hit ended, JsonObject variables, List<String> elementIds) {
+      var tags = new ArrayList<>(ownTags(ended));
+      if (tags.size() < InstanceDetails.MAX_TAGS) tags.add(TAG_PREFIX + ended.id());
+      return new CreateProcessInstance(
+          plan.version() == 0 ? "" : requireNonNull(PROCESS_DEFINITION_ID.of(ended)),
+          plan.version(),
+          requireNonNull(PROCESS_DEFINITION_KEY.of(ended)),
+          variables,
+          null,
+          requireNonNull(TENANT_ID.of(ended)),
+          elementIds,
+          new InstanceDetails(
+              List.copyOf(tags), requireNonNullElse(BUSINESS_ID.of(ended), ""), List.of()));
+    }
+
+    private CompletionStage<Reply> send(CreateProcessInstance create) {
+      var reply = new CompletableFuture<Reply>();
+      gateway.send(caller.attribute(scope.restrict(create)), CONFIGURED_TIMEOUT, reply::complete);
+      return reply;
+    }
+  }
+}

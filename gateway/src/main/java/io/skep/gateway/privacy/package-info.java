@@ -1,0 +1,5 @@
+/// Erasure of personal data.
+@NullMarked
+package io.skep.gateway.privacy;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,24 @@
+package io.skep.gateway.statistics;
+
+import dagger.Binds;
+import dagger.Module;
+import io.skep.port.in.query.InstanceStatistics;
+import io.skep.port.in.query.JobStatistics;
+import io.skep.port.in.query.TimeStatistics;
+import io.skep.port.in.query.UsageStatistics;
+
+/// Binds the ports for statistics.
+@Module
+public interface StatisticsModule {
+  @Binds
+  JobStatistics jobStatistics(JobStatisticsUseCase useCase);
+
+  @Binds
+  InstanceStatistics instanceStatistics(InstanceStatisticsUseCase useCase);
+
+  @Binds
+  TimeStatistics timeStatistics(TimeStatisticsUseCase useCase);
+
+  @Binds
+  UsageStatistics usageStatistics(UsageStatisticsUseCase useCase);
+}

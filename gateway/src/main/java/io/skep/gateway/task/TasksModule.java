@@ -1,0 +1,20 @@
+package io.skep.gateway.task;
+
+import dagger.Binds;
+import dagger.Module;
+import io.skep.port.in.query.Inbox;
+import io.skep.port.in.query.Tasks;
+import io.skep.port.in.query.Worklist;
+
+/// Binds the ports for user tasks.
+@Module
+public interface TasksModule {
+  @Binds
+  Tasks tasks(TasksUseCase useCase);
+
+  @Binds
+  Inbox inbox(InboxUseCase useCase);
+
+  @Binds
+  Worklist worklist(WorklistUseCase useCase);
+}

@@ -1,0 +1,278 @@
+package io.skep.gateway.task;
+
+import static java.util.Objects.requireNonNullElse;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.skep.domain.access.TaskAction;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.usertask.UserTaskCommand.AssignUserTask;
+import io.skep.domain.engine.usertask.UserTaskCommand.SaveTaskDraft;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.search.Search;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.FormFields;
+import io.skep.domain.view.TaskFields;
+import io.skep.domain.view.field.Hit;
+import io.skep.gateway.query.Widening;
+import io.skep.port.in.Caller;
+import io.skep.port.in.CommandGateway;
+import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.Queries;
+import io.skep.port.in.query.QueryRejectedException;
+import io.skep.port.in.query.ReadForbiddenException;
+import io.skep.port.in.query.ReadingException;
+import io.skep.port.in.query.Tasks;
+import io.skep.port.in.query.Worklist;
+import io.skep.port.out.Reply;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Reads tasks from the history, and changes them by commands.
+final class WorklistUseCase implements Worklist {
+  private final Queries queries;
+  private final Tasks tasks;
+  private final CommandGateway commands;
+
+  @Inject
+  WorklistUseCase(Queries queries, Tasks tasks, CommandGateway commands) {
+    this.queries = queries;
+    this.tasks = tasks;
+    this.commands = commands;
+  }
+
+  // ---- reading
+
+  @Override
+  public CompletionStage<Listing> list(TenantScope scope, Search search, Wanted wanted) {
+    var pages = new TaskPages(queries, scope);
+    return pages
+        .page(search)
+        .thenCompose(
+            found -> {
+              if (found.isEmpty()) return completedFuture(new Listing(List.of(), false, Map.of()));
+              CompletionStage<Map<Long, List<Value>>> variables =
+                  wanted.names().isEmpty()
+                      ? completedFuture(Map.of())
+                      : values(scope, found.getFirst()).of(found, wanted);
+              return entries(scope, found)
+                  .thenCompose(
+                      entries ->
+                          pages
+                              .beginsList(search, found)
+                              .thenCombine(
+                                  variables, (begins, seen) -> new Listing(entries, begins, seen)));
+            });
+  }
+
+  @Override
+  public CompletionStage<Entry> one(TenantScope scope, long taskKey) {
+    return queries.one(scope, Entity.TASK, taskKey).thenCompose(task -> entry(scope, task));
+  }
+
+  private CompletionStage<Entry> entry(TenantScope scope, Hit task) {
+    return entries(scope, List.of(task)).thenApply(List::getFirst);
+  }
+
+  private CompletionStage<List<Entry>> entries(TenantScope scope, List<Hit> found) {
+    List<Long> keys =
+        found.stream().map(TaskFields.FORM_KEY::of).filter(Objects::nonNull).distinct().toList();
+    CompletionStage<List<Hit>> forms =
+        keys.isEmpty()
+            ? completedFuture(List.of())
+            : queries.all(
+                Widening.toPartsOf(found.getFirst(), scope),
+                Entity.FORM,
+                FormFields.FORM_KEY.in(keys),
+                false);
+    return forms.thenApply(
+        deployed -> {
+          var byKey = new HashMap<Long, Hit>();
+          for (Hit form : deployed) byKey.put(form.id(), form);
+          return found.stream()
+              .map(task -> withForm(task, byKey.get(TaskFields.FORM_KEY.of(task))))
+              .toList();
+        });
+  }
+
+  private static Entry withForm(Hit task, @Nullable Hit form) {
+    if (form != null)
+      return new Entry(task, FormFields.FORM_ID.of(form), FormFields.VERSION.of(form));
+    String reference = requireNonNullElse(TaskFields.EXTERNAL_FORM_REFERENCE.of(task), "");
+    return new Entry(
+        task, reference.startsWith(TasksUseCase.EMBEDDED_FORM) ? formId(reference) : null, null);
+  }
+
+  /// Some clients name an embedded form by its whole reference.
+  private static String formId(String reference) {
+    return reference.startsWith(TasksUseCase.EMBEDDED_FORM)
+        ? reference.substring(TasksUseCase.EMBEDDED_FORM.length())
+        : reference;
+  }
+
+  @Override
+  public CompletionStage<List<Value>> variables(TenantScope scope, long taskKey, Wanted wanted) {
+    return queries
+        .one(scope, Entity.TASK, taskKey)
+        .thenCompose(task -> values(scope, task).of(task, wanted));
+  }
+
+  private TaskValues values(TenantScope scope, Hit readable) {
+    return new TaskValues(queries, Widening.toPartsOf(readable, scope));
+  }
+
+  @Override
+  public CompletionStage<Tasks.Form> form(
+      TenantScope scope,
+      long processDefinitionKey,
+      String formId,
+      long version,
+      Tasks.ModelReader reader) {
+    return new ProcessForms(queries, scope, reader)
+        .find(processDefinitionKey, formId(formId), version);
+  }
+
+  // ---- changing
+
+  @Override
+  public CompletionStage<Entry> assign(
+      TenantScope scope,
+      Caller caller,
+      long taskKey,
+      @Nullable String assignee,
+      boolean allowOverride) {
+    String name = assignee == null && isUser(caller) ? caller.name() : assignee;
+    if (name == null || name.isBlank()) {
+      return CompletableFuture.failedStage(
+          new QueryRejectedException(
+              Rejection.Reason.INVALID_ARGUMENT,
+              "Expected an assignee, but there is none. Only a user who has signed in may leave it out"));
+    }
+    var command = new AssignUserTask(taskKey, name, allowOverride, "");
+    return open(scope, taskKey, TaskAction.CLAIM, TaskAction.UPDATE)
+        .thenCompose(task -> change(scope, caller, task, scope.restrict(command)));
+  }
+
+  @Override
+  public CompletionStage<Entry> unassign(TenantScope scope, Caller caller, long taskKey) {
+    return open(scope, taskKey, TaskAction.UPDATE)
+        .thenCompose(
+            task -> {
+              if (TaskFields.ASSIGNEE.of(task) == null)
+                throw refusal(task, "to have an assignee, but it is not assigned");
+              return change(
+                  scope,
+                  caller,
+                  task,
+                  scope.restrict(new AssignUserTask(taskKey, "", true, "unassign")));
+            });
+  }
+
+  @Override
+  public CompletionStage<Entry> complete(
+      TenantScope scope, Caller caller, long taskKey, JsonObject variables) {
+    return own(scope, caller, taskKey)
+        .thenCompose(
+            task ->
+                tasks
+                    .completion(
+                        scope, taskKey, variables, List.of(), caller.name(), !isUser(caller))
+                    .thenCompose(command -> change(scope, caller, task, command)));
+  }
+
+  @Override
+  public CompletionStage<Void> saveDraft(
+      TenantScope scope, Caller caller, long taskKey, JsonObject variables) {
+    return own(scope, caller, taskKey)
+        .thenCompose(
+            _ -> send(caller.attribute(scope.restrict(new SaveTaskDraft(taskKey, variables)))));
+  }
+
+  private static boolean isUser(Caller caller) {
+    return caller.name() != null && !caller.isClient();
+  }
+
+  /// An open task that the caller is to work on.
+  private CompletionStage<Hit> own(TenantScope scope, Caller caller, long taskKey) {
+    return open(scope, taskKey, TaskAction.COMPLETE)
+        .thenApply(
+            task -> {
+              String assignee = TaskFields.ASSIGNEE.of(task);
+              if (!isUser(caller) || caller.name().equals(assignee)) return task;
+              throw refusal(
+                  task,
+                  "to be assigned to '%s', but it is %s. Assign it first"
+                      .formatted(
+                          caller.name(),
+                          assignee == null ? "not assigned" : "assigned to '" + assignee + "'"));
+            });
+  }
+
+  /// The permission comes first, so that others learn nothing of the task. The engine checks it
+  /// again, as the task is by then.
+  ///
+  /// @param actions each of them is enough
+  private CompletionStage<Hit> open(TenantScope scope, long taskKey, TaskAction... actions) {
+    return queries
+        .one(Widening.toFindTarget(scope), Entity.TASK, taskKey)
+        .thenApply(
+            task -> {
+              String assignee = requireNonNullElse(TaskFields.ASSIGNEE.of(task), "");
+              if (Stream.of(actions)
+                  .noneMatch(action -> InboxUseCase.may(scope.grants(), action, task, assignee)))
+                throw new ReadForbiddenException(
+                    actions[0].permits(), "task with key '%d'".formatted(taskKey));
+              if (TaskFields.COMPLETION_DATE.of(task) == null) return task;
+              throw refusal(task, "to be active, but it is " + TaskFields.STATE.of(task));
+            });
+  }
+
+  private static QueryRejectedException refusal(Hit task, String reason) {
+    return new QueryRejectedException(
+        Rejection.Reason.INVALID_STATE,
+        "Expected the task with key '%d' %s".formatted(task.id(), reason));
+  }
+
+  /// Gives the task as it is afterwards, also if the change has taken it from the caller; as it was
+  /// before if the history has dropped it at once.
+  private CompletionStage<Entry> change(
+      TenantScope scope, Caller caller, Hit task, Command command) {
+    return send(caller.attribute(command))
+        .thenCompose(
+            _ ->
+                queries.search(Widening.toPartsOf(task, scope), Search.one(Entity.TASK, task.id())))
+        .thenCompose(
+            found -> entry(scope, found.hits().isEmpty() ? task : found.hits().getFirst()));
+  }
+
+  private CompletionStage<Void> send(Command command) {
+    var done = new CompletableFuture<Void>();
+    commands.send(
+        command,
+        0,
+        reply -> {
+          switch (reply) {
+            case Reply.Answered(Rejection rejection) ->
+                done.completeExceptionally(failure(rejection, reply));
+            case Reply.Answered _ -> done.complete(null);
+            case Reply.Refused refused ->
+                done.completeExceptionally(new ReadingException(refused.message(), reply));
+          }
+        });
+    return done;
+  }
+
+  private static RuntimeException failure(Rejection rejection, Reply reply) {
+    return switch (rejection.reason()) {
+      case FORBIDDEN, PROCESSING_ERROR -> new ReadingException(rejection.message(), reply);
+      default -> new QueryRejectedException(rejection.reason(), rejection.message());
+    };
+  }
+}

@@ -1,0 +1,29 @@
+package io.skep.gateway.statistics;
+
+import io.skep.port.in.query.HistoryStatuses;
+import io.skep.port.in.query.InstanceStatistics;
+import io.skep.port.in.query.JobStatistics;
+import io.skep.port.in.query.Queries;
+import io.skep.port.in.query.TimeStatistics;
+import io.skep.port.in.query.UsageStatistics;
+
+/// Creates the package-private use cases of statistics for tests in other packages.
+public final class StatisticsUseCases {
+  private StatisticsUseCases() {}
+
+  public static JobStatistics jobs(Queries queries, HistoryStatuses statuses) {
+    return new JobStatisticsUseCase(queries, statuses);
+  }
+
+  public static InstanceStatistics instances(Queries queries) {
+    return new InstanceStatisticsUseCase(queries);
+  }
+
+  public static TimeStatistics times(Queries queries, HistoryStatuses statuses) {
+    return new TimeStatisticsUseCase(queries, statuses);
+  }
+
+  public static UsageStatistics usage(Queries queries) {
+    return new UsageStatisticsUseCase(queries);
+  }
+}
