@@ -30,6 +30,7 @@
     <module>libs/disk</module>
     <module>adapters-backup</module>
     <module>adapters-documents</module>
+    <module>adapters-secrets</module>
     <module>adapters-raft</module>
     <module>adapters-http</module>
     <module>adapters-bpmn</module>
@@ -269,6 +270,11 @@
       <dependency>
         <groupId>io.skep</groupId>
         <artifactId>adapters-documents</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>adapters-secrets</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -51,6 +51,10 @@
     </dependency>
     <dependency>
       <groupId>io.skep</groupId>
+      <artifactId>adapters-secrets</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
       <artifactId>adapters-http</artifactId>
     </dependency>
     <dependency>

@@ -152,7 +152,11 @@ final class LimitsPage {
         "adapters-rest",
         "ClusterVariableRoutes.MAX_METADATA",
         REFUSED);
-    fixed("bytes of a secret's file", "bootstrap", "DirectorySecrets.MAX_BYTES", "an incident");
+    fixed(
+        "bytes of a secret's file",
+        "adapters-secrets",
+        "DirectorySecrets.MAX_BYTES",
+        "an incident");
     fixed(
         "references to secrets of an element",
         "domain",

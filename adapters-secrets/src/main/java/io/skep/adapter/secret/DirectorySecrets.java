@@ -1,4 +1,4 @@
-package io.skep.bootstrap.secret;
+package io.skep.adapter.secret;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

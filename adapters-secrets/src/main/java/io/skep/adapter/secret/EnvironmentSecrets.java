@@ -1,4 +1,4 @@
-package io.skep.bootstrap.secret;
+package io.skep.adapter.secret;
 
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.secret.SecretReferences;

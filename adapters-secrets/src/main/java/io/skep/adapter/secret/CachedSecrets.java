@@ -1,4 +1,4 @@
-package io.skep.bootstrap.secret;
+package io.skep.adapter.secret;
 
 import io.skep.port.in.secret.SecretSettings;
 import io.skep.port.out.Clock;

@@ -1,4 +1,4 @@
-package io.skep.bootstrap.secret;
+package io.skep.adapter.secret;
 
 import dagger.Module;
 import dagger.Provides;
