@@ -123,6 +123,7 @@ class ArchitectureTest {
     "library io.camunda.zeebe.model.., domain.ReadsModels",
     "converterKnowsNothingOfTheRest, converter.KnowsAnAdapter",
     "raftHasNoCycles, adapter.raft.log.KnowsItsCaller",
+    "commandLineHasNoCycles, cli.job.KnowsItsCaller",
     "commandLineKnowsNothingOfTheRest, cli.KnowsAnAdapter",
     "moverKnowsNothingOfTheRest, mover.KnowsAnAdapter",
     "onlyTheCommandLineKnowsTheMover, gateway.Moves",

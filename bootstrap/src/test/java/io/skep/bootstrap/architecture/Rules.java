@@ -233,6 +233,10 @@ record Rules(String root) {
     return hasNoCycles("gateway");
   }
 
+  ArchRule commandLineHasNoCycles() {
+    return hasNoCycles("cli");
+  }
+
   ArchRule raftHasNoCycles() {
     return hasNoCycles("adapter.raft");
   }
@@ -432,6 +436,7 @@ record Rules(String root) {
     rules.put("onlyBootstrapKnowsUseCases", onlyBootstrapKnowsUseCases());
     rules.put("onlyTheGuardConnects", onlyTheGuardConnects());
     rules.put("raftHasNoCycles", raftHasNoCycles());
+    rules.put("commandLineHasNoCycles", commandLineHasNoCycles());
     rules.put("commandLineKnowsNothingOfTheRest", commandLineKnowsNothingOfTheRest());
     rules.put("moverKnowsNothingOfTheRest", moverKnowsNothingOfTheRest());
     rules.put("onlyTheCommandLineKnowsTheMover", onlyTheCommandLineKnowsTheMover());
