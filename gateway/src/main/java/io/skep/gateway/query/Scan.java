@@ -44,6 +44,8 @@ public record Scan(
         .thenApply(_ -> found);
   }
 
+  /// Passes each page of hits to a function.
+  ///
   /// @param taker the next page is read once its stage has completed, and none if that fails
   public CompletionStage<Void> forEachPage(Function<List<Hit>, CompletionStage<Void>> taker) {
     return from(null, taker);

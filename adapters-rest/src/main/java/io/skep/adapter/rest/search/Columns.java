@@ -46,6 +46,8 @@ public final class Columns<T> {
     return page(fields, rows, body);
   }
 
+  /// Adds a column.
+  ///
   /// @param value gives what the [FieldType] says
   public Columns<T> add(String name, FieldType type, Function<T, Object> value) {
     fields.add(column(fields.size(), name, type));

@@ -48,6 +48,8 @@ public final class ComparisonReader {
     this.isVariable = isVariable;
   }
 
+  /// Reads the comparison that a filter has for the field.
+  ///
   /// @param at the property, for errors
   /// @return [Condition#ALWAYS] if nothing was said
   /// @throws Problem if the field cannot be compared so

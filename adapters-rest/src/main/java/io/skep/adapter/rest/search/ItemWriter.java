@@ -54,6 +54,8 @@ public final class ItemWriter {
     this.hasNumbersForKeys = hasNumbersForKeys;
   }
 
+  /// Returns the writer for the items of an entity.
+  ///
   /// @param withDetails whether fields that a search does not give are there, see [Use#DETAIL]
   public static ItemWriter of(Entity entity, boolean withDetails) {
     var fields =

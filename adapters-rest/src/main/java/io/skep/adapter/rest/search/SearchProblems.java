@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 public final class SearchProblems {
   private SearchProblems() {}
 
+  /// Returns the problem for a property with an invalid value.
+  ///
   /// @param at the property, such as `filter.state`
   /// @param expected what it should have been
   public static Problem property(String at, String expected, Object found) {

@@ -67,6 +67,8 @@ public final class SearchReader {
 
   // ---- order
 
+  /// Reads the sort orders of a search.
+  ///
   /// @param fields among which those with [Use#SORT] can be named
   public static List<Order> orders(List<Field> fields, JsonNode sort) {
     if (sort.isNull() || sort.isMissingNode()) return List.of();

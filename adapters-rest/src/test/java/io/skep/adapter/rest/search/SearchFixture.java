@@ -95,6 +95,8 @@ public final class SearchFixture {
     return this;
   }
 
+  /// Calls a route and returns its response.
+  ///
   /// @param call method and path
   /// @param body with ' for "
   public Response response(String call, String body) {

@@ -24,6 +24,8 @@ public final class TimeSpans {
 
   private TimeSpans() {}
 
+  /// Parses the time span of an option.
+  ///
   /// @return milliseconds, 1 or more
   /// @throws Problem.Misuse if it is no span
   public static long parse(String option, String text) {

@@ -42,6 +42,8 @@ public final class Values {
     return all == null && single.isEmpty() && texts.isEmpty();
   }
 
+  /// Returns the variables that the options give.
+  ///
   /// @throws Problem.Misuse if they are no variables; the message says what was expected
   public ObjectNode read() {
     ObjectNode values = all == null ? JsonNodeFactory.instance.objectNode() : object(all);

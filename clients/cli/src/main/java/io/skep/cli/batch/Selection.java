@@ -17,6 +17,8 @@ public final class Selection {
 
   @Mixin private Batch batch;
 
+  /// Applies the action to the selected instances.
+  ///
   /// @param done is said of each key, such as "Cancelled"
   /// @throws Problem if it was not done to all
   public void apply(Action action, String done, Server server, Output output) {

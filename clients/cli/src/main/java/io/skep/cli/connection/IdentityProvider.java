@@ -48,6 +48,8 @@ public final class IdentityProvider {
     return send(request(issuer.replaceAll("/+$", "") + "/.well-known/openid-configuration"));
   }
 
+  /// Posts a form and returns the JSON response.
+  ///
   /// @param form whose empty values are left out
   /// @throws Denial if the answer is an error of OAuth
   public static JsonNode post(String url, Map<String, String> form) {

@@ -29,6 +29,8 @@ public final class Monitoring {
     if (api != null) api.close();
   }
 
+  /// Sends a request to the monitoring port and returns the JSON response.
+  ///
   /// @param path below `/actuator`
   /// @param body `null` for none
   public JsonNode send(String method, String path, @Nullable JsonNode body) {

@@ -15,6 +15,8 @@ public record SavedLogin(URI server, TokenFile file) implements Credentials {
     return file.find(server.toString());
   }
 
+  /// Saves the login with these tokens.
+  ///
   /// @param tokens `null` for none
   public void save(@Nullable Tokens tokens) {
     file.update(server.toString(), _ -> tokens);

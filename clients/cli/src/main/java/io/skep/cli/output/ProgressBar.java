@@ -33,6 +33,8 @@ public final class ProgressBar {
     this.keyboard = keyboard;
   }
 
+  /// Shows the current progress.
+  ///
   /// @param total -1 if it is not known
   public synchronized void show(String what, long done, long total) {
     if (!what.equals(work) || done < doneBefore) beganAt = System.nanoTime();
