@@ -24,7 +24,6 @@ import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
 import io.skep.domain.engine.job.JobEvent;
 import io.skep.domain.engine.jobtype.JobTypeEvent;
-import io.skep.domain.engine.listener.GlobalListenersChanged;
 import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
 import io.skep.domain.engine.outbox.OutboxEvent;
@@ -32,13 +31,13 @@ import io.skep.domain.engine.purge.PurgeEvent;
 import io.skep.domain.engine.quota.QuotaEvent;
 import io.skep.domain.engine.record.RecordContext;
 import io.skep.domain.engine.scale.ScaleEvent;
+import io.skep.domain.engine.setting.SettingChanged;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartPauseChanged;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.Timer;
 import io.skep.domain.engine.timer.TimerEvent;
-import io.skep.domain.engine.trace.TracingConfigured;
 import io.skep.domain.engine.transfer.ReceiptChanged;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
@@ -85,7 +84,6 @@ final class EventVocabulary {
           UserTaskWaiting _,
           TaskDraftSaved _,
           ClockEvent _,
-          TracingConfigured _,
           BackupEvent _,
           ScrubChanged _,
           ReceiptChanged _,
@@ -97,7 +95,7 @@ final class EventVocabulary {
           PurgeEvent _,
           BatchEvent _,
           BusinessIdEvent _,
-          GlobalListenersChanged _ ->
+          SettingChanged<?> _ ->
           null;
     };
   }

@@ -73,6 +73,14 @@ public final class StateWriter {
     return this;
   }
 
+  /// Copies what another writer holds, without a length before it.
+  public StateWriter append(StateWriter other) {
+    ensure(other.size);
+    System.arraycopy(other.buffer, 0, buffer, size, other.size);
+    size += other.size;
+    return this;
+  }
+
   /// Writes all fields of something, which reads them back with [StateReader#read].
   public StateWriter write(Stored stored) {
     stored.fields(fields);

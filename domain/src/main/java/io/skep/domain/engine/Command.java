@@ -34,6 +34,7 @@ import io.skep.domain.engine.purge.PurgeCommand;
 import io.skep.domain.engine.quota.QuotaCommand;
 import io.skep.domain.engine.scale.ScaleCommand;
 import io.skep.domain.engine.secret.SecretCommand;
+import io.skep.domain.engine.setting.SettingCommand;
 import io.skep.domain.engine.signal.SignalCommand;
 import io.skep.domain.engine.timer.TimerCommand;
 import io.skep.domain.engine.trace.ConfigureTracing;
@@ -76,6 +77,7 @@ public sealed interface Command extends PartitionRequest
         ConfigureTracing,
         Envelope,
         ClockCommand,
+        SettingCommand,
         ClusterVariableCommand,
         DocumentCommand,
         DirectoryCommand,

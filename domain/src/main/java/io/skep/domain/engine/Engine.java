@@ -80,6 +80,8 @@ import io.skep.domain.engine.scale.ScaleCommand;
 import io.skep.domain.engine.scale.Scaling;
 import io.skep.domain.engine.secret.SecretCommand;
 import io.skep.domain.engine.secret.Secrets;
+import io.skep.domain.engine.setting.ClusterSettings;
+import io.skep.domain.engine.setting.SettingCommand;
 import io.skep.domain.engine.signal.SignalChains;
 import io.skep.domain.engine.signal.SignalCommand;
 import io.skep.domain.engine.signal.Signals;
@@ -89,7 +91,6 @@ import io.skep.domain.engine.timer.TimerCommand;
 import io.skep.domain.engine.timer.TimerCommand.TriggerDue;
 import io.skep.domain.engine.timer.Timers;
 import io.skep.domain.engine.trace.ConfigureTracing;
-import io.skep.domain.engine.trace.TracingConfigured;
 import io.skep.domain.engine.transfer.ImportCommand;
 import io.skep.domain.engine.transfer.Imports;
 import io.skep.domain.engine.usertask.TaskListenerCommand;
@@ -109,7 +110,7 @@ import java.util.List;
 public final class Engine {
   /// The newest behaviour that this program knows. Commands in a log of before run as they ran
   /// then: where that differs, deciders ask [Turn#has].
-  public static final int LOGIC_VERSION = 9;
+  public static final int LOGIC_VERSION = 10;
 
   /// How many follow-ups one turn may do. What exceeds them goes on in a later log entry. In the
   /// worst case each third of them reads an instance from the disk, which takes 0.06 ms there, and
@@ -181,7 +182,7 @@ public final class Engine {
   /// When there is something to do without being asked, epoch milliseconds by the leader's clock;
   /// [Long#MAX_VALUE] if never. To be met by [TriggerDue].
   public long nextDueAtMs() {
-    long dueAtMs = state.time().setting().machineMsAt(state.due().nextAtMs());
+    long dueAtMs = state.clock().machineMsAt(state.due().nextAtMs());
     return Math.min(dueAtMs, state.quotas().nextDueAtMs());
   }
 
@@ -366,7 +367,7 @@ public final class Engine {
     state.beginTurn();
     state.quotas().beginTurn();
     outcome.mark();
-    turn.begin(state.time().setting(), nowMs, seed, request, position, cause);
+    turn.begin(state.clock(), nowMs, seed, request, position, cause);
   }
 
   /// @param efforts counts the steps, `null` if nobody does
@@ -408,7 +409,7 @@ public final class Engine {
   /// Each due thing is a turn of its own: a bug in one keeps none of the others from happening.
   private void triggerDue(long seed) {
     long enough = position + MAX_DUE_RECORDS;
-    for (var due : state.due().dueAt(state.time().setting().at(nowMs), MAX_DUE)) {
+    for (var due : state.due().dueAt(state.clock().at(nowMs), MAX_DUE)) {
       if (position >= enough) break;
       Command command = Timers.commandFor(due);
       if (!run(command, seed ^ due.key(), -1, -1))
@@ -542,7 +543,8 @@ public final class Engine {
           turn.reject(
               Reason.INVALID_ARGUMENT,
               "Expected a dry run of a migration or a modification, but it is of something else");
-      case ConfigureTracing c -> turn.append(new TracingConfigured(-1, c.sampling()));
+      case ConfigureTracing c -> turn.append(c.change());
+      case SettingCommand c -> ClusterSettings.process(c, turn);
       case ClockCommand c -> Clocks.process(c, turn);
       case ClusterVariableCommand c -> ClusterVariables.process(c, turn);
       case DocumentCommand c -> Documents.process(c, turn);

@@ -277,6 +277,11 @@ public enum Feature {
   /// An import takes one incident for the events that an element lacks, keeps an incident that
   /// defers no event, and refuses `afterEndings` of an element that is not active yet.
   IMPORTED_HOLDS(9),
+
+  // Logic version 10.
+
+  /// One message distributes any cluster setting, and the head of the state has tagged sections.
+  CLUSTER_SETTINGS(10),
   ;
 
   private final int sinceLogic;

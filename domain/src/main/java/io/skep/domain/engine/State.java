@@ -9,7 +9,8 @@ import io.skep.domain.engine.batch.BatchTable;
 import io.skep.domain.engine.businessid.BusinessIdEvent;
 import io.skep.domain.engine.businessid.ClaimTable;
 import io.skep.domain.engine.clock.ClockEvent;
-import io.skep.domain.engine.clock.PartitionTime;
+import io.skep.domain.engine.clock.ClockSetting;
+import io.skep.domain.engine.clock.Clocks;
 import io.skep.domain.engine.clustervariable.ClusterVariableEvent;
 import io.skep.domain.engine.clustervariable.ClusterVariableTable;
 import io.skep.domain.engine.compensation.CompensationEvent;
@@ -40,7 +41,6 @@ import io.skep.domain.engine.job.JobTable;
 import io.skep.domain.engine.jobtype.JobTypeEvent;
 import io.skep.domain.engine.jobtype.JobTypeTable;
 import io.skep.domain.engine.listener.GlobalListenerTable;
-import io.skep.domain.engine.listener.GlobalListenersChanged;
 import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.MessageSubscriptionTable;
 import io.skep.domain.engine.message.MessageTable;
@@ -54,6 +54,8 @@ import io.skep.domain.engine.quota.QuotaEvent;
 import io.skep.domain.engine.quota.QuotaTable;
 import io.skep.domain.engine.scale.ScaleEvent;
 import io.skep.domain.engine.scale.ScaleTable;
+import io.skep.domain.engine.setting.SettingChanged;
+import io.skep.domain.engine.setting.SettingTable;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.signal.SignalSubscriptionTable;
 import io.skep.domain.engine.store.Aggregates;
@@ -66,8 +68,7 @@ import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.StartTimerTable;
 import io.skep.domain.engine.timer.TimerEvent;
 import io.skep.domain.engine.timer.TimerTable;
-import io.skep.domain.engine.trace.TraceSetting;
-import io.skep.domain.engine.trace.TracingConfigured;
+import io.skep.domain.engine.trace.Sampling;
 import io.skep.domain.engine.transfer.ReceiptChanged;
 import io.skep.domain.engine.transfer.ReceiptTable;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
@@ -86,12 +87,11 @@ public final class State {
   private final Aggregates aggregates;
   private final StateContents contents;
   private final Fingerprints fingerprints;
-  private final PartitionTime time;
+  private final SettingTable settings;
   private final GlobalListenerTable globalListeners;
   private final BackupMark backupMark;
   private final ScrubTable scrubs;
   private final ScaleTable scale;
-  private final TraceSetting tracing;
   private final DocumentTable documents;
   private final DirectoryTable directory;
   private DueIndex due;
@@ -136,12 +136,11 @@ public final class State {
     this.fingerprints = fingerprints;
     journal = new Journal();
     aggregates = new Aggregates(journal);
-    time = new PartitionTime(journal);
-    globalListeners = new GlobalListenerTable(journal);
+    settings = new SettingTable(journal);
+    globalListeners = new GlobalListenerTable(settings);
     backupMark = new BackupMark(journal);
     scrubs = new ScrubTable(journal);
     scale = new ScaleTable(journal);
-    tracing = new TraceSetting(journal);
     documents = new DocumentTable(journal);
     directory = new DirectoryTable(journal);
     createTables();
@@ -158,7 +157,7 @@ public final class State {
     elements = new ElementInstanceTable(journal, aggregates, fingerprints);
     awaitedResults = new AwaitedResultTable(journal, aggregates);
     variables = new VariableTable(journal, aggregates, elements);
-    jobTypes = new JobTypeTable(journal);
+    jobTypes = new JobTypeTable(settings);
     quotas = new QuotaTable(journal, jobTypes);
     jobs = new JobTable(journal, elements, due, quotas);
     timers = new TimerTable(elements, due);
@@ -173,12 +172,12 @@ public final class State {
     messageSubscriptions = new MessageSubscriptionTable(journal, aggregates, fingerprints);
     processSubscriptions = new ProcessSubscriptionTable(elements);
     startLocks = new StartLockTable(journal, aggregates, fingerprints);
-    claims = new ClaimTable(journal, aggregates, fingerprints);
+    claims = new ClaimTable(journal, aggregates, fingerprints, settings);
     receipts = new ReceiptTable(journal, aggregates, fingerprints, due);
     signalSubscriptions = new SignalSubscriptionTable(journal, elements, fingerprints);
     backlog = new FollowUpBacklog(journal);
     batches = new BatchTable(journal);
-    clusterVariables = new ClusterVariableTable(journal);
+    clusterVariables = new ClusterVariableTable(settings);
   }
 
   /// @param reader for deployed files that come back to memory
@@ -294,9 +293,9 @@ public final class State {
       case ProcessSubscriptionEvent e -> processSubscriptions.apply(e);
       case SignalEvent e -> signalSubscriptions.apply(e);
       case OutboxEvent e -> mailboxes.apply(e);
-      case ClockEvent e -> time.apply(e);
+      case ClockEvent.ClockMoved e -> settings.set(Clocks.SETTING, e.setting());
       case ScrubChanged e -> scrubs.apply(e);
-      case TracingConfigured e -> tracing.apply(e);
+      case SettingChanged<?> e -> settings.apply(e);
       case BackupEvent e -> backupMark.apply(e);
       case ScaleEvent e -> {
         scale.apply(e);
@@ -308,7 +307,6 @@ public final class State {
       case ClusterVariableEvent e -> clusterVariables.apply(e);
       case DocumentEvent e -> documents.apply(e);
       case DirectoryEvent e -> directory.apply(e);
-      case GlobalListenersChanged e -> globalListeners.apply(e);
       case PurgeEvent e -> purge(e);
     }
   }
@@ -316,13 +314,11 @@ public final class State {
   /// Cannot be taken back. What was stored counts as ended for the next checkpoint.
   private void purge(PurgeEvent event) {
     MailboxTable before = mailboxes;
-    ClaimTable claimsBefore = claims;
     aggregates.endAll();
     createTables();
     use(reader);
     mailboxes.goOnFrom(before, event);
-    globalListeners.purge();
-    claims.goOnFrom(claimsBefore);
+    settings.purge();
     journal.begin();
   }
 
@@ -331,10 +327,8 @@ public final class State {
     return aggregates.isEmpty()
         && backlog.isEmpty()
         && batches.all().isEmpty()
-        && jobTypes.isEmpty()
-        && clusterVariables.all().isEmpty()
         && startTimers.pausedCount() == 0
-        && globalListeners.isPurged()
+        && settings.isPurged()
         && !mailboxes.hasUnacknowledged()
         && due.nextAtMs() == Long.MAX_VALUE;
   }
@@ -370,9 +364,14 @@ public final class State {
     return scrubs;
   }
 
-  /// Whether instances are traced. A purge leaves it.
-  public TraceSetting tracing() {
-    return tracing;
+  /// The values of all cluster settings.
+  public SettingTable settings() {
+    return settings;
+  }
+
+  /// How instances are sampled for tracing; `null` while tracing is off.
+  public Sampling sampling() {
+    return settings.get(Sampling.SETTING).orElse(null);
   }
 
   public BackupMark backupMark() {
@@ -380,8 +379,8 @@ public final class State {
   }
 
   /// The time of processes.
-  public PartitionTime time() {
-    return time;
+  public ClockSetting clock() {
+    return settings.get(Clocks.SETTING);
   }
 
   public DueIndex due() {

@@ -102,7 +102,7 @@ public final class Turn {
     this.answered = false;
     continuing = false;
     isolating = false;
-    tracing = state.tracing().sampling() != null;
+    tracing = state.sampling() != null;
     traceParent = null;
     keyAtBegin = state.lastKey();
     bytesMade = 0;

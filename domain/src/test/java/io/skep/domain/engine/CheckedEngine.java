@@ -82,7 +82,7 @@ final class CheckedEngine {
     replay.acted(logicVersion);
     for (Event event : step.events()) {
       replay.apply(event);
-      history.check(event, engine.state().time().setting().at(engine.nowMs()));
+      history.check(event, engine.state().clock().at(engine.nowMs()));
       messages.check(event);
     }
     history.check(step.records());

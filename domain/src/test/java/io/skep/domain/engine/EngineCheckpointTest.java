@@ -94,7 +94,7 @@ class EngineCheckpointTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"4,an older", "20,a newer"})
+  @CsvSource({"4,an older", "21,a newer"})
   void shouldRefuseFormatsOfOtherVersions(int format, String version) {
     // given
     List<byte[]> parts = parts();
@@ -105,7 +105,7 @@ class EngineCheckpointTest {
 
     // then
     assertEquals(
-        "Expected state format 5 to 19, but it is %d: it was written by %s version"
+        "Expected state format 5 to 20, but it is %d: it was written by %s version"
             .formatted(format, version),
         e.getMessage());
   }

@@ -22,19 +22,18 @@ import io.skep.domain.engine.incident.IncidentEvent;
 import io.skep.domain.engine.instance.InstanceEvent;
 import io.skep.domain.engine.job.JobEvent;
 import io.skep.domain.engine.jobtype.JobTypeEvent;
-import io.skep.domain.engine.listener.GlobalListenersChanged;
 import io.skep.domain.engine.message.MessageEvent;
 import io.skep.domain.engine.message.ProcessSubscriptionEvent;
 import io.skep.domain.engine.outbox.OutboxEvent;
 import io.skep.domain.engine.purge.PurgeEvent;
 import io.skep.domain.engine.quota.QuotaEvent;
 import io.skep.domain.engine.scale.ScaleEvent;
+import io.skep.domain.engine.setting.SettingChanged;
 import io.skep.domain.engine.signal.SignalEvent;
 import io.skep.domain.engine.timer.DueEvent;
 import io.skep.domain.engine.timer.StartPauseChanged;
 import io.skep.domain.engine.timer.StartTimerEvent;
 import io.skep.domain.engine.timer.TimerEvent;
-import io.skep.domain.engine.trace.TracingConfigured;
 import io.skep.domain.engine.transfer.ReceiptChanged;
 import io.skep.domain.engine.usertask.TaskDraftSaved;
 import io.skep.domain.engine.usertask.UserTaskEvent;
@@ -102,14 +101,13 @@ final class Trace {
           BackupEvent _,
           ScrubChanged _,
           ReceiptChanged _,
-          TracingConfigured _,
           HistoryEvent _,
           AuditEvent _,
           ScaleEvent _,
           DocumentEvent _,
           DirectoryEvent _,
           BatchEvent _,
-          GlobalListenersChanged _,
+          SettingChanged<?> _,
           JobTypeEvent _,
           QuotaEvent _,
           StartPauseChanged _,

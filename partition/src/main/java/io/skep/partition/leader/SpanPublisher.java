@@ -28,7 +28,7 @@ public final class SpanPublisher implements LeaderDuty {
   @Override
   public void start(Engine engine) {
     Sampling own = sink == null ? null : sink.sampling();
-    if (!Objects.equals(own, engine.state().tracing().sampling()))
+    if (!Objects.equals(own, engine.state().sampling()))
       commands.propose(new ConfigureTracing(own), _ -> {});
   }
 

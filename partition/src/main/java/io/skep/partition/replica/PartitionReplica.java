@@ -572,7 +572,7 @@ public final class PartitionReplica implements Replica {
   }
 
   private boolean hasTestClock() {
-    return turns.read(engine -> engine.state().time().setting().isMoved());
+    return turns.read(engine -> engine.state().clock().isMoved());
   }
 
   /// See [PartitionTimeGuard#aheadMs].

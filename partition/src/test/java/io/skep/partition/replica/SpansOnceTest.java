@@ -91,14 +91,14 @@ class SpansOnceTest {
   void shouldFollowTheLeadersConfiguration() {
     // given
     SimulatedPartition partition = start();
-    assertEquals(ALL, partition.state(2).tracing().sampling());
+    assertEquals(ALL, partition.state(2).sampling());
 
     // when
     partition.elect(2);
     partition.run(SimulatedPartition.create("order"));
 
     // then
-    assertNull(partition.state(0).tracing().sampling());
+    assertNull(partition.state(0).sampling());
     assertEquals("{}", partition.jobs("work").getFirst().customHeaders().toString());
   }
 
@@ -114,7 +114,7 @@ class SpansOnceTest {
 
     // when
     Answer answer = partition.run(AttributedCommand.of(traced, "ada"));
-    Sampling meanwhile = partition.state(0).tracing().sampling();
+    Sampling meanwhile = partition.state(0).sampling();
     world.membership.commonLogicVersion = Engine.LOGIC_VERSION;
     world.time.pass(1_000);
     partition.log.settle();
@@ -123,7 +123,7 @@ class SpansOnceTest {
     var unknown = assertInstanceOf(Rejection.class, answer);
     assertEquals(Rejection.Reason.NOT_FOUND, unknown.reason());
     assertNull(meanwhile);
-    assertEquals(ALL, partition.state(0).tracing().sampling());
+    assertEquals(ALL, partition.state(0).sampling());
   }
 
   @Test

@@ -5,26 +5,26 @@ import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.businessid.BusinessIdEvent.ClaimChanged;
 import io.skep.domain.engine.businessid.BusinessIdEvent.UniquenessChanged;
+import io.skep.domain.engine.setting.SettingTable;
 import io.skep.domain.engine.store.Aggregate;
 import io.skep.domain.engine.store.Aggregates;
 import io.skep.domain.engine.store.FingerprintIndex;
 import io.skep.domain.engine.store.Fingerprints;
 import io.skep.domain.engine.store.Journal;
 import io.skep.domain.engine.store.Table;
-import java.util.List;
 
 /// The setting of uniqueness, and the business ids in use whose home this partition is. Each claim
 /// is an aggregate. Only [io.skep.domain.engine.State#apply] calls apply.
-public final class ClaimTable implements Journal.Undoable {
-  private final Journal journal;
+public final class ClaimTable {
+  private final SettingTable settings;
   private final Aggregates aggregates;
   private final Fingerprints fingerprints;
   private final Table<ClaimRow> rows;
   private final FingerprintIndex byId;
-  private Uniqueness uniqueness = Uniqueness.NEVER;
 
-  public ClaimTable(Journal journal, Aggregates aggregates, Fingerprints fingerprints) {
-    this.journal = journal;
+  public ClaimTable(
+      Journal journal, Aggregates aggregates, Fingerprints fingerprints, SettingTable settings) {
+    this.settings = settings;
     this.aggregates = aggregates;
     this.fingerprints = fingerprints;
     rows = new Table<>(journal, aggregates);
@@ -45,7 +45,7 @@ public final class ClaimTable implements Journal.Undoable {
   }
 
   public Uniqueness uniqueness() {
-    return uniqueness;
+    return settings.get(UniquenessSwitch.SETTING);
   }
 
   /// How many ids are in use, in memory or not.
@@ -72,10 +72,8 @@ public final class ClaimTable implements Journal.Undoable {
 
   public void apply(BusinessIdEvent event) {
     switch (event) {
-      case UniquenessChanged(_, Uniqueness changed) -> {
-        journal.note(this, 0, uniqueness);
-        uniqueness = changed;
-      }
+      case UniquenessChanged(_, Uniqueness changed) ->
+          settings.set(UniquenessSwitch.SETTING, changed);
       case ClaimChanged(long key, Claim claim) when claim.holders() == 0 -> {
         aggregates.end(rows.remove(key).owner());
         byId.remove(fingerprintOf(claim.id()), key);
@@ -86,22 +84,6 @@ public final class ClaimTable implements Journal.Undoable {
         index(key);
       }
     }
-  }
-
-  @Override
-  public void undo(long key, Object before) {
-    uniqueness = (Uniqueness) before;
-  }
-
-  /// Takes over the setting from before a purge, which leaves no instance to be counted.
-  public void goOnFrom(ClaimTable before) {
-    Uniqueness last = before.uniqueness;
-    uniqueness = new Uniqueness(last.isOn(), last.epoch(), List.of(), List.of(), List.of());
-  }
-
-  /// Takes the setting of a stored state.
-  public void restore(Uniqueness stored) {
-    uniqueness = stored;
   }
 
   /// Enters a claim that was inserted or loaded into the index.

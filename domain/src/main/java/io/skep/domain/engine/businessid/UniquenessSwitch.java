@@ -7,6 +7,7 @@ import io.skep.domain.engine.businessid.BusinessIdCommand.InstancesCounted;
 import io.skep.domain.engine.businessid.BusinessIdCommand.SwitchUniqueness;
 import io.skep.domain.engine.businessid.BusinessIdEvent.UniquenessChanged;
 import io.skep.domain.engine.outbox.Mail;
+import io.skep.domain.engine.setting.ClusterSetting;
 import io.skep.domain.engine.store.FingerprintIndex;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -15,6 +16,17 @@ import java.util.stream.Stream;
 /// Switches uniqueness on and off. Partition 1 decides and tells the others. Switched on, each
 /// partition tells the homes of the instances that it has already, and then that it is done.
 public final class UniquenessSwitch {
+  /// A purge keeps the setting, and leaves no instance to be counted.
+  public static final ClusterSetting<Uniqueness> SETTING =
+      ClusterSetting.of("uniqueness", Uniqueness.NEVER, Uniqueness::write, Uniqueness::read)
+          .keptByPurge(
+              last -> new Uniqueness(last.isOn(), last.epoch(), List.of(), List.of(), List.of()))
+          .sentAs(
+              known ->
+                  known.epoch() > 0
+                      ? List.of(new SwitchUniqueness(known.isOn(), known.epoch(), 0))
+                      : List.of());
+
   private UniquenessSwitch() {}
 
   static void configure(boolean isOn, Turn turn) {
@@ -23,13 +35,6 @@ public final class UniquenessSwitch {
     var change = new SwitchUniqueness(isOn, known.epoch() + 1, turn.partitionCount());
     for (int other = 2; other <= turn.partitionCount(); other++) Mail.send(other, change, turn);
     take(change, turn);
-  }
-
-  /// Tells a partition that was added of the setting.
-  public static void share(int partitionId, Turn turn) {
-    Uniqueness known = turn.state().claims().uniqueness();
-    if (known.epoch() > 0)
-      Mail.send(partitionId, new SwitchUniqueness(known.isOn(), known.epoch(), 0), turn);
   }
 
   /// Partitions above a count were removed: they have no instances, and will not say so.

@@ -6,11 +6,23 @@ import io.skep.domain.engine.clock.ClockCommand.MoveClock;
 import io.skep.domain.engine.clock.ClockCommand.ReadClock;
 import io.skep.domain.engine.clock.ClockEvent.ClockMoved;
 import io.skep.domain.engine.quota.Quotas;
+import io.skep.domain.engine.setting.ClusterSetting;
 import io.skep.domain.engine.timer.StartTimers;
+import java.util.List;
 
 /// Handles the commands that control the engine's clock. What is due by then happens in the turns
 /// that follow.
 public final class Clocks {
+  /// The time of processes. The gateway sends a change to each partition itself.
+  public static final ClusterSetting<ClockSetting> SETTING =
+      ClusterSetting.of(
+              "clock",
+              ClockSetting.MACHINE,
+              (clock, out) -> out.writeBoolean(clock.isPinned()).writeLong(clock.ms()),
+              in -> new ClockSetting(in.readBoolean(), in.readLong()))
+          .keptByPurge(clock -> clock)
+          .sentAs(clock -> List.of(new MoveClock(clock)));
+
   private Clocks() {}
 
   public static void process(ClockCommand command, Turn turn) {
@@ -22,11 +34,10 @@ public final class Clocks {
         StartTimers.timeWasReset(turn);
       }
       case MoveClock(ClockSetting setting) -> {
-        if (!setting.equals(turn.state().time().setting()))
-          turn.append(new ClockMoved(-1, setting));
+        if (!setting.equals(turn.state().clock())) turn.append(new ClockMoved(-1, setting));
       }
     }
-    ClockSetting setting = turn.state().time().setting();
+    ClockSetting setting = turn.state().clock();
     turn.answer(new Answer.ClockRead(setting, setting.at(turn.machineMs())));
   }
 }

@@ -24,7 +24,7 @@ public record ClusterVariable(
   }
 
   /// Whether it has nothing that came with logic version 7.
-  boolean isPlain() {
+  public boolean isPlain() {
     return !holdsSecrets && metadata.isEmpty();
   }
 

@@ -2,9 +2,12 @@ package io.skep.domain.engine.clustervariable;
 
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.clustervariable.ClusterVariableCommand.DistributeClusterVariable;
 import io.skep.domain.engine.clustervariable.ClusterVariableEvent.ClusterVariableDeleted;
 import io.skep.domain.engine.clustervariable.ClusterVariableEvent.ClusterVariableSet;
-import io.skep.domain.engine.store.Journal;
+import io.skep.domain.engine.setting.ClusterSetting;
+import io.skep.domain.engine.setting.SettingTable;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,50 +23,52 @@ public final class ClusterVariableTable {
   private static final Comparator<ClusterVariable> ORDER =
       Comparator.comparing(ClusterVariable::tenantId).thenComparing(ClusterVariable::name);
 
-  private final Journal journal;
+  /// Changes are sent one variable at a time, and have events of their own for the history.
+  public static final ClusterSetting<List<ClusterVariable>> SETTING =
+      ClusterSetting.<List<ClusterVariable>>of(
+              "cluster-variables",
+              List.of(),
+              (all, out) -> {
+                writeValues(all, out);
+                writeDescriptions(all, out);
+              },
+              in -> readDescriptions(readValues(in), in))
+          .sentAs(all -> all.stream().<Command>map(DistributeClusterVariable::new).toList());
 
-  @SuppressWarnings("unchecked")
-  private final Journal.Undoable change = (_, before) -> use((List<ClusterVariable>) before);
+  private final SettingTable settings;
 
-  /// Never changes: another list takes its place.
-  private List<ClusterVariable> all = List.of();
-
-  /// What expressions see of them, by tenant; made when one asks.
+  /// What expressions see of [#textsOf], by tenant; made when one asks.
   private final Map<String, byte[]> texts = new HashMap<>();
 
-  public ClusterVariableTable(Journal journal) {
-    this.journal = journal;
-  }
+  private List<ClusterVariable> textsOf = List.of();
 
-  private void use(List<ClusterVariable> variables) {
-    all = variables;
-    texts.clear();
+  public ClusterVariableTable(SettingTable settings) {
+    this.settings = settings;
   }
 
   public void apply(ClusterVariableEvent event) {
     ClusterVariable variable = event.variable();
-    var next = new ArrayList<ClusterVariable>(all.size() + 1);
-    for (ClusterVariable each : all)
+    var next = new ArrayList<ClusterVariable>(all().size() + 1);
+    for (ClusterVariable each : all())
       if (!each.is(variable.name(), variable.tenantId())) next.add(each);
     switch (event) {
       case ClusterVariableSet _ -> next.add(variable);
       case ClusterVariableDeleted _ -> {}
     }
     next.sort(ORDER);
-    journal.note(change, 0, all);
-    use(List.copyOf(next));
+    settings.set(SETTING, List.copyOf(next));
   }
 
   /// By tenant and name.
   public List<ClusterVariable> all() {
-    return all;
+    return settings.get(SETTING);
   }
 
   /// The variable, or `null` if there is none.
   ///
   /// @param tenantId empty for all
   @Nullable ClusterVariable find(String name, String tenantId) {
-    for (ClusterVariable each : all) if (each.is(name, tenantId)) return each;
+    for (ClusterVariable each : all()) if (each.is(name, tenantId)) return each;
     return null;
   }
 
@@ -84,7 +89,7 @@ public final class ClusterVariableTable {
   /// How much all take once this one has its value.
   long bytesWith(ClusterVariable variable) {
     long bytes = bytes(variable);
-    for (ClusterVariable each : all)
+    for (ClusterVariable each : all())
       if (!each.is(variable.name(), variable.tenantId())) bytes += bytes(each);
     return bytes;
   }
@@ -96,20 +101,25 @@ public final class ClusterVariableTable {
 
   /// What expressions of a tenant see as `camunda.vars`: `cluster` has those of all, `tenant` its
   /// own, and `env` both, where its own hide the others. `null` if there are none at all.
+  @SuppressWarnings("ReferenceEquality") // each change replaces the list
   public byte @Nullable [] textFor(String tenantId) {
-    return all.isEmpty() ? null : texts.computeIfAbsent(tenantId, id -> text(id, _ -> true));
+    if (textsOf != all()) {
+      textsOf = all();
+      texts.clear();
+    }
+    return textsOf.isEmpty() ? null : texts.computeIfAbsent(tenantId, id -> text(id, _ -> true));
   }
 
   /// The same with only some of them, by name.
   public byte @Nullable [] textFor(String tenantId, Predicate<String> isSeen) {
-    return all.isEmpty() ? null : text(tenantId, isSeen);
+    return all().isEmpty() ? null : text(tenantId, isSeen);
   }
 
   private byte[] text(String tenantId, Predicate<String> isSeen) {
     var cluster = new JsonObject.Builder();
     var tenant = new JsonObject.Builder();
     var env = new JsonObject.Builder();
-    for (ClusterVariable each : all) {
+    for (ClusterVariable each : all()) {
       if (!isSeen.test(each.name())) continue;
       boolean isOwn = each.tenantId().equals(tenantId) && !tenantId.isEmpty();
       if (isOwn) {
@@ -127,7 +137,8 @@ public final class ClusterVariableTable {
         .text();
   }
 
-  public static void write(List<ClusterVariable> all, StateWriter out) {
+  /// Writes the variables without what [#writeDescriptions] adds.
+  public static void writeValues(List<ClusterVariable> all, StateWriter out) {
     out.writeInt(all.size());
     for (ClusterVariable each : all) {
       out.writeLong(each.key()).writeText(each.name()).writeText(each.tenantId());
@@ -135,22 +146,23 @@ public final class ClusterVariableTable {
     }
   }
 
-  public void read(StateReader in) {
+  /// Reads what [#writeValues] wrote.
+  public static List<ClusterVariable> readValues(StateReader in) {
     int count = in.readCount();
     var read = new ArrayList<ClusterVariable>();
     for (int i = 0; i < count; i++)
       read.add(new ClusterVariable(in.readLong(), in.readText(), in.readText(), in.readBytes()));
-    use(List.copyOf(read));
+    return List.copyOf(read);
   }
 
-  /// Writes what came with logic version 7, in the order of [#write].
+  /// Writes what came with logic version 7, in the order of [#writeValues].
   public static void writeDescriptions(List<ClusterVariable> all, StateWriter out) {
     for (ClusterVariable each : all)
       out.writeBoolean(each.holdsSecrets()).writeBytes(each.metadata().text());
   }
 
-  /// Reads what [#writeDescriptions] wrote, after [#read].
-  public void readDescriptions(StateReader in) {
+  /// Adds what [#writeDescriptions] wrote to the result of [#readValues].
+  public static List<ClusterVariable> readDescriptions(List<ClusterVariable> all, StateReader in) {
     var read = new ArrayList<ClusterVariable>();
     for (ClusterVariable each : all)
       read.add(
@@ -161,6 +173,6 @@ public final class ClusterVariableTable {
               each.value(),
               in.readBoolean(),
               JsonObject.ofCanonical(in.readBytes())));
-    use(List.copyOf(read));
+    return List.copyOf(read);
   }
 }

@@ -18,7 +18,6 @@ import io.skep.domain.engine.jobtype.JobTypeCommand.PauseProcess;
 import io.skep.domain.engine.jobtype.JobTypeCommand.SetRetryPolicy;
 import io.skep.domain.engine.jobtype.JobTypeEvent.JobTypeChanged;
 import io.skep.domain.engine.jobtype.JobTypeEvent.ProcessPauseChanged;
-import io.skep.domain.engine.outbox.Mail;
 import io.skep.domain.engine.quota.Quotas;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -42,15 +41,6 @@ public final class JobTypes {
       case DistributeProcessPause(PausedProcess process, boolean isPaused) ->
           take(-1, process, isPaused, turn);
     }
-  }
-
-  /// Tells a partition that was added of all that is set.
-  public static void share(int partitionId, Turn turn) {
-    JobTypeTable table = turn.state().jobTypes();
-    for (JobTypeSetting setting : table.all())
-      Mail.send(partitionId, new DistributeJobType(setting), turn);
-    for (PausedProcess process : table.pausedProcesses())
-      Mail.send(partitionId, new DistributeProcessPause(process, true), turn);
   }
 
   private static void limit(LimitJobType command, Turn turn) {

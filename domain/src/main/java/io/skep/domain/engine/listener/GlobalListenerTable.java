@@ -3,65 +3,61 @@ package io.skep.domain.engine.listener;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.job.JobKind;
-import io.skep.domain.engine.store.Journal;
+import io.skep.domain.engine.listener.GlobalListenerCommand.DistributeGlobalListeners;
+import io.skep.domain.engine.setting.ClusterSetting;
+import io.skep.domain.engine.setting.SettingTable;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The global task listeners, in the order in which they run. Few, so the list is made anew with
-/// each change. Only [io.skep.domain.engine.State#apply] calls apply.
+/// Reads the global task listeners, in the order in which they run.
 public final class GlobalListenerTable {
   private static final RecordForm<GlobalListener> FORM = RecordForm.of(GlobalListener.class);
 
-  private final Journal journal;
+  /// A purge removes the listeners that clients have defined.
+  public static final ClusterSetting<List<GlobalListener>> SETTING =
+      ClusterSetting.of(
+              "global-listeners",
+              List.of(),
+              GlobalListenerTable::write,
+              GlobalListenerTable::readAll)
+          .since(Feature.CLUSTER_SETTINGS)
+          .keptByPurge(GlobalListenerTable::configured)
+          .sentAs(all -> List.of(new DistributeGlobalListeners(all)));
 
-  @SuppressWarnings("unchecked")
-  private final Journal.Undoable change = (_, before) -> listeners = (List<GlobalListener>) before;
+  private final SettingTable settings;
 
-  private List<GlobalListener> listeners = List.of();
-
-  public GlobalListenerTable(Journal journal) {
-    this.journal = journal;
+  public GlobalListenerTable(SettingTable settings) {
+    this.settings = settings;
   }
 
   /// All of them. The list does not change.
   public List<GlobalListener> all() {
-    return listeners;
+    return settings.get(SETTING);
   }
 
   /// Those that a configuration has defined.
   public List<GlobalListener> configured() {
-    return listeners.stream()
-        .filter(listener -> listener.source() == ListenerSource.CONFIGURATION)
-        .toList();
+    return configured(all());
+  }
+
+  private static List<GlobalListener> configured(List<GlobalListener> all) {
+    return all.stream().filter(each -> each.source() == ListenerSource.CONFIGURATION).toList();
   }
 
   /// `null` if there is none.
   @Nullable GlobalListener get(String id) {
-    for (GlobalListener listener : listeners) if (listener.id().equals(id)) return listener;
+    for (GlobalListener listener : all()) if (listener.id().equals(id)) return listener;
     return null;
   }
 
   /// Those who are to be asked about a step.
   public List<GlobalListener> hearing(JobKind step) {
+    List<GlobalListener> listeners = all();
     if (listeners.isEmpty()) return listeners;
     return listeners.stream().filter(listener -> listener.hears(step)).toList();
-  }
-
-  public void apply(GlobalListenersChanged event) {
-    journal.note(change, 0, listeners);
-    listeners = event.listeners().stream().sorted(GlobalListener.ORDER).toList();
-  }
-
-  /// Takes away what clients have defined. Cannot be taken back.
-  public void purge() {
-    listeners = configured();
-  }
-
-  /// Whether there is nothing but what a purge leaves.
-  public boolean isPurged() {
-    return listeners.size() == configured().size();
   }
 
   public static void write(List<GlobalListener> listeners, StateWriter out) {
@@ -73,9 +69,5 @@ public final class GlobalListenerTable {
     var read = new ArrayList<GlobalListener>();
     for (int i = in.readCount(); i > 0; i--) read.add(FORM.read(in));
     return List.copyOf(read);
-  }
-
-  public void read(StateReader in) {
-    listeners = readAll(in);
   }
 }

@@ -1,11 +1,13 @@
 package io.skep.domain.engine.listener;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.deployment.Distributions;
 import io.skep.domain.engine.listener.GlobalListenerCommand.*;
-import io.skep.domain.engine.outbox.Mail;
+import io.skep.domain.engine.setting.ClusterSettings;
+import io.skep.domain.engine.setting.SettingChanged;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +42,7 @@ public final class GlobalListeners {
     change(-1, all, turn);
     for (int partition = 1; partition <= turn.partitionCount(); partition++)
       if (partition != turn.state().partitionId())
-        Mail.send(partition, new DistributeGlobalListeners(all), turn);
+        ClusterSettings.send(GlobalListenerTable.SETTING, partition, turn);
   }
 
   private static void create(GlobalListener listener, Turn turn) {
@@ -91,17 +93,22 @@ public final class GlobalListeners {
     var all = new ArrayList<>(turn.state().globalListeners().all());
     all.remove(before);
     if (after != null) all.add(after);
+    var answer = new Answer.GlobalListenersRead(after == null ? List.of() : List.of(after));
+    if (turn.has(Feature.CLUSTER_SETTINGS)) {
+      ClusterSettings.change(GlobalListenerTable.SETTING, sorted(all), answer, turn);
+      return;
+    }
     long key = turn.nextKey();
     change(key, all, turn);
-    var changed = after == null ? List.<GlobalListener>of() : List.of(after);
-    Distributions.begin(
-        key,
-        new Answer.GlobalListenersRead(changed),
-        List.of(new DistributeGlobalListeners(all)),
-        turn);
+    Distributions.begin(key, answer, List.of(new DistributeGlobalListeners(all)), turn);
   }
 
+  /// Steps of tasks that are under way keep the listeners with which they began.
   private static void change(long key, List<GlobalListener> listeners, Turn turn) {
-    turn.append(new GlobalListenersChanged(key, List.copyOf(listeners)));
+    turn.append(new SettingChanged<>(key, GlobalListenerTable.SETTING, sorted(listeners)));
+  }
+
+  private static List<GlobalListener> sorted(List<GlobalListener> listeners) {
+    return listeners.stream().sorted(GlobalListener.ORDER).toList();
   }
 }

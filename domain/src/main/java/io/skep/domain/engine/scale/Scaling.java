@@ -13,13 +13,8 @@ import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.batch.BatchCommand;
 import io.skep.domain.engine.businessid.UniquenessSwitch;
-import io.skep.domain.engine.clock.ClockCommand.MoveClock;
-import io.skep.domain.engine.clustervariable.ClusterVariable;
-import io.skep.domain.engine.clustervariable.ClusterVariableCommand.DistributeClusterVariable;
 import io.skep.domain.engine.deployment.DeploymentCommand.NoteDelivery;
 import io.skep.domain.engine.deployment.Distributions;
-import io.skep.domain.engine.jobtype.JobTypes;
-import io.skep.domain.engine.listener.GlobalListenerCommand.DistributeGlobalListeners;
 import io.skep.domain.engine.outbox.Mail;
 import io.skep.domain.engine.quota.Quotas;
 import io.skep.domain.engine.scale.ScaleCommand.FlushMail;
@@ -31,6 +26,7 @@ import io.skep.domain.engine.scale.ScaleCommand.ShareDefinitions;
 import io.skep.domain.engine.scale.ScaleEvent.LayoutReplaced;
 import io.skep.domain.engine.scale.ScaleEvent.PartitionCountSet;
 import io.skep.domain.engine.scale.ScaleEvent.PartitionRetired;
+import io.skep.domain.engine.setting.ClusterSettings;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,18 +71,8 @@ public final class Scaling {
     if (turn.state().partitionId() != Routing.DEPLOYMENT_PARTITION) return;
     for (int other = 2; other <= count; other++)
       Mail.send(other, new SetPartitionCount(count), turn);
-    if (count > before) shareSettings(count, turn);
+    if (count > before) ClusterSettings.share(count, turn);
     else turn.then(new NoteDelivery(before, Long.MAX_VALUE));
-  }
-
-  private static void shareSettings(int partitionId, Turn turn) {
-    State state = turn.state();
-    UniquenessSwitch.share(partitionId, turn);
-    JobTypes.share(partitionId, turn);
-    Mail.send(partitionId, new MoveClock(state.time().setting()), turn);
-    Mail.send(partitionId, new DistributeGlobalListeners(state.globalListeners().all()), turn);
-    for (ClusterVariable variable : state.clusterVariables().all())
-      Mail.send(partitionId, new DistributeClusterVariable(variable), turn);
   }
 
   /// A message may be on its way to an instance that has ended here. It goes to the next who waits

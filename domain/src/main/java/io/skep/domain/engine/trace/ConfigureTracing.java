@@ -3,6 +3,8 @@ package io.skep.domain.engine.trace;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.setting.SettingChanged;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Has all replicas of a partition trace as its leader is configured.
@@ -14,5 +16,10 @@ public record ConfigureTracing(@Nullable Sampling sampling) implements Command {
   @Override
   public CommandKind kind() {
     return KIND;
+  }
+
+  /// The event that puts the configuration into effect.
+  public SettingChanged<Optional<Sampling>> change() {
+    return new SettingChanged<>(-1, Sampling.SETTING, Optional.ofNullable(sampling));
   }
 }

@@ -18,7 +18,7 @@ public final class Traces {
   /// Gives its trace to a process instance that was made just now: that of its call activity, of
   /// [Turn#traceParent], or a new one. One that an instance without a trace has called gets none.
   public static void begin(long key, Turn turn) {
-    Sampling sampling = turn.state().tracing().sampling();
+    Sampling sampling = turn.state().sampling();
     if (sampling == null) return;
     long callerKey = turn.state().elements().get(key).callerKey();
     if (callerKey == 0) {

@@ -128,7 +128,7 @@ class ClockTest {
     partition.restart();
 
     // then
-    assertEquals(new ClockSetting(false, HOUR_MS), partition.state().time().setting());
+    assertEquals(new ClockSetting(false, HOUR_MS), partition.state().clock());
   }
 
   @Test
