@@ -76,7 +76,7 @@ class UpgradeIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"e4e8ed16", "7e0a703a"})
+  @ValueSource(strings = {"e4e8ed16", "7e0a703a", "b51c5f08"})
   void shouldKeepTheImportsLimitsAndTracesOfAFormerVersion(String commit) throws IOException {
     // given
     PackedData.resource("/data-of-" + commit + ".zip", directory.resolve("data"));
