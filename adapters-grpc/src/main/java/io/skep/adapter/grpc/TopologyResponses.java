@@ -21,27 +21,27 @@ final class TopologyResponses {
             .setPartitionsCount(topology.partitionCount())
             .setReplicationFactor(topology.replicationFactor())
             .setGatewayVersion(gatewayVersion);
-    for (Broker broker : topology.brokers()) response.addBrokers(broker(broker));
+    for (Broker broker : topology.brokers()) response.addBrokers(broker(broker, topology));
     return response.build();
   }
 
-  private static BrokerInfo broker(Broker broker) {
+  private static BrokerInfo broker(Broker broker, Topology topology) {
     var info =
         BrokerInfo.newBuilder()
             .setNodeId(broker.nodeId())
             .setHost(broker.commandApi().host())
             .setPort(broker.commandApi().port())
             .setVersion(broker.version());
-    for (PartitionState partition : broker.partitions()) info.addPartitions(partition(partition));
+    for (PartitionState partition : broker.partitions())
+      info.addPartitions(partition(partition, topology.isHealthy(partition)));
     return info.build();
   }
 
-  private static Partition partition(PartitionState partition) {
+  private static Partition partition(PartitionState partition, boolean isHealthy) {
     return Partition.newBuilder()
         .setPartitionId(partition.partitionId())
         .setRole(role(partition.role()))
-        .setHealth(
-            partition.healthy() ? PartitionBrokerHealth.HEALTHY : PartitionBrokerHealth.UNHEALTHY)
+        .setHealth(isHealthy ? PartitionBrokerHealth.HEALTHY : PartitionBrokerHealth.UNHEALTHY)
         .build();
   }
 

@@ -96,7 +96,7 @@ final class ClusterRoutes implements RouteTable.Source {
       body.open()
           .number("partitionId", partition.partitionId())
           .text("role", partition.role().name().toLowerCase(Locale.ROOT))
-          .text("health", partition.healthy() ? "healthy" : "unhealthy")
+          .text("health", known.isHealthy(partition) ? "healthy" : "unhealthy")
           .text(
               "state",
               known

@@ -93,6 +93,12 @@ public record Topology(
     return leadership == null ? null : leadership.leader();
   }
 
+  /// Whether clients are told that a replica is healthy: it says so, and its partition has a
+  /// leader.
+  public boolean isHealthy(PartitionState replica) {
+    return replica.healthy() && leaderOf(replica.partitionId()) != null;
+  }
+
   /// The leader of the highest term with that term, or `null` if none is known.
   public Leadership leadershipOf(int partitionId) {
     Leadership highest = null;

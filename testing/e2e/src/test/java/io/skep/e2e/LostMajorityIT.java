@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -72,6 +73,12 @@ class LostMajorityIT {
       cluster.await("an explanation", () -> broker.log().contains("Partition 1 waits"));
       assertEquals(0, cluster.leadingTerm(id), broker::log);
     }
+    cluster.await(
+        "a topology without healthy replicas",
+        () -> {
+          var topology = cluster.rest(2).get("/v2/topology").json();
+          return Set.copyOf(topology.findValuesAsText("health")).equals(Set.of("unhealthy"));
+        });
 
     // when: the operator follows "A lost majority"
     cluster.broker(0).kill();

@@ -51,7 +51,6 @@ public final class Status implements Runnable {
           String.join(" ", unwell));
     }
     output.table(table);
-    // The topology calls a follower healthy even if it has no leader to follow.
     if (!leaderless.isEmpty())
       output.say(
           "Partitions without a leader: %s. Run 'skep cluster' for details.",
