@@ -30,11 +30,22 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /// Makes up commands and answers of every kind. Finds the kinds by itself, so that a new one is
 /// tested as soon as it exists.
 public final class MadeUpMessages {
+  // Reflection over all kinds costs far more than making up a message, so it is done once.
+  private static final List<Class<?>> COMMAND_KINDS =
+      kinds(Command.class).stream().filter(kind -> !isStep(kind)).toList();
+  private static final List<Class<?>> NESTED_KINDS =
+      COMMAND_KINDS.stream()
+          .filter(kind -> kind != ReceiveMessages.class && kind != ReferencedCommand.class)
+          .toList();
+  private static final Map<Class<?>, RecordComponent[]> COMPONENTS = new ConcurrentHashMap<>();
+
   private final MadeUpValues values;
 
   public MadeUpMessages(MadeUpValues values) {
@@ -43,7 +54,7 @@ public final class MadeUpMessages {
 
   /// All kinds of commands that may leave their turn.
   public static List<Class<?>> commandKinds() {
-    return kinds(Command.class).stream().filter(kind -> !isStep(kind)).toList();
+    return COMMAND_KINDS;
   }
 
   public static List<Class<?>> answerKinds() {
@@ -97,11 +108,7 @@ public final class MadeUpMessages {
   }
 
   private Command nestedCommand() {
-    return command(
-        values.oneOf(
-            commandKinds().stream()
-                .filter(kind -> kind != ReceiveMessages.class && kind != ReferencedCommand.class)
-                .toList()));
+    return command(values.oneOf(NESTED_KINDS));
   }
 
   /// The kinds of commands that never leave their turn.
@@ -134,7 +141,7 @@ public final class MadeUpMessages {
   private Object record(Class<?> kind) {
     // The one component that may be null.
     if (kind.getSimpleName().equals("ResultRequest") && !values.flag()) return null;
-    RecordComponent[] components = kind.getRecordComponents();
+    RecordComponent[] components = COMPONENTS.computeIfAbsent(kind, Class::getRecordComponents);
     // With the rest they have other shapes, which PinnedMessagesTest reads from its file.
     if (kind == CreateProcessInstance.class) components = Arrays.copyOf(components, 6);
     if (kind == CompleteJob.class) components = Arrays.copyOf(components, 2);
