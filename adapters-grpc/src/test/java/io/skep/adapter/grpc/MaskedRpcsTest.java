@@ -5,12 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.camunda.zeebe.gateway.protocol.GatewayGrpc;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CompleteJobRequest;
-import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.MetadataUtils;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.job.JobCommand.CompleteJob;
 import io.skep.port.in.Access;
@@ -18,12 +14,10 @@ import io.skep.port.in.Caller;
 import io.skep.port.in.MaskGuard;
 import io.skep.port.in.Role;
 import io.skep.port.in.TenantScope;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// A caller with a role and without tenants, whose calls need no scope but for its masks.
@@ -49,33 +43,14 @@ class MaskedRpcsTest {
         }
       };
 
-  private final FakeGateway gateway = new FakeGateway();
-  private GatewayApiServer server;
-  private ManagedChannel channel;
-  private GatewayGrpc.GatewayBlockingStub client;
-
-  @BeforeEach
-  void start() {
-    server =
-        ServerFixture.server(
-            ServerFixture.settings(
-                0, Duration.ofSeconds(30), Duration.ofSeconds(1), ServerFixture.LIMITS),
-            gateway,
-            MASKED);
-    server.start();
-    channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port()).usePlaintext().build();
-    var headers = new Metadata();
-    headers.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "ada");
-    client =
-        GatewayGrpc.newBlockingStub(channel)
-            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-            .withDeadlineAfter(60, TimeUnit.SECONDS);
-  }
+  private final ServerFixture fixture = new ServerFixture(MASKED);
+  private final FakeGateway gateway = fixture.gateway;
+  private final GatewayGrpc.GatewayBlockingStub client =
+      fixture.stubOf("ada").withDeadlineAfter(60, TimeUnit.SECONDS);
 
   @AfterEach
   void stop() {
-    channel.shutdownNow();
-    server.stop();
+    fixture.close();
   }
 
   private void complete(String variables) {

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.camunda.zeebe.gateway.protocol.GatewayGrpc;
 import io.camunda.zeebe.gateway.protocol.GatewayGrpc.GatewayBlockingStub;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -39,16 +41,21 @@ final class ServerFixture implements AutoCloseable {
   }
 
   ServerFixture(Duration minKeepAliveInterval, Duration stopGrace) {
-    this(settings(0, minKeepAliveInterval, stopGrace, LIMITS));
+    this(settings(0, minKeepAliveInterval, stopGrace, LIMITS), Access.OPEN);
   }
 
   /// With other limits.
   ServerFixture(CallLimits limits) {
-    this(settings(0, Duration.ofSeconds(30), Duration.ofSeconds(5), limits));
+    this(settings(0, Duration.ofSeconds(30), Duration.ofSeconds(5), limits), Access.OPEN);
   }
 
-  private ServerFixture(GatewayApiSettings settings) {
-    server = server(settings, gateway);
+  /// With access control.
+  ServerFixture(Access access) {
+    this(settings(0, Duration.ofSeconds(30), Duration.ofSeconds(1), LIMITS), access);
+  }
+
+  private ServerFixture(GatewayApiSettings settings, Access access) {
+    server = server(settings, gateway, access);
     server.start();
     channel =
         NettyChannelBuilder.forAddress("127.0.0.1", server.port())
@@ -57,6 +64,13 @@ final class ServerFixture implements AutoCloseable {
             .usePlaintext()
             .build();
     stub = GatewayGrpc.newBlockingStub(channel);
+  }
+
+  /// A stub that sends this value as its `authorization` header.
+  GatewayBlockingStub stubOf(String authorization) {
+    var headers = new Metadata();
+    headers.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), authorization);
+    return stub.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
   }
 
   static GatewayApiServer server(

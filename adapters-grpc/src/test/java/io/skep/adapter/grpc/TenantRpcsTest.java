@@ -9,12 +9,8 @@ import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CompleteJobRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.PublishMessageRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ResolveIncidentRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.SetVariablesRequest;
-import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.MetadataUtils;
 import io.skep.domain.engine.envelope.AttributedCommand;
 import io.skep.domain.engine.envelope.RestrictedCommand;
 import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
@@ -25,12 +21,10 @@ import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Role;
 import io.skep.port.in.TenantScope;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,33 +51,14 @@ class TenantRpcsTest {
         }
       };
 
-  private final FakeGateway gateway = new FakeGateway();
-  private GatewayApiServer server;
-  private ManagedChannel channel;
-  private GatewayGrpc.GatewayBlockingStub client;
-
-  @BeforeEach
-  void start() {
-    server =
-        ServerFixture.server(
-            ServerFixture.settings(
-                0, Duration.ofSeconds(30), Duration.ofSeconds(1), ServerFixture.LIMITS),
-            gateway,
-            TENANTS);
-    server.start();
-    channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port()).usePlaintext().build();
-    var headers = new Metadata();
-    headers.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "blue,red");
-    client =
-        GatewayGrpc.newBlockingStub(channel)
-            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-            .withDeadlineAfter(20, TimeUnit.SECONDS);
-  }
+  private final ServerFixture fixture = new ServerFixture(TENANTS);
+  private final FakeGateway gateway = fixture.gateway;
+  private final GatewayGrpc.GatewayBlockingStub client =
+      fixture.stubOf("blue,red").withDeadlineAfter(20, TimeUnit.SECONDS);
 
   @AfterEach
   void stop() {
-    channel.shutdownNow();
-    server.stop();
+    fixture.close();
   }
 
   @Test
