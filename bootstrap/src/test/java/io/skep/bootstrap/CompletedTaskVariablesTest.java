@@ -17,10 +17,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A completed task keeps the variables of its completion, whatever happens to them later.
+@Tag("slow")
 class CompletedTaskVariablesTest {
   /// The script changes `amount` and creates `fee` in the turn of the completion.
   private static final String MODEL =

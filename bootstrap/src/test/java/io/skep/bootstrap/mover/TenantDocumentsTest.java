@@ -28,11 +28,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Who can read the documents that a user with all tenants imports or uploads. Each other user has
 /// the one tenant of their name.
+@Tag("slow")
 class TenantDocumentsTest {
   private static final List<String> TENANTS = List.of("blue", "green", "red");
   private static final String ADMIN = "admin";
