@@ -35,7 +35,14 @@ class TopologyRpcTest {
                     List.of(
                         new PartitionState(1, PartitionRole.LEADER, 4, true),
                         new PartitionState(2, PartitionRole.FOLLOWER, 4, false),
-                        new PartitionState(3, PartitionRole.INACTIVE, 4, true)))),
+                        new PartitionState(3, PartitionRole.INACTIVE, 4, true))),
+                new Broker(
+                    3,
+                    new Address("broker-3", 26501),
+                    "0.1.0",
+                    List.of(
+                        new PartitionState(2, PartitionRole.FOLLOWER, 4, true),
+                        new PartitionState(3, PartitionRole.LEADER, 4, true)))),
             5,
             3,
             2);
@@ -53,9 +60,19 @@ class TopologyRpcTest {
             .addPartitions(partition(1, "LEADER", "HEALTHY"))
             .addPartitions(partition(2, "FOLLOWER", "UNHEALTHY"))
             .addPartitions(partition(3, "INACTIVE", "HEALTHY"));
+    var other =
+        BrokerInfo.newBuilder()
+            .setNodeId(3)
+            .setHost("broker-3")
+            .setPort(26501)
+            .setVersion("0.1.0")
+            // Partition 2 has no leader.
+            .addPartitions(partition(2, "FOLLOWER", "UNHEALTHY"))
+            .addPartitions(partition(3, "LEADER", "HEALTHY"));
     assertEquals(
         TopologyResponse.newBuilder()
             .addBrokers(broker)
+            .addBrokers(other)
             .setClusterSize(5)
             .setPartitionsCount(3)
             .setReplicationFactor(2)
