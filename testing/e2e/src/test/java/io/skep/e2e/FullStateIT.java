@@ -19,6 +19,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,12 +97,13 @@ class FullStateIT {
     first.start();
 
     // then
-    String instance =
-        """
-        {"processDefinitionId": "order", "processDefinitionVersion": %d, "variables": {"key": "k"}}
-        """;
     for (int number : List.of(1, 75, 150)) {
-      var created = patiently(() -> api.post("/v2/process-instances", instance.formatted(number)));
+      String instance =
+          """
+          {"processDefinitionId": "order", "processDefinitionVersion": %d, "variables": {"key": "k"}}
+          """
+              .formatted(number);
+      var created = patiently(() -> api.post("/v2/process-instances", instance));
       assertEquals(number, created.path("processDefinitionVersion").asInt());
     }
   }
@@ -144,7 +146,8 @@ class FullStateIT {
 
   private void fillWithDefinitionsAndInstances() {
     var api = new RestApi(first.ports.rest());
-    String instance = "{\"processDefinitionId\": \"order\", \"variables\": {\"key\": \"k%d\"}}";
+    IntFunction<String> instance =
+        i -> "{\"processDefinitionId\": \"order\", \"variables\": {\"key\": \"k%d\"}}".formatted(i);
     List<IntConsumer> kinds =
         List.of(
             i -> deploy(api, "order.bpmn", FILES.process("order", i)),
@@ -154,7 +157,7 @@ class FullStateIT {
             i -> deploy(api, "file-%d.txt".formatted(i), FILES.text(i)),
             i ->
                 instanceKeys.add(
-                    api.post("/v2/process-instances", instance.formatted(i))
+                    api.post("/v2/process-instances", instance.apply(i))
                         .path("processInstanceKey")
                         .asText()));
     long deadline = System.nanoTime() + PATIENCE.toNanos();
@@ -240,11 +243,11 @@ class FullStateIT {
   private void assertHasMessagesAndSubscriptions(SkepProcess broker) {
     var api = new RestApi(broker.ports.rest());
     String paid = "{\"name\": \"paid\", \"correlationKey\": \"%s\"}";
-    String duplicate =
-        "{\"name\": \"begin-order\", \"correlationKey\": \"c%1$d\", \"messageId\": \"m%1$d\"}";
     for (int i : Set.copyOf(List.of(acceptedMessages.first(), acceptedMessages.last()))) {
-      var response =
-          patiently(() -> api.send("POST", "/v2/messages/publication", duplicate.formatted(i)));
+      String duplicate =
+          "{\"name\": \"begin-order\", \"correlationKey\": \"c%1$d\", \"messageId\": \"m%1$d\"}"
+              .formatted(i);
+      var response = patiently(() -> api.send("POST", "/v2/messages/publication", duplicate));
       assertEquals(409, response.status(), response::toString);
       patiently(() -> api.post("/v2/messages/correlation", paid.formatted("s" + i)));
     }
