@@ -120,10 +120,15 @@ class SingleReplicaLogTest {
   /// Until the event loop does it all, as it will once nothing has been in its way for a while: the
   /// machine may be busy with others.
   private void awaitQuickTimes() throws Exception {
+    awaitQuickTimes("quick");
+  }
+
+  private void awaitQuickTimes(String... batch) throws Exception {
     String name = loopName();
     do {
       disk.threads.clear();
-      commitOnLoop("quick");
+      disk.syncCount.set(0);
+      commitOnLoop(batch);
     } while (!replica.applier.getName().equals(name) || !disk.threads.equals(Set.of(name)));
   }
 
@@ -200,17 +205,12 @@ class SingleReplicaLogTest {
 
   @Test
   void shouldDoOnTheEventLoopWhatThatHasRead() throws Exception {
-    // given
-    awaitQuickTimes();
-    disk.threads.clear();
-    disk.syncCount.set(0);
-
-    // when
-    commitOnLoop("first", "second", "third");
+    // when: any sync can be slow enough to hand the next batch to the partition's thread, so
+    // batches
+    // are proposed until the event loop has applied and synced one
+    awaitQuickTimes("first", "second", "third");
 
     // then
-    assertEquals(loopName(), replica.applier.getName());
-    assertEquals(Set.of(loopName()), disk.threads);
     assertEquals(1, disk.syncCount.get());
   }
 
