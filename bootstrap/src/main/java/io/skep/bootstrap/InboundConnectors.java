@@ -4,7 +4,7 @@ import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.ConnectorWarnings;
 import io.skep.adapter.connector.webhook.WebhookConnector;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
-import io.skep.domain.engine.deployment.Resource;
+import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.http.Admission;
 import io.skep.http.Problem;

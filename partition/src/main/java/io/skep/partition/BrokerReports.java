@@ -1,7 +1,7 @@
 package io.skep.partition;
 
 import io.skep.domain.cluster.layout.ClusterLayout;
-import io.skep.domain.engine.erasure.Scrub;
+import io.skep.domain.engine.admin.erasure.Scrub;
 import io.skep.domain.protocol.ErasureReport;
 import io.skep.domain.protocol.QueryResult.BrokerReport;
 import io.skep.domain.protocol.ReplicaReport;

@@ -3,7 +3,7 @@ package io.skep.adapter.access;
 import io.skep.domain.directory.Directory;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.EngineFixture;
-import io.skep.domain.engine.directory.DirectoryTable;
+import io.skep.domain.engine.admin.directory.DirectoryTable;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.directory.DirectoryCopy;

@@ -1,6 +1,6 @@
 package io.skep.adapter.bpmn;
 
-import io.skep.domain.engine.deployment.ResourceKind;
+import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.expression.ProcessReader.Document;
 import io.skep.domain.expression.ProcessReader.Reading;
 import io.skep.domain.expression.ProcessReader.Unreadable;

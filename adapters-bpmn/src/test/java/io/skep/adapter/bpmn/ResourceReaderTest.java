@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dagger.Component;
 import io.camunda.zeebe.model.bpmn.Bpmn;
-import io.skep.domain.engine.deployment.ResourceKind;
+import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.ProcessReader.Decisions;
 import io.skep.domain.expression.ProcessReader.Document;

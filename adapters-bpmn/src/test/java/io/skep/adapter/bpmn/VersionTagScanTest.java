@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.deployment.Resource;
+import io.skep.domain.engine.process.deployment.Resource;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;

@@ -5,10 +5,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.skep.domain.engine.Answer.ResourcesDeployed;
-import io.skep.domain.engine.deployment.DeployedProcess;
-import io.skep.domain.engine.deployment.Resource;
-import io.skep.domain.engine.element.model.ConnectorElement;
-import io.skep.domain.engine.element.model.ProcessModel;
+import io.skep.domain.engine.process.deployment.DeployedProcess;
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.element.model.ConnectorElement;
+import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.port.in.DeploymentWarnings;
 import io.skep.port.in.query.Webhooks;

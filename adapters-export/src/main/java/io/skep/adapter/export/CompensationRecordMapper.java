@@ -1,10 +1,10 @@
 package io.skep.adapter.export;
 
-import io.skep.domain.engine.compensation.CompensationEvent;
-import io.skep.domain.engine.element.Place;
-import io.skep.domain.engine.element.event.BoundaryEvent;
-import io.skep.domain.engine.element.event.CompensationThrowEvent;
-import io.skep.domain.engine.element.event.definition.CompensationDefinition;
+import io.skep.domain.engine.process.compensation.CompensationEvent;
+import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.element.event.BoundaryEvent;
+import io.skep.domain.engine.process.element.event.CompensationThrowEvent;
+import io.skep.domain.engine.process.element.event.definition.CompensationDefinition;
 
 /// Maps compensation events to records.
 final class CompensationRecordMapper {

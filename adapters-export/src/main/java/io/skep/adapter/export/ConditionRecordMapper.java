@@ -1,12 +1,12 @@
 package io.skep.adapter.export;
 
-import io.skep.domain.engine.condition.ConditionEvent;
-import io.skep.domain.engine.deployment.ProcessDefinition;
-import io.skep.domain.engine.deployment.StartSubscription;
-import io.skep.domain.engine.element.event.ConditionStartEvent;
-import io.skep.domain.engine.element.event.Subscriptions;
-import io.skep.domain.engine.element.event.definition.ConditionDefinition;
-import io.skep.domain.engine.element.model.Element;
+import io.skep.domain.engine.process.condition.ConditionEvent;
+import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.deployment.StartSubscription;
+import io.skep.domain.engine.process.element.event.ConditionStartEvent;
+import io.skep.domain.engine.process.element.event.Subscriptions;
+import io.skep.domain.engine.process.element.event.definition.ConditionDefinition;
+import io.skep.domain.engine.process.element.model.Element;
 
 /// Maps events of conditions and their subscriptions to records.
 final class ConditionRecordMapper {

@@ -2,11 +2,11 @@ package io.skep.adapter.export;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.domain.engine.decision.DecisionEvent;
-import io.skep.domain.engine.decision.DecisionEvent.DecisionEvaluated;
-import io.skep.domain.engine.decision.DecisionResult;
-import io.skep.domain.engine.element.Place;
-import io.skep.domain.engine.record.RecordContext;
+import io.skep.domain.engine.kernel.record.RecordContext;
+import io.skep.domain.engine.process.decision.DecisionEvent;
+import io.skep.domain.engine.process.decision.DecisionEvent.DecisionEvaluated;
+import io.skep.domain.engine.process.decision.DecisionResult;
+import io.skep.domain.engine.process.element.Place;
 
 /// Maps decision events to records.
 final class DecisionRecordMapper {

@@ -1,13 +1,13 @@
 package io.skep.adapter.export;
 
-import io.skep.domain.engine.deployment.DeployedDecision;
-import io.skep.domain.engine.deployment.DeployedProcess;
-import io.skep.domain.engine.deployment.DeployedResource;
-import io.skep.domain.engine.deployment.DeploymentEvent;
-import io.skep.domain.engine.deployment.ProcessDefinition;
-import io.skep.domain.engine.deployment.Resource;
-import io.skep.domain.engine.deployment.ResourceKind;
-import io.skep.domain.engine.deployment.StartSubscription;
+import io.skep.domain.engine.process.deployment.DeployedDecision;
+import io.skep.domain.engine.process.deployment.DeployedProcess;
+import io.skep.domain.engine.process.deployment.DeployedResource;
+import io.skep.domain.engine.process.deployment.DeploymentEvent;
+import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.deployment.ResourceKind;
+import io.skep.domain.engine.process.deployment.StartSubscription;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;

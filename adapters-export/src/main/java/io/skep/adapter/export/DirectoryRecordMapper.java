@@ -11,21 +11,21 @@ import io.skep.domain.directory.Identity.Tenant;
 import io.skep.domain.directory.Identity.User;
 import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Member;
-import io.skep.domain.engine.directory.DirectoryCommand;
-import io.skep.domain.engine.directory.DirectoryCommand.AddMember;
-import io.skep.domain.engine.directory.DirectoryCommand.CreateAuthorization;
-import io.skep.domain.engine.directory.DirectoryCommand.CreateIdentity;
-import io.skep.domain.engine.directory.DirectoryCommand.DeleteAuthorization;
-import io.skep.domain.engine.directory.DirectoryCommand.DeleteIdentity;
-import io.skep.domain.engine.directory.DirectoryCommand.RemoveMember;
-import io.skep.domain.engine.directory.DirectoryCommand.UpdateAuthorization;
-import io.skep.domain.engine.directory.DirectoryCommand.UpdateIdentity;
-import io.skep.domain.engine.directory.DirectoryEvent;
-import io.skep.domain.engine.directory.DirectoryEvent.AuthorizationChanged;
-import io.skep.domain.engine.directory.DirectoryEvent.Change;
-import io.skep.domain.engine.directory.DirectoryEvent.IdentityChanged;
-import io.skep.domain.engine.directory.DirectoryEvent.MemberAdded;
-import io.skep.domain.engine.directory.DirectoryEvent.MemberRemoved;
+import io.skep.domain.engine.admin.directory.DirectoryCommand;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.AddMember;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateAuthorization;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateIdentity;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.DeleteAuthorization;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.DeleteIdentity;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.RemoveMember;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.UpdateAuthorization;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.UpdateIdentity;
+import io.skep.domain.engine.admin.directory.DirectoryEvent;
+import io.skep.domain.engine.admin.directory.DirectoryEvent.AuthorizationChanged;
+import io.skep.domain.engine.admin.directory.DirectoryEvent.Change;
+import io.skep.domain.engine.admin.directory.DirectoryEvent.IdentityChanged;
+import io.skep.domain.engine.admin.directory.DirectoryEvent.MemberAdded;
+import io.skep.domain.engine.admin.directory.DirectoryEvent.MemberRemoved;
 
 /// The records of the directory. None has a password or its hash.
 final class DirectoryRecordMapper {

@@ -1,9 +1,9 @@
 package io.skep.adapter.export;
 
-import io.skep.domain.engine.element.ElementEvent;
-import io.skep.domain.engine.element.Place;
-import io.skep.domain.engine.element.model.Element;
-import io.skep.domain.engine.record.RecordContext;
+import io.skep.domain.engine.kernel.record.RecordContext;
+import io.skep.domain.engine.process.element.ElementEvent;
+import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.view.value.BpmnElementType;
 
 /// Maps events of process instances and their elements to records.

@@ -2,8 +2,8 @@ package io.skep.adapter.export;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.domain.engine.decision.DecisionResult;
-import io.skep.domain.engine.deployment.DeployedDecision;
+import io.skep.domain.engine.process.decision.DecisionResult;
+import io.skep.domain.engine.process.deployment.DeployedDecision;
 import io.skep.domain.expression.EvaluatedDecision;
 import io.skep.domain.expression.EvaluatedDecision.Input;
 import io.skep.domain.expression.EvaluatedDecision.MatchedRule;

@@ -1,26 +1,26 @@
 package io.skep.adapter.export;
 
-import io.skep.domain.engine.element.event.AttachedEvent;
-import io.skep.domain.engine.element.event.CompensationThrowEvent;
-import io.skep.domain.engine.element.event.ErrorEndEvent;
-import io.skep.domain.engine.element.event.EscalationThrowEvent;
-import io.skep.domain.engine.element.event.IntermediateCatchEvent;
-import io.skep.domain.engine.element.event.LinkThrowEvent;
-import io.skep.domain.engine.element.event.SignalThrowEvent;
-import io.skep.domain.engine.element.event.SubscribedStartEvent;
-import io.skep.domain.engine.element.event.TerminateEndEvent;
-import io.skep.domain.engine.element.event.TimerStartEvent;
-import io.skep.domain.engine.element.event.definition.CompensationDefinition;
-import io.skep.domain.engine.element.event.definition.ConditionDefinition;
-import io.skep.domain.engine.element.event.definition.ErrorDefinition;
-import io.skep.domain.engine.element.event.definition.EscalationDefinition;
-import io.skep.domain.engine.element.event.definition.EventDefinition;
-import io.skep.domain.engine.element.event.definition.MessageDefinition;
-import io.skep.domain.engine.element.event.definition.SignalDefinition;
-import io.skep.domain.engine.element.event.definition.TimerDefinition;
-import io.skep.domain.engine.element.model.Element;
-import io.skep.domain.engine.element.model.ElementType;
-import io.skep.domain.engine.element.task.JobTask;
+import io.skep.domain.engine.process.element.event.AttachedEvent;
+import io.skep.domain.engine.process.element.event.CompensationThrowEvent;
+import io.skep.domain.engine.process.element.event.ErrorEndEvent;
+import io.skep.domain.engine.process.element.event.EscalationThrowEvent;
+import io.skep.domain.engine.process.element.event.IntermediateCatchEvent;
+import io.skep.domain.engine.process.element.event.LinkThrowEvent;
+import io.skep.domain.engine.process.element.event.SignalThrowEvent;
+import io.skep.domain.engine.process.element.event.SubscribedStartEvent;
+import io.skep.domain.engine.process.element.event.TerminateEndEvent;
+import io.skep.domain.engine.process.element.event.TimerStartEvent;
+import io.skep.domain.engine.process.element.event.definition.CompensationDefinition;
+import io.skep.domain.engine.process.element.event.definition.ConditionDefinition;
+import io.skep.domain.engine.process.element.event.definition.ErrorDefinition;
+import io.skep.domain.engine.process.element.event.definition.EscalationDefinition;
+import io.skep.domain.engine.process.element.event.definition.EventDefinition;
+import io.skep.domain.engine.process.element.event.definition.MessageDefinition;
+import io.skep.domain.engine.process.element.event.definition.SignalDefinition;
+import io.skep.domain.engine.process.element.event.definition.TimerDefinition;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.ElementType;
+import io.skep.domain.engine.process.element.task.JobTask;
 
 /// The protocol's names of BPMN event types.
 final class EventTypes {

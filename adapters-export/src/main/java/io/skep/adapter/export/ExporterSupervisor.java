@@ -2,8 +2,8 @@ package io.skep.adapter.export;
 
 import io.skep.adapter.export.RecordStreams.Partition;
 import io.skep.domain.cluster.Broker;
-import io.skep.domain.engine.export.ExportCommand.AcknowledgeRecords;
-import io.skep.domain.engine.export.ExportCommand.Acknowledgement;
+import io.skep.domain.engine.admin.export.ExportCommand.AcknowledgeRecords;
+import io.skep.domain.engine.admin.export.ExportCommand.Acknowledgement;
 import io.skep.port.out.BrokerClient;
 import io.skep.port.out.Membership;
 import jakarta.inject.Inject;

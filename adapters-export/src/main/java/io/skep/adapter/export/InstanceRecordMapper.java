@@ -1,10 +1,10 @@
 package io.skep.adapter.export;
 
-import io.skep.domain.engine.element.InstanceDetails;
-import io.skep.domain.engine.element.Place;
-import io.skep.domain.engine.element.model.ElementType;
-import io.skep.domain.engine.record.RecordContext;
-import io.skep.domain.engine.trace.InstanceTrace;
+import io.skep.domain.engine.kernel.record.RecordContext;
+import io.skep.domain.engine.process.element.InstanceDetails;
+import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.element.model.ElementType;
+import io.skep.domain.engine.process.trace.InstanceTrace;
 import java.util.ArrayList;
 import java.util.List;
 

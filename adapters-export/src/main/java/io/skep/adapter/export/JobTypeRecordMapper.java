@@ -1,13 +1,13 @@
 package io.skep.adapter.export;
 
-import io.skep.domain.engine.job.RetryPolicy;
-import io.skep.domain.engine.jobtype.JobLimit;
-import io.skep.domain.engine.jobtype.JobTypeCommand.SetRetryPolicy;
-import io.skep.domain.engine.jobtype.JobTypeEvent;
-import io.skep.domain.engine.jobtype.JobTypeEvent.JobTypeChanged;
-import io.skep.domain.engine.jobtype.JobTypeEvent.ProcessPauseChanged;
-import io.skep.domain.engine.jobtype.JobTypeSetting;
-import io.skep.domain.engine.jobtype.PausedProcess;
+import io.skep.domain.engine.process.job.RetryPolicy;
+import io.skep.domain.engine.process.jobtype.JobLimit;
+import io.skep.domain.engine.process.jobtype.JobTypeCommand.SetRetryPolicy;
+import io.skep.domain.engine.process.jobtype.JobTypeEvent;
+import io.skep.domain.engine.process.jobtype.JobTypeEvent.JobTypeChanged;
+import io.skep.domain.engine.process.jobtype.JobTypeEvent.ProcessPauseChanged;
+import io.skep.domain.engine.process.jobtype.JobTypeSetting;
+import io.skep.domain.engine.process.jobtype.PausedProcess;
 
 /// The records of limits and pauses. Zeebe's protocol has no such value types.
 final class JobTypeRecordMapper {

@@ -1,12 +1,12 @@
 package io.skep.adapter.export;
 
-import io.skep.domain.engine.deployment.StartSubscription;
-import io.skep.domain.engine.element.model.Element;
-import io.skep.domain.engine.message.MessageContent;
-import io.skep.domain.engine.message.MessageEvent;
-import io.skep.domain.engine.message.ProcessSubscriptionEvent;
-import io.skep.domain.engine.message.Waiting;
-import io.skep.domain.engine.record.RecordContext;
+import io.skep.domain.engine.kernel.record.RecordContext;
+import io.skep.domain.engine.process.deployment.StartSubscription;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.message.MessageContent;
+import io.skep.domain.engine.process.message.MessageEvent;
+import io.skep.domain.engine.process.message.ProcessSubscriptionEvent;
+import io.skep.domain.engine.process.message.Waiting;
 import io.skep.domain.view.value.BpmnElementType;
 import java.util.function.Consumer;
 

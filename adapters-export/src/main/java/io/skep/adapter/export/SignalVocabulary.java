@@ -1,12 +1,12 @@
 package io.skep.adapter.export;
 
-import io.skep.domain.engine.deployment.ProcessDefinition;
-import io.skep.domain.engine.deployment.StartSubscription;
-import io.skep.domain.engine.element.Place;
-import io.skep.domain.engine.element.model.Element;
-import io.skep.domain.engine.record.RecordContext;
-import io.skep.domain.engine.signal.SignalEvent;
-import io.skep.domain.engine.signal.SignalSubscription;
+import io.skep.domain.engine.kernel.record.RecordContext;
+import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.deployment.StartSubscription;
+import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.signal.SignalEvent;
+import io.skep.domain.engine.process.signal.SignalSubscription;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.view.value.BpmnElementType;
 import java.util.function.Consumer;

@@ -2,12 +2,12 @@ package io.skep.adapter.export;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.domain.engine.element.Place;
-import io.skep.domain.engine.element.task.NativeUserTask;
-import io.skep.domain.engine.record.RecordContext;
-import io.skep.domain.engine.usertask.UserTaskCommand.UpdateUserTask;
-import io.skep.domain.engine.usertask.UserTaskDetails;
-import io.skep.domain.engine.usertask.UserTaskEvent;
+import io.skep.domain.engine.kernel.record.RecordContext;
+import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.element.task.NativeUserTask;
+import io.skep.domain.engine.process.usertask.UserTaskCommand.UpdateUserTask;
+import io.skep.domain.engine.process.usertask.UserTaskDetails;
+import io.skep.domain.engine.process.usertask.UserTaskEvent;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonArray;
 import io.skep.domain.json.JsonObject;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.export.TestExporter.Script;
-import io.skep.domain.engine.export.ExportCommand.AcknowledgeRecords;
-import io.skep.domain.engine.export.ExportCommand.SwitchExporting;
-import io.skep.domain.engine.export.ExportPhase;
-import io.skep.domain.engine.variable.VariableEvent.VariableCreated;
+import io.skep.domain.engine.admin.export.ExportCommand.AcknowledgeRecords;
+import io.skep.domain.engine.admin.export.ExportCommand.SwitchExporting;
+import io.skep.domain.engine.admin.export.ExportPhase;
+import io.skep.domain.engine.process.variable.VariableEvent.VariableCreated;
 import io.skep.domain.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;

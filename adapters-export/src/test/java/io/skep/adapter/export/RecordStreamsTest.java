@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.export.TestExporter.Script;
 import io.skep.adapter.export.host.ExporterSettings;
-import io.skep.domain.engine.export.ExportPhase;
-import io.skep.domain.engine.variable.VariableEvent.VariableCreated;
+import io.skep.domain.engine.admin.export.ExportPhase;
+import io.skep.domain.engine.process.variable.VariableEvent.VariableCreated;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.protocol.ExporterProgress;
 import java.nio.file.Files;

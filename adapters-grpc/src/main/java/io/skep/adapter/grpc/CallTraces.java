@@ -7,8 +7,8 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.envelope.TracedCommand;
-import io.skep.domain.engine.trace.TraceContext;
+import io.skep.domain.engine.admin.envelope.TracedCommand;
+import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.port.in.CommandGateway;
 import org.jspecify.annotations.Nullable;
 

@@ -12,10 +12,10 @@ import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.EvaluatedDecisionOutp
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.FormMetadata;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.MatchedDecisionRule;
 import io.skep.domain.engine.Answer.DecisionEvaluated;
-import io.skep.domain.engine.decision.DecisionResult;
-import io.skep.domain.engine.deployment.DeployedDecision;
-import io.skep.domain.engine.deployment.DeployedResource;
-import io.skep.domain.engine.deployment.ResourceKind;
+import io.skep.domain.engine.process.decision.DecisionResult;
+import io.skep.domain.engine.process.deployment.DeployedDecision;
+import io.skep.domain.engine.process.deployment.DeployedResource;
+import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.expression.EvaluatedDecision;
 import io.skep.domain.expression.EvaluatedDecision.MatchedRule;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.skep.adapter.grpc;
 
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass;
-import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.port.in.JobStreaming;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package io.skep.adapter.grpc;
 
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ActivateJobsResponse;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.port.in.JobActivation;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Answered;

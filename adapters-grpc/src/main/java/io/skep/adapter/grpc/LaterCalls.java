@@ -9,9 +9,9 @@ import io.grpc.Status;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCalls;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.envelope.ReferencedCommand;
-import io.skep.domain.engine.instance.InstanceCommand.AssignBusinessId;
-import io.skep.domain.engine.job.JobChanges;
+import io.skep.domain.engine.admin.envelope.ReferencedCommand;
+import io.skep.domain.engine.process.instance.InstanceCommand.AssignBusinessId;
+import io.skep.domain.engine.process.job.JobChanges;
 import java.util.List;
 
 /// The calls of the gateway protocol 8.10 that the generated code lacks. Their requests are read as

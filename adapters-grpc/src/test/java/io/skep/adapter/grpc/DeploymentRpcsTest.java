@@ -17,8 +17,8 @@ import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.Resource;
 import io.grpc.Status;
 import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.deployment.DeploymentCommand.DeleteResource;
-import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,8 @@ class DeploymentRpcsTest {
   @Test
   void shouldDeployResources() {
     // given
-    var file = new io.skep.domain.engine.deployment.Resource("order.bpmn", new byte[] {1, 2});
+    var file =
+        new io.skep.domain.engine.process.deployment.Resource("order.bpmn", new byte[] {1, 2});
     gateway.answerWith(deployed(file));
 
     // when
@@ -68,7 +69,7 @@ class DeploymentRpcsTest {
   @SuppressWarnings("deprecation")
   void shouldDeployProcessesTheOldWay() {
     // given
-    var file = new io.skep.domain.engine.deployment.Resource("order.bpmn", new byte[] {1});
+    var file = new io.skep.domain.engine.process.deployment.Resource("order.bpmn", new byte[] {1});
     gateway.answerWith(deployed(file));
 
     // when

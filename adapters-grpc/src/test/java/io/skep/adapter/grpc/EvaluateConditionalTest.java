@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.EvaluateConditionalRequest;
 import io.skep.domain.engine.Answer.ConditionsEvaluated;
-import io.skep.domain.engine.condition.ConditionCommand.EvaluateConditional;
+import io.skep.domain.engine.process.condition.ConditionCommand.EvaluateConditional;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;

@@ -21,8 +21,8 @@ import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.skep.adapter.grpc.FakeGateway.Activation;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.port.out.Reply.Answered;
 import io.skep.port.out.Reply.Reason;
 import io.skep.port.out.Reply.Refused;
@@ -310,7 +310,7 @@ class JobStreamTest {
               number,
               json,
               texts.get(random.nextInt(texts.size())),
-              io.skep.domain.engine.job.JobKind.BPMN_ELEMENT,
+              io.skep.domain.engine.process.job.JobKind.BPMN_ELEMENT,
               java.util.List.of());
 
       // when

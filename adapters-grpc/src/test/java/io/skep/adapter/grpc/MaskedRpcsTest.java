@@ -8,7 +8,7 @@ import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CompleteJobRequest;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.skep.domain.access.MaskedVariables;
-import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.MaskGuard;

@@ -13,8 +13,8 @@ import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.PublishMessageRespons
 import io.grpc.Status;
 import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.message.MessageCommand.PublishMessage;
-import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
+import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
+import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -191,7 +191,7 @@ class OpenCallsTest {
     }
   }
 
-  private static List<io.skep.domain.engine.job.ActivatedJob> jobs(String variables) {
+  private static List<io.skep.domain.engine.process.job.ActivatedJob> jobs(String variables) {
     return List.of(job(1, variables));
   }
 

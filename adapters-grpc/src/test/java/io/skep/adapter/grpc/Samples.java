@@ -3,13 +3,13 @@ package io.skep.adapter.grpc;
 import io.skep.domain.engine.Answer.DecisionEvaluated;
 import io.skep.domain.engine.Answer.InstanceCreated;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
-import io.skep.domain.engine.decision.DecisionResult;
-import io.skep.domain.engine.deployment.DeployedDecision;
-import io.skep.domain.engine.deployment.DeployedProcess;
-import io.skep.domain.engine.deployment.DeployedResource;
-import io.skep.domain.engine.deployment.Resource;
-import io.skep.domain.engine.deployment.ResourceKind;
-import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.process.decision.DecisionResult;
+import io.skep.domain.engine.process.deployment.DeployedDecision;
+import io.skep.domain.engine.process.deployment.DeployedProcess;
+import io.skep.domain.engine.process.deployment.DeployedResource;
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.deployment.ResourceKind;
+import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.expression.EvaluatedDecision;
 import io.skep.domain.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -80,7 +80,7 @@ final class Samples {
         25,
         json(variables),
         "<default>",
-        io.skep.domain.engine.job.JobKind.BPMN_ELEMENT,
+        io.skep.domain.engine.process.job.JobKind.BPMN_ELEMENT,
         List.of("vip"));
   }
 

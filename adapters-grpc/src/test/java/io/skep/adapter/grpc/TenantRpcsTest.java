@@ -11,11 +11,11 @@ import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ResolveIncidentReques
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.SetVariablesRequest;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.skep.domain.engine.envelope.AttributedCommand;
-import io.skep.domain.engine.envelope.RestrictedCommand;
-import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
-import io.skep.domain.engine.message.MessageCommand.PublishMessage;
-import io.skep.domain.engine.variable.VariableCommand.SetVariables;
+import io.skep.domain.engine.admin.envelope.AttributedCommand;
+import io.skep.domain.engine.admin.envelope.RestrictedCommand;
+import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
+import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
+import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;

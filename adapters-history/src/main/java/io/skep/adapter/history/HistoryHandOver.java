@@ -10,7 +10,7 @@ import io.skep.adapter.history.store.ExpiredRows.Found;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.Removals;
 import io.skep.adapter.history.store.RowTransfers;
-import io.skep.domain.engine.history.Expiry;
+import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.port.out.history.HistoryRetention;
 import java.io.IOException;
 import java.sql.Connection;

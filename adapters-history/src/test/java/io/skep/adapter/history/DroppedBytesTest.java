@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.ModelBuilder;
-import io.skep.domain.engine.batch.BatchCommand;
-import io.skep.domain.engine.batch.BatchItem;
-import io.skep.domain.engine.batch.BatchType;
-import io.skep.domain.engine.batch.BatchWork;
+import io.skep.domain.engine.operation.batch.BatchCommand;
+import io.skep.domain.engine.operation.batch.BatchItem;
+import io.skep.domain.engine.operation.batch.BatchType;
+import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.view.Entity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package io.skep.adapter.history;
 
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.EngineFixture.Step;
-import io.skep.domain.engine.history.Expiry;
-import io.skep.domain.engine.history.HistoryCommand;
+import io.skep.domain.engine.admin.history.Expiry;
+import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;

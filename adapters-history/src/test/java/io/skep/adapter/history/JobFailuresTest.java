@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.ModelBuilder;
-import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
-import io.skep.domain.engine.job.JobCommand.FailJob;
-import io.skep.domain.engine.timer.TimerChange;
+import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
+import io.skep.domain.engine.process.job.JobCommand.FailJob;
+import io.skep.domain.engine.process.timer.TimerChange;
 import io.skep.domain.json.JsonArray;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.view.Entity;

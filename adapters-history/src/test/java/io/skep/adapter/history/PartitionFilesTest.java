@@ -12,7 +12,7 @@ import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.EngineSurvey;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.ModelBuilder;
-import io.skep.domain.engine.purge.PurgeCommand.PurgePartition;
+import io.skep.domain.engine.admin.purge.PurgeCommand.PurgePartition;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.domain.search.HistoryGap;
 import io.skep.domain.search.Hits;

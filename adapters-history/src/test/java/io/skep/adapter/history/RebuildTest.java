@@ -8,7 +8,7 @@ import io.skep.domain.engine.EngineFixture.Step;
 import io.skep.domain.engine.EngineSurvey;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.ModelBuilder;
-import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
 import io.skep.port.out.history.HistoryFeed.Backfill;

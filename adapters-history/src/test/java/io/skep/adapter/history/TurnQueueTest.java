@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.history.TurnQueue.Turn;
-import io.skep.domain.engine.variable.VariableEvent.VariableCreated;
+import io.skep.domain.engine.process.variable.VariableEvent.VariableCreated;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import java.util.List;

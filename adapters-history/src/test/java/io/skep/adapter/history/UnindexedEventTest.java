@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.ModelBuilder;
-import io.skep.domain.engine.variable.VariableEvent.VariableCreated;
+import io.skep.domain.engine.process.variable.VariableEvent.VariableCreated;
 import io.skep.domain.search.HistoryGap;
 import io.skep.domain.view.Entity;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.EngineSurvey;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
-import io.skep.domain.engine.job.JobCommand;
+import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.view.Entity;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.skep.adapter.raft;
 
-import io.skep.domain.engine.store.Aggregates.RecordSink;
-import io.skep.domain.engine.store.Archive;
+import io.skep.domain.engine.kernel.store.Aggregates.RecordSink;
+import io.skep.domain.engine.kernel.store.Archive;
 import io.skep.port.out.Checkpoint;
 import io.skep.port.out.PartitionLog.Failure;
 import io.skep.port.out.PartitionLog.Proposal;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.raft.Cluster.Broker;
-import io.skep.domain.engine.store.ArchiveException;
+import io.skep.domain.engine.kernel.store.ArchiveException;
 import io.skep.port.out.LogException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

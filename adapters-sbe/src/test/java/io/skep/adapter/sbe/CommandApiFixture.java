@@ -4,7 +4,7 @@ import io.skep.adapter.sbe.FakePartitions.Submission;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.engine.Answer.Done;
-import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
+import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.protocol.PartitionRequest;
 import java.nio.charset.StandardCharsets;

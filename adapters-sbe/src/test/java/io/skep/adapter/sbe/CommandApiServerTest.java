@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.sbe.schema.GoodbyeReason;
 import io.skep.domain.engine.Answer.Done;
-import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
-import io.skep.domain.engine.job.JobCommand.CompleteJob;
-import io.skep.domain.engine.timer.TimerCommand.TriggerDue;
+import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
+import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.in.threads.Arrivals;
 import io.skep.port.out.Reply;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.adapter.sbe.schema.GoodbyeReason;
 import io.skep.domain.engine.Answer.InstanceCompleted;
 import io.skep.domain.engine.Answer.InstanceCreated;
-import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
+import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.port.out.BrokerClient.JobsAvailable;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.skep.domain.engine.Answer.Done;
-import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
+import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.port.out.Reply.Answered;
 import java.io.IOException;
 

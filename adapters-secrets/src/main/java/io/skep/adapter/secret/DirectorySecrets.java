@@ -3,7 +3,7 @@ package io.skep.adapter.secret;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.domain.engine.Tenants;
-import io.skep.domain.engine.secret.SecretReferences;
+import io.skep.domain.engine.process.secret.SecretReferences;
 import io.skep.port.out.secret.SecretStore;
 import io.skep.port.out.secret.SecretStoreException;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import io.opentelemetry.sdk.common.export.GrpcResponse;
 import io.opentelemetry.sdk.common.export.GrpcStatusCode;
 import io.opentelemetry.sdk.common.export.HttpResponse;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
-import io.skep.domain.engine.trace.EndedSpan;
+import io.skep.domain.engine.process.trace.EndedSpan;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

@@ -1,8 +1,8 @@
 package io.skep.adapter.tracing;
 
-import io.skep.domain.engine.trace.EndedSpan;
-import io.skep.domain.engine.trace.Sampling;
-import io.skep.domain.engine.trace.SpanNote;
+import io.skep.domain.engine.process.trace.EndedSpan;
+import io.skep.domain.engine.process.trace.Sampling;
+import io.skep.domain.engine.process.trace.SpanNote;
 import io.skep.port.out.SpanSink;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -3,11 +3,11 @@ package io.skep.bootstrap.embedded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.job.JobCommand.ActivateJobs;
-import io.skep.domain.engine.job.JobCommand.CompleteJob;
-import io.skep.domain.engine.job.JobCommand.FailJob;
-import io.skep.domain.engine.job.JobCommand.ThrowError;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.process.job.JobCommand.FailJob;
+import io.skep.domain.engine.process.job.JobCommand.ThrowError;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.JobActivation;

@@ -1,6 +1,6 @@
 package io.skep.bootstrap.embedded;
 
-import io.skep.domain.engine.element.Place;
+import io.skep.domain.engine.process.element.Place;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

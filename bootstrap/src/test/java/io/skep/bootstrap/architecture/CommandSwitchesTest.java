@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.instance.SuspensionCommand;
-import io.skep.domain.engine.instance.SuspensionCommand.ResumeProcessInstance;
-import io.skep.domain.engine.instance.SuspensionCommand.SuspendProcessInstance;
+import io.skep.domain.engine.process.instance.SuspensionCommand;
+import io.skep.domain.engine.process.instance.SuspensionCommand.ResumeProcessInstance;
+import io.skep.domain.engine.process.instance.SuspensionCommand.SuspendProcessInstance;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;

@@ -1,7 +1,7 @@
 package io.skep.bootstrap.config;
 
 import io.skep.domain.engine.HeapLimits;
-import io.skep.domain.engine.element.limits.Runaways;
+import io.skep.domain.engine.process.element.limits.Runaways;
 import io.skep.domain.limit.DeploymentLimits;
 import io.skep.domain.limit.Limit;
 import io.skep.port.in.CommandSizeLimit;

@@ -14,19 +14,19 @@ import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Outcome;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.decision.DecisionCommand.EvaluateDecision;
-import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
-import io.skep.domain.engine.element.ElementEvent.ElementCompleted;
-import io.skep.domain.engine.element.InstanceDetails;
-import io.skep.domain.engine.incident.IncidentEvent.IncidentCreated;
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.job.JobCommand.ActivateJobs;
-import io.skep.domain.engine.job.JobCommand.CompleteJob;
-import io.skep.domain.engine.job.JobCommand.ThrowError;
-import io.skep.domain.engine.message.MessageCommand.PublishMessage;
-import io.skep.domain.engine.timer.TimerCommand.TriggerDue;
-import io.skep.domain.engine.usertask.UserTaskEvent;
-import io.skep.domain.engine.variable.VariableEvent.Assignment;
+import io.skep.domain.engine.process.decision.DecisionCommand.EvaluateDecision;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.process.element.ElementEvent.ElementCompleted;
+import io.skep.domain.engine.process.element.InstanceDetails;
+import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.process.job.JobCommand.ThrowError;
+import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
+import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
+import io.skep.domain.engine.process.usertask.UserTaskEvent;
+import io.skep.domain.engine.process.variable.VariableEvent.Assignment;
 import io.skep.domain.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,7 +63,8 @@ final class Run {
             results.stream()
                 .map(
                     each ->
-                        new io.skep.domain.engine.deployment.Resource(each.name(), each.content()))
+                        new io.skep.domain.engine.process.deployment.Resource(
+                            each.name(), each.content()))
                 .toList(),
             TENANT));
   }

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.usertask.UserTaskDetails;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.usertask.UserTaskDetails;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,18 +1,18 @@
 package io.skep.domain.engine;
 
 import io.skep.domain.encoding.SealedForm;
-import io.skep.domain.engine.clock.ClockSetting;
-import io.skep.domain.engine.decision.DecisionResult;
-import io.skep.domain.engine.deployment.DeployedProcess;
-import io.skep.domain.engine.deployment.DeployedResource;
-import io.skep.domain.engine.dryrun.Effect;
-import io.skep.domain.engine.dryrun.InstanceFate;
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.listener.GlobalListener;
-import io.skep.domain.engine.purge.PurgeCommand.SentUpTo;
-import io.skep.domain.engine.transfer.Finding;
-import io.skep.domain.engine.transfer.ImportStatus;
-import io.skep.domain.engine.transfer.NewKey;
+import io.skep.domain.engine.admin.clock.ClockSetting;
+import io.skep.domain.engine.admin.purge.PurgeCommand.SentUpTo;
+import io.skep.domain.engine.operation.dryrun.Effect;
+import io.skep.domain.engine.operation.dryrun.InstanceFate;
+import io.skep.domain.engine.operation.transfer.Finding;
+import io.skep.domain.engine.operation.transfer.ImportStatus;
+import io.skep.domain.engine.operation.transfer.NewKey;
+import io.skep.domain.engine.process.decision.DecisionResult;
+import io.skep.domain.engine.process.deployment.DeployedProcess;
+import io.skep.domain.engine.process.deployment.DeployedResource;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.listener.GlobalListener;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.protocol.PartitionResponse;
 import java.util.List;
@@ -100,7 +100,8 @@ public sealed interface Answer extends PartitionResponse
 
   /// What a migration or a modification would do.
   ///
-  /// @param effects in their order, the first [io.skep.domain.engine.dryrun.Effects#MAX_LISTED]
+  /// @param effects in their order, the first
+  ///   [io.skep.domain.engine.operation.dryrun.Effects#MAX_LISTED]
   /// @param omittedEffects how many more there are
   /// @param newIncidents how many incidents would be there that are not now, listed or not
   /// @param isUnfinished whether more steps would follow than one turn takes; they were not tried
@@ -177,7 +178,7 @@ public sealed interface Answer extends PartitionResponse
   /// The time of a partition before and after a reset, epoch milliseconds.
   record TimeReset(long beforeMs, long nowMs) implements Answer {}
 
-  /// @param name see [io.skep.domain.engine.document.Content#name]
+  /// @param name see [io.skep.domain.engine.process.document.Content#name]
   /// @param roomBytes how much the limit on all documents has left
   record UploadOpened(String name, long roomBytes) implements Answer {}
 

@@ -4,13 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.Reach;
-import io.skep.domain.engine.audit.Act;
-import io.skep.domain.engine.audit.Context;
-import io.skep.domain.engine.audit.Subject;
-import io.skep.domain.engine.audit.Verb;
-import io.skep.domain.engine.element.PartKind;
-import io.skep.domain.engine.permission.Need;
-import io.skep.domain.engine.permission.PermissionGate;
+import io.skep.domain.engine.admin.audit.Act;
+import io.skep.domain.engine.admin.audit.Context;
+import io.skep.domain.engine.admin.audit.Subject;
+import io.skep.domain.engine.admin.audit.Verb;
+import io.skep.domain.engine.admin.permission.Need;
+import io.skep.domain.engine.admin.permission.PermissionGate;
+import io.skep.domain.engine.process.element.PartKind;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -253,7 +253,7 @@ public final class CommandRules<C extends Command> {
     /// As above, and it adds variables to an existing instance.
     ///
     /// @param refuses rejects the command if they do not fit; see
-    ///   [io.skep.domain.engine.element.limits.InstanceSizeLimit]
+    ///   [io.skep.domain.engine.process.element.limits.InstanceSizeLimit]
     public CommandKind size(ToLongFunction<C> bytes, BiPredicate<C, Turn> refuses) {
       sizeLimit = refuses;
       return size(bytes);

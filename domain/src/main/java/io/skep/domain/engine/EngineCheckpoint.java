@@ -1,7 +1,7 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.store.Aggregates;
-import io.skep.domain.engine.store.Aggregates.RecordSink;
+import io.skep.domain.engine.kernel.store.Aggregates;
+import io.skep.domain.engine.kernel.store.Aggregates.RecordSink;
 
 /// An engine's state as it was between two turns, given piece by piece while the engine goes on:
 /// what has changed since the checkpoint before. There is one at a time for an engine; everything

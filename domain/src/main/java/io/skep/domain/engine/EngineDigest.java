@@ -1,6 +1,6 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.store.Aggregates;
+import io.skep.domain.engine.kernel.store.Aggregates;
 
 /// A hash over all that an engine holds, in memory or not: equal for equal states. Looks at
 /// everything.

@@ -1,9 +1,9 @@
 package io.skep.domain.engine;
 
 import io.skep.domain.encoding.CorruptStateException;
-import io.skep.domain.engine.store.Aggregate;
-import io.skep.domain.engine.store.Aggregates;
-import io.skep.domain.engine.store.Archive;
+import io.skep.domain.engine.kernel.store.Aggregate;
+import io.skep.domain.engine.kernel.store.Aggregates;
+import io.skep.domain.engine.kernel.store.Archive;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.json.JsonSyntaxException;
 

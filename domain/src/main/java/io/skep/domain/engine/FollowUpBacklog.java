@@ -2,8 +2,8 @@ package io.skep.domain.engine;
 
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
-import io.skep.domain.engine.store.Journal;
-import io.skep.domain.engine.store.KeptCommand;
+import io.skep.domain.engine.kernel.store.Journal;
+import io.skep.domain.engine.kernel.store.KeptCommand;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,12 +2,12 @@ package io.skep.domain.engine;
 
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
-import io.skep.domain.engine.batch.BatchTable;
-import io.skep.domain.engine.erasure.Scrub;
-import io.skep.domain.engine.outbox.MailboxTable;
-import io.skep.domain.engine.scale.ScaleTable.Scale;
-import io.skep.domain.engine.setting.ClusterSetting;
-import io.skep.domain.engine.setting.ClusterSettings;
+import io.skep.domain.engine.admin.erasure.Scrub;
+import io.skep.domain.engine.admin.scale.ScaleTable.Scale;
+import io.skep.domain.engine.admin.setting.ClusterSetting;
+import io.skep.domain.engine.admin.setting.ClusterSettings;
+import io.skep.domain.engine.kernel.outbox.MailboxTable;
+import io.skep.domain.engine.operation.batch.BatchTable;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;

@@ -1,11 +1,11 @@
 package io.skep.domain.engine;
 
 import io.skep.domain.encoding.StateReader;
-import io.skep.domain.engine.deployment.ProcessDefinition;
-import io.skep.domain.engine.element.ElementInstance;
-import io.skep.domain.engine.element.ElementInstanceTable;
-import io.skep.domain.engine.element.Place;
-import io.skep.domain.engine.store.Aggregate;
+import io.skep.domain.engine.kernel.store.Aggregate;
+import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.ElementInstanceTable;
+import io.skep.domain.engine.process.element.Place;
 
 /// Reads process instances as format 5 stored them: each kind of part at a place of its own, in a
 /// fixed order, without names of fields.

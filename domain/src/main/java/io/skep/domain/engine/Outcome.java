@@ -1,7 +1,7 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.record.Record;
-import io.skep.domain.engine.trace.EndedSpan;
+import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.process.trace.EndedSpan;
 import java.util.ArrayList;
 import java.util.List;
 

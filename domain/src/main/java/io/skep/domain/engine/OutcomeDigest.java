@@ -1,16 +1,16 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.deployment.DeploymentEvent.ProcessDeployed;
-import io.skep.domain.engine.element.ElementEvent.ElementActivating;
-import io.skep.domain.engine.incident.IncidentEvent.IncidentCreated;
-import io.skep.domain.engine.job.JobEvent.JobCreated;
-import io.skep.domain.engine.job.JobEvent.JobFailed;
-import io.skep.domain.engine.message.ProcessSubscriptionEvent.SubscriptionOpening;
-import io.skep.domain.engine.timer.StartTimerEvent.StartTimerCreated;
-import io.skep.domain.engine.timer.TimerEvent.TimerCreated;
-import io.skep.domain.engine.variable.VariableEvent.Assignment;
-import io.skep.domain.engine.variable.VariableEvent.VariableCreated;
-import io.skep.domain.engine.variable.VariableEvent.VariableUpdated;
+import io.skep.domain.engine.process.deployment.DeploymentEvent.ProcessDeployed;
+import io.skep.domain.engine.process.element.ElementEvent.ElementActivating;
+import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
+import io.skep.domain.engine.process.job.JobEvent.JobCreated;
+import io.skep.domain.engine.process.job.JobEvent.JobFailed;
+import io.skep.domain.engine.process.message.ProcessSubscriptionEvent.SubscriptionOpening;
+import io.skep.domain.engine.process.timer.StartTimerEvent.StartTimerCreated;
+import io.skep.domain.engine.process.timer.TimerEvent.TimerCreated;
+import io.skep.domain.engine.process.variable.VariableEvent.Assignment;
+import io.skep.domain.engine.process.variable.VariableEvent.VariableCreated;
+import io.skep.domain.engine.process.variable.VariableEvent.VariableUpdated;
 import java.util.List;
 import java.util.zip.CRC32C;
 

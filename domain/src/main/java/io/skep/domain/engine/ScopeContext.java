@@ -2,11 +2,11 @@ package io.skep.domain.engine;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.skep.domain.engine.element.ElementInstance;
-import io.skep.domain.engine.secret.SecretPlace;
-import io.skep.domain.engine.secret.SecretReferences;
-import io.skep.domain.engine.secret.SecretSight;
-import io.skep.domain.engine.variable.VariableScope;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.secret.SecretPlace;
+import io.skep.domain.engine.process.secret.SecretReferences;
+import io.skep.domain.engine.process.secret.SecretSight;
+import io.skep.domain.engine.process.variable.VariableScope;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;

@@ -1,10 +1,10 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.deployment.DeployedProcess;
-import io.skep.domain.engine.deployment.ProcessDefinition;
-import io.skep.domain.engine.deployment.Resource;
-import io.skep.domain.engine.element.model.Element;
-import io.skep.domain.engine.element.model.ProcessModel;
+import io.skep.domain.engine.process.deployment.DeployedProcess;
+import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.ProcessModel;
 import java.util.AbstractList;
 import java.util.List;
 

@@ -3,11 +3,11 @@ package io.skep.domain.engine;
 import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
-import io.skep.domain.engine.deployment.ProcessDefinition;
-import io.skep.domain.engine.element.ElementInstance;
-import io.skep.domain.engine.store.Aggregate;
-import io.skep.domain.engine.store.Aggregate.Kind;
-import io.skep.domain.engine.store.Aggregates;
+import io.skep.domain.engine.kernel.store.Aggregate;
+import io.skep.domain.engine.kernel.store.Aggregate.Kind;
+import io.skep.domain.engine.kernel.store.Aggregates;
+import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.element.ElementInstance;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 

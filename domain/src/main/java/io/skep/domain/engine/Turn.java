@@ -1,27 +1,27 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.clock.ClockSetting;
-import io.skep.domain.engine.condition.ConditionEvent.ConditionCreated;
-import io.skep.domain.engine.condition.ConditionWatch;
-import io.skep.domain.engine.deployment.DecisionDefinition;
-import io.skep.domain.engine.element.ElementEvent;
-import io.skep.domain.engine.element.ElementInstance;
-import io.skep.domain.engine.incident.IncidentEvent;
-import io.skep.domain.engine.job.Job;
-import io.skep.domain.engine.job.JobEvent;
-import io.skep.domain.engine.job.Leases;
-import io.skep.domain.engine.outbox.OutboxEvent;
-import io.skep.domain.engine.quota.QuotaEvent;
-import io.skep.domain.engine.record.Record;
-import io.skep.domain.engine.record.RecordContext;
-import io.skep.domain.engine.record.RecordContexts;
-import io.skep.domain.engine.record.RecordOrigin;
-import io.skep.domain.engine.secret.SecretPlace;
-import io.skep.domain.engine.store.ArchiveException;
-import io.skep.domain.engine.trace.EndedSpan;
-import io.skep.domain.engine.trace.Spans;
-import io.skep.domain.engine.trace.TraceContext;
-import io.skep.domain.engine.variable.VariableEvent;
+import io.skep.domain.engine.admin.clock.ClockSetting;
+import io.skep.domain.engine.admin.quota.QuotaEvent;
+import io.skep.domain.engine.kernel.outbox.OutboxEvent;
+import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.kernel.record.RecordContext;
+import io.skep.domain.engine.kernel.record.RecordContexts;
+import io.skep.domain.engine.kernel.record.RecordOrigin;
+import io.skep.domain.engine.kernel.store.ArchiveException;
+import io.skep.domain.engine.process.condition.ConditionEvent.ConditionCreated;
+import io.skep.domain.engine.process.condition.ConditionWatch;
+import io.skep.domain.engine.process.deployment.DecisionDefinition;
+import io.skep.domain.engine.process.element.ElementEvent;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.incident.IncidentEvent;
+import io.skep.domain.engine.process.job.Job;
+import io.skep.domain.engine.process.job.JobEvent;
+import io.skep.domain.engine.process.job.Leases;
+import io.skep.domain.engine.process.secret.SecretPlace;
+import io.skep.domain.engine.process.trace.EndedSpan;
+import io.skep.domain.engine.process.trace.Spans;
+import io.skep.domain.engine.process.trace.TraceContext;
+import io.skep.domain.engine.process.variable.VariableEvent;
 import io.skep.domain.expression.DecisionOutcome;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
@@ -413,7 +413,7 @@ public final class Turn {
 
   /// Has workers told that a limit or a pause may no longer hold back the jobs of a type.
   ///
-  /// @param plainQueue see [io.skep.domain.engine.job.JobOrigin#plainQueue]
+  /// @param plainQueue see [io.skep.domain.engine.process.job.JobOrigin#plainQueue]
   public void announceJobs(String plainQueue) {
     for (String queue : List.of(plainQueue, Leases.queueOf(plainQueue))) {
       if (!state.jobs().hasActivatable(queue) || outcome.releasedQueues.contains(queue)) continue;

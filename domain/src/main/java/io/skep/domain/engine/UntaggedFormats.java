@@ -2,8 +2,8 @@ package io.skep.domain.engine;
 
 import static java.util.Objects.requireNonNull;
 
-import io.skep.domain.engine.clustervariable.ClusterVariable;
-import io.skep.domain.engine.clustervariable.ClusterVariableTable;
+import io.skep.domain.engine.admin.clustervariable.ClusterVariable;
+import io.skep.domain.engine.admin.clustervariable.ClusterVariableTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

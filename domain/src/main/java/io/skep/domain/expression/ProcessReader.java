@@ -1,9 +1,9 @@
 package io.skep.domain.expression;
 
-import io.skep.domain.engine.deployment.ProcessSummary;
-import io.skep.domain.engine.deployment.Resource;
-import io.skep.domain.engine.deployment.ResourceKind;
-import io.skep.domain.engine.element.model.ProcessModel;
+import io.skep.domain.engine.process.deployment.ProcessSummary;
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.deployment.ResourceKind;
+import io.skep.domain.engine.process.element.model.ProcessModel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.skep.domain.limit;
 
-import io.skep.domain.engine.deployment.Resource;
+import io.skep.domain.engine.process.deployment.Resource;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.skep.domain.protocol;
 
-import io.skep.domain.engine.export.ExportPhase;
+import io.skep.domain.engine.admin.export.ExportPhase;
 
 /// How far an exporter is on a partition, as the partition's leader knows it.
 ///

@@ -2,7 +2,7 @@ package io.skep.domain.protocol;
 
 import io.skep.domain.cluster.Destination;
 import io.skep.domain.cluster.Routing;
-import io.skep.domain.engine.directory.DirectoryCommand;
+import io.skep.domain.engine.admin.directory.DirectoryCommand;
 import java.util.List;
 
 /// A query that a replica answers from its history or from what it knows of the cluster.

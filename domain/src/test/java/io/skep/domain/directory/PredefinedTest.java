@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.access.OwnerType;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.ResourceType;
-import io.skep.domain.engine.directory.EntryChecks;
+import io.skep.domain.engine.admin.directory.EntryChecks;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

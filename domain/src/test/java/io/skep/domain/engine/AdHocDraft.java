@@ -3,9 +3,9 @@ package io.skep.domain.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.domain.engine.ModelDraft.Maker;
-import io.skep.domain.engine.element.adhoc.AdHocSubProcess;
-import io.skep.domain.engine.element.model.Listener;
-import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
+import io.skep.domain.engine.process.element.model.Listener;
+import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.FakeExpression;
 import io.skep.domain.expression.StaticText;

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.skep.domain.engine.EngineFixture.Shared;
 import io.skep.domain.engine.EngineFixture.Step;
-import io.skep.domain.engine.dryrun.DryRun;
-import io.skep.domain.engine.element.ElementCommand.ContinueFollowUps;
-import io.skep.domain.engine.store.Fingerprints;
-import io.skep.domain.engine.store.Presence;
-import io.skep.domain.engine.timer.TimerCommand.TriggerDue;
-import io.skep.domain.engine.trace.EndedSpan;
+import io.skep.domain.engine.kernel.store.Fingerprints;
+import io.skep.domain.engine.kernel.store.Presence;
+import io.skep.domain.engine.operation.dryrun.DryRun;
+import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
+import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
+import io.skep.domain.engine.process.trace.EndedSpan;
 import java.util.ArrayList;
 import java.util.List;
 

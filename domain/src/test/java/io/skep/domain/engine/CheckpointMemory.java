@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.skep.domain.engine.store.Aggregates.RecordSink;
-import io.skep.domain.engine.store.Archive;
-import io.skep.domain.engine.store.ArchiveException;
+import io.skep.domain.engine.kernel.store.Aggregates.RecordSink;
+import io.skep.domain.engine.kernel.store.Archive;
+import io.skep.domain.engine.kernel.store.ArchiveException;
 import io.skep.domain.expression.ProcessReader;
 import java.util.Arrays;
 import java.util.HashMap;

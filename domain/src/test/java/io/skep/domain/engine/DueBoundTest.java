@@ -2,7 +2,7 @@ package io.skep.domain.engine;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.timer.TimerCommand.TriggerDue;
+import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
 import org.junit.jupiter.api.Test;
 
 /// However much is due at the same time, each log entry sees to a part of it.

@@ -1,7 +1,7 @@
 package io.skep.domain.engine;
 
 import io.skep.domain.engine.ModelDraft.Maker;
-import io.skep.domain.engine.element.multiinstance.MultiInstance;
+import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.FakeExpression;
 

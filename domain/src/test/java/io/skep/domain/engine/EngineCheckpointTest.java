@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.encoding.StateWriter;
-import io.skep.domain.engine.deployment.Resource;
-import io.skep.domain.engine.instance.InstanceCommand.CancelProcessInstance;
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.store.Archive;
-import io.skep.domain.engine.store.ArchiveException;
-import io.skep.domain.engine.variable.VariableCommand.SetVariables;
+import io.skep.domain.engine.kernel.store.Archive;
+import io.skep.domain.engine.kernel.store.ArchiveException;
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.expression.FakeExpression;
 import io.skep.domain.expression.ProcessReader;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.element.event.definition.ConditionDefinition;
-import io.skep.domain.engine.element.event.definition.ErrorDefinition;
-import io.skep.domain.engine.element.event.definition.EscalationDefinition;
-import io.skep.domain.engine.element.event.definition.MessageDefinition;
-import io.skep.domain.engine.element.event.definition.SignalDefinition;
-import io.skep.domain.engine.element.event.definition.TimerDefinition;
-import io.skep.domain.engine.element.event.definition.TimerDefinition.Kind;
+import io.skep.domain.engine.process.element.event.definition.ConditionDefinition;
+import io.skep.domain.engine.process.element.event.definition.ErrorDefinition;
+import io.skep.domain.engine.process.element.event.definition.EscalationDefinition;
+import io.skep.domain.engine.process.element.event.definition.MessageDefinition;
+import io.skep.domain.engine.process.element.event.definition.SignalDefinition;
+import io.skep.domain.engine.process.element.event.definition.TimerDefinition;
+import io.skep.domain.engine.process.element.event.definition.TimerDefinition.Kind;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.FakeExpression;
 import io.skep.domain.expression.FakeExpression.Visible;

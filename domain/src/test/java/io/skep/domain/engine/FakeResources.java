@@ -2,8 +2,8 @@ package io.skep.domain.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.domain.engine.deployment.Resource;
-import io.skep.domain.engine.element.model.ProcessModel;
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.ProcessReader;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.expression.FakeExpression;
 import java.time.Duration;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.skep.domain.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.skep.domain.engine.element.ElementEvent;
-import io.skep.domain.engine.element.ElementEvent.ElementActivating;
-import io.skep.domain.engine.envelope.AttributedCommand;
+import io.skep.domain.engine.admin.envelope.AttributedCommand;
+import io.skep.domain.engine.process.element.ElementEvent;
+import io.skep.domain.engine.process.element.ElementEvent.ElementActivating;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

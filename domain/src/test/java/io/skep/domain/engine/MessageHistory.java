@@ -2,8 +2,8 @@ package io.skep.domain.engine;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.message.MessageEvent;
-import io.skep.domain.engine.message.ProcessSubscriptionEvent;
+import io.skep.domain.engine.process.message.MessageEvent;
+import io.skep.domain.engine.process.message.ProcessSubscriptionEvent;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -1,12 +1,12 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.element.gateway.EventBasedGateway;
-import io.skep.domain.engine.element.gateway.ExclusiveGateway;
-import io.skep.domain.engine.element.gateway.InclusiveGateway;
-import io.skep.domain.engine.element.gateway.ParallelGateway;
-import io.skep.domain.engine.element.model.ElementType;
-import io.skep.domain.engine.element.model.ProcessModel;
-import io.skep.domain.engine.job.RetryPolicy;
+import io.skep.domain.engine.process.element.gateway.EventBasedGateway;
+import io.skep.domain.engine.process.element.gateway.ExclusiveGateway;
+import io.skep.domain.engine.process.element.gateway.InclusiveGateway;
+import io.skep.domain.engine.process.element.gateway.ParallelGateway;
+import io.skep.domain.engine.process.element.model.ElementType;
+import io.skep.domain.engine.process.element.model.ProcessModel;
+import io.skep.domain.engine.process.job.RetryPolicy;
 import io.skep.domain.expression.Expression;
 
 /// Builds process models as one would draw them: each element is connected to the one before it.

@@ -1,13 +1,13 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.element.model.Element;
-import io.skep.domain.engine.element.model.ElementType;
-import io.skep.domain.engine.element.model.Flow;
-import io.skep.domain.engine.element.model.Listener;
-import io.skep.domain.engine.element.model.Node;
-import io.skep.domain.engine.element.model.ProcessModel;
-import io.skep.domain.engine.element.task.LinkedFile;
-import io.skep.domain.engine.job.RetryPolicy;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.ElementType;
+import io.skep.domain.engine.process.element.model.Flow;
+import io.skep.domain.engine.process.element.model.Listener;
+import io.skep.domain.engine.process.element.model.Node;
+import io.skep.domain.engine.process.element.model.ProcessModel;
+import io.skep.domain.engine.process.element.task.LinkedFile;
+import io.skep.domain.engine.process.job.RetryPolicy;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.StaticText;
 import io.skep.domain.json.JsonObject;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.skep.domain.engine.variable.VariableEvent.VariableCreated;
+import io.skep.domain.engine.process.variable.VariableEvent.VariableCreated;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package io.skep.domain.engine;
 
 import io.skep.domain.engine.ModelDraft.Draft;
 import io.skep.domain.engine.ModelDraft.Maker;
-import io.skep.domain.engine.element.container.ProcessRoot;
-import io.skep.domain.engine.element.model.ElementType;
+import io.skep.domain.engine.process.element.container.ProcessRoot;
+import io.skep.domain.engine.process.element.model.ElementType;
 import io.skep.domain.expression.Expression;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,12 +1,12 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.deployment.Binding;
-import io.skep.domain.engine.element.event.definition.ConditionDefinition;
-import io.skep.domain.engine.element.event.definition.EventDefinition;
-import io.skep.domain.engine.element.event.definition.MessageDefinition;
-import io.skep.domain.engine.element.event.definition.TimerDefinition;
-import io.skep.domain.engine.element.task.Assignment;
-import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.process.deployment.Binding;
+import io.skep.domain.engine.process.element.event.definition.ConditionDefinition;
+import io.skep.domain.engine.process.element.event.definition.EventDefinition;
+import io.skep.domain.engine.process.element.event.definition.MessageDefinition;
+import io.skep.domain.engine.process.element.event.definition.TimerDefinition;
+import io.skep.domain.engine.process.element.task.Assignment;
+import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.FakeExpression;

@@ -1,7 +1,7 @@
 package io.skep.domain.engine;
 
 import io.skep.domain.Seeds;
-import io.skep.domain.engine.store.Fingerprints;
+import io.skep.domain.engine.kernel.store.Fingerprints;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.Seeds;
 import io.skep.domain.engine.Answer.InstanceImported;
-import io.skep.domain.engine.element.ElementInstance;
-import io.skep.domain.engine.transfer.Export;
-import io.skep.domain.engine.transfer.Finding;
-import io.skep.domain.engine.transfer.ImportOptions;
-import io.skep.domain.engine.transfer.ImportStatus;
+import io.skep.domain.engine.operation.transfer.Export;
+import io.skep.domain.engine.operation.transfer.Finding;
+import io.skep.domain.engine.operation.transfer.ImportOptions;
+import io.skep.domain.engine.operation.transfer.ImportStatus;
+import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;

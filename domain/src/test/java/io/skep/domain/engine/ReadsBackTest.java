@@ -6,8 +6,8 @@ import static io.skep.domain.engine.EngineFixture.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
-import io.skep.domain.engine.message.MessageCommand.PublishMessage;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,12 +1,12 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.element.PartKind;
-import io.skep.domain.engine.element.task.Assignment;
-import io.skep.domain.engine.instance.Ancestry;
-import io.skep.domain.engine.instance.ModificationCommand.Activation;
-import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
-import io.skep.domain.engine.instance.ModificationCommand.Move;
-import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.process.element.PartKind;
+import io.skep.domain.engine.process.element.task.Assignment;
+import io.skep.domain.engine.process.instance.Ancestry;
+import io.skep.domain.engine.process.instance.ModificationCommand.Activation;
+import io.skep.domain.engine.process.instance.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.process.instance.ModificationCommand.Move;
+import io.skep.domain.engine.process.job.JobKind;
 import java.util.Arrays;
 import java.util.List;
 

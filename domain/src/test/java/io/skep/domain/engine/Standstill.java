@@ -1,11 +1,11 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.element.ElementInstance;
-import io.skep.domain.engine.element.ElementInstanceTable;
-import io.skep.domain.engine.element.Part;
-import io.skep.domain.engine.element.PartKind;
-import io.skep.domain.engine.element.event.Subscription;
-import io.skep.domain.engine.element.model.ElementType;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.ElementInstanceTable;
+import io.skep.domain.engine.process.element.Part;
+import io.skep.domain.engine.process.element.PartKind;
+import io.skep.domain.engine.process.element.event.Subscription;
+import io.skep.domain.engine.process.element.model.ElementType;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.element.event.definition.MessageDefinition;
-import io.skep.domain.engine.incident.IncidentEvent.IncidentCreated;
-import io.skep.domain.engine.incident.IncidentType;
+import io.skep.domain.engine.process.element.event.definition.MessageDefinition;
+import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
+import io.skep.domain.engine.process.incident.IncidentType;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.FakeExpression;
 import io.skep.domain.expression.StaticText;

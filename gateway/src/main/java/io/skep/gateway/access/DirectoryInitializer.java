@@ -3,7 +3,7 @@ package io.skep.gateway.access;
 import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.DirectoryContent;
 import io.skep.domain.directory.Identity;
-import io.skep.domain.engine.directory.DirectoryCommand.InitializeDirectory;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.InitializeDirectory;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.directory.CopySettings;
 import io.skep.port.out.PasswordHasher;

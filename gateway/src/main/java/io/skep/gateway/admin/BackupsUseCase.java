@@ -3,7 +3,7 @@ package io.skep.gateway.admin;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Answer.BackupMarked;
-import io.skep.domain.engine.backup.BackupCommand.MarkBackup;
+import io.skep.domain.engine.admin.backup.BackupCommand.MarkBackup;
 import io.skep.gateway.commands.PartitionBroadcast;
 import io.skep.port.in.admin.ClusterClock.UnreachableException;
 import io.skep.port.in.backup.Backups;

@@ -5,7 +5,7 @@ import io.skep.domain.cluster.layout.ChangeRequest;
 import io.skep.domain.cluster.layout.ChangeStep;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.scale.ScaleCommand.ReplaceLayout;
+import io.skep.domain.engine.admin.scale.ScaleCommand.ReplaceLayout;
 import io.skep.domain.protocol.PartitionQuery.ReadLayout;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.PartitionResponse;

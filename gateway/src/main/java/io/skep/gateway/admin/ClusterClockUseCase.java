@@ -1,9 +1,9 @@
 package io.skep.gateway.admin;
 
 import io.skep.domain.engine.Answer.ClockRead;
-import io.skep.domain.engine.clock.ClockCommand.MoveClock;
-import io.skep.domain.engine.clock.ClockCommand.ReadClock;
-import io.skep.domain.engine.clock.ClockSetting;
+import io.skep.domain.engine.admin.clock.ClockCommand.MoveClock;
+import io.skep.domain.engine.admin.clock.ClockCommand.ReadClock;
+import io.skep.domain.engine.admin.clock.ClockSetting;
 import io.skep.gateway.commands.PartitionBroadcast;
 import io.skep.port.in.admin.ClusterClock;
 import io.skep.port.in.admin.ProcessTestSettings;

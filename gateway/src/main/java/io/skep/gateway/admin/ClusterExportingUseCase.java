@@ -1,8 +1,8 @@
 package io.skep.gateway.admin;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.export.ExportCommand.SwitchExporting;
-import io.skep.domain.engine.export.ExportPhase;
+import io.skep.domain.engine.admin.export.ExportCommand.SwitchExporting;
+import io.skep.domain.engine.admin.export.ExportPhase;
 import io.skep.gateway.commands.PartitionBroadcast;
 import io.skep.port.in.admin.ClusterClock.UnreachableException;
 import io.skep.port.in.admin.ClusterExporting;

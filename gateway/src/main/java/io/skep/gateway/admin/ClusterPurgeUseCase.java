@@ -1,8 +1,8 @@
 package io.skep.gateway.admin;
 
 import io.skep.domain.engine.Answer.Purged;
-import io.skep.domain.engine.purge.PurgeCommand.PurgePartition;
-import io.skep.domain.engine.purge.PurgeCommand.SentUpTo;
+import io.skep.domain.engine.admin.purge.PurgeCommand.PurgePartition;
+import io.skep.domain.engine.admin.purge.PurgeCommand.SentUpTo;
 import io.skep.gateway.commands.PartitionBroadcast;
 import io.skep.port.in.admin.ClusterClock.NotAllowedException;
 import io.skep.port.in.admin.ClusterClock.UnreachableException;

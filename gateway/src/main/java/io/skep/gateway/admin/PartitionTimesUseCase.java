@@ -1,7 +1,7 @@
 package io.skep.gateway.admin;
 
 import io.skep.domain.engine.Answer.TimeReset;
-import io.skep.domain.engine.clock.ClockCommand.ResetTime;
+import io.skep.domain.engine.admin.clock.ClockCommand.ResetTime;
 import io.skep.gateway.commands.PartitionBroadcast;
 import io.skep.port.in.admin.ClusterClock.UnreachableException;
 import io.skep.port.in.admin.PartitionTimes;

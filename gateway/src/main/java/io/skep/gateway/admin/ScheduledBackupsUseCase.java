@@ -2,7 +2,7 @@ package io.skep.gateway.admin;
 
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.Routing;
-import io.skep.domain.engine.timer.TimerSchedule;
+import io.skep.domain.engine.process.timer.TimerSchedule;
 import io.skep.port.in.backup.BackupPlan;
 import io.skep.port.in.backup.Backups.BackupReport;
 import io.skep.port.in.backup.Backups.State;

@@ -2,9 +2,9 @@ package io.skep.gateway.batch;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.batch.BatchItem;
-import io.skep.domain.engine.batch.BatchWork;
-import io.skep.domain.engine.dryrun.DryRun;
+import io.skep.domain.engine.operation.batch.BatchItem;
+import io.skep.domain.engine.operation.batch.BatchWork;
+import io.skep.domain.engine.operation.dryrun.DryRun;
 import io.skep.port.in.BatchDryRuns;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.TenantScope;

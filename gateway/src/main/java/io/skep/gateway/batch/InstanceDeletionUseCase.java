@@ -1,7 +1,7 @@
 package io.skep.gateway.batch;
 
-import io.skep.domain.engine.batch.BatchType;
-import io.skep.domain.engine.batch.BatchWork;
+import io.skep.domain.engine.operation.batch.BatchType;
+import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.port.in.Batches;
 import io.skep.port.in.Caller;
 import io.skep.port.in.InstanceDeletion;

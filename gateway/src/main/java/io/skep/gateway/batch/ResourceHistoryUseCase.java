@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.batch.BatchItem;
-import io.skep.domain.engine.batch.BatchType;
-import io.skep.domain.engine.batch.BatchWork;
+import io.skep.domain.engine.operation.batch.BatchItem;
+import io.skep.domain.engine.operation.batch.BatchType;
+import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.search.Page;
 import io.skep.domain.view.DecisionInstanceFields;
 import io.skep.domain.view.Entity;

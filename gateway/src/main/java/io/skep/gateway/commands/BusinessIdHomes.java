@@ -1,7 +1,7 @@
 package io.skep.gateway.commands;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.out.Clock;
 import org.jspecify.annotations.Nullable;

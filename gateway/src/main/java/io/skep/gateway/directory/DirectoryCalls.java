@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import io.skep.domain.directory.Directory;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.directory.DirectoryCommand;
+import io.skep.domain.engine.admin.directory.DirectoryCommand;
 import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.PartitionResponse;

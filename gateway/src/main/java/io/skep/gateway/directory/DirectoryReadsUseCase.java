@@ -16,7 +16,7 @@ import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Member;
 import io.skep.domain.directory.Predefined;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.directory.Directories;
+import io.skep.domain.engine.admin.directory.Directories;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessDefinitionFields;

@@ -1,6 +1,6 @@
 package io.skep.gateway.jobs;
 
-import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.port.in.JobStreaming;
 import io.skep.port.in.JobStreaming.Receiver;
 import io.skep.port.in.JobStreaming.Terms;

@@ -1,7 +1,7 @@
 package io.skep.gateway.jobs;
 
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.gateway.workers.Pollers;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.JobStreaming;

@@ -1,6 +1,6 @@
 package io.skep.gateway.privacy;
 
-import io.skep.domain.engine.erasure.Scrub;
+import io.skep.domain.engine.admin.erasure.Scrub;
 import io.skep.domain.protocol.ErasureReport;
 import io.skep.domain.protocol.ReplicaReport;
 import io.skep.port.in.Erasures.Left;

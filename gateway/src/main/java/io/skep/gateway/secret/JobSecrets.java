@@ -1,7 +1,7 @@
 package io.skep.gateway.secret;
 
 import io.skep.domain.engine.Answer.JobsActivated;
-import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.port.out.Reply;
 import java.util.List;
 import java.util.function.Consumer;

@@ -3,11 +3,11 @@ package io.skep.gateway.secret;
 import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.engine.Answer.JobsActivated;
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.job.JobCommand.YieldJobs;
-import io.skep.domain.engine.secret.SecretCommand.Withheld;
-import io.skep.domain.engine.secret.SecretCommand.WithholdJobs;
-import io.skep.domain.engine.secret.SecretSlot;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.job.JobCommand.YieldJobs;
+import io.skep.domain.engine.process.secret.SecretCommand.Withheld;
+import io.skep.domain.engine.process.secret.SecretCommand.WithholdJobs;
+import io.skep.domain.engine.process.secret.SecretSlot;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import io.skep.gateway.secret.SecretLookups.Absent;

@@ -13,7 +13,7 @@ import io.skep.domain.directory.DirectoryContent;
 import io.skep.domain.directory.Identity.User;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.directory.DirectoryCommand.InitializeDirectory;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.InitializeDirectory;
 import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.QueryResult.DirectoryFetched;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.layout.ClusterLayout;
-import io.skep.domain.engine.export.ExportPhase;
+import io.skep.domain.engine.admin.export.ExportPhase;
 import io.skep.domain.protocol.ExporterProgress;
 import io.skep.domain.protocol.QueryResult.BackupsRead;
 import io.skep.domain.protocol.QueryResult.BrokerReport;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer.BackupMarked;
-import io.skep.domain.engine.backup.BackupCommand.MarkBackup;
+import io.skep.domain.engine.admin.backup.BackupCommand.MarkBackup;
 import io.skep.gateway.commands.CommandGatewayFixture;
 import io.skep.gateway.commands.TopologyWatch;
 import io.skep.port.in.backup.BackupPlan;

@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.batch.BatchItem;
-import io.skep.domain.engine.batch.BatchStatus;
-import io.skep.domain.engine.batch.BatchType;
-import io.skep.domain.engine.batch.BatchWork;
+import io.skep.domain.engine.operation.batch.BatchItem;
+import io.skep.domain.engine.operation.batch.BatchStatus;
+import io.skep.domain.engine.operation.batch.BatchType;
+import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.gateway.commands.CommandGatewayFixture;
 import io.skep.port.in.Caller;

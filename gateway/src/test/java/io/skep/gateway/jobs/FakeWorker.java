@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.port.in.JobActivation;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Refused;

@@ -2,10 +2,10 @@ package io.skep.gateway.jobs;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer.JobsActivated;
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.job.JobCommand.ActivateJobs;
-import io.skep.domain.engine.job.JobCommand.Activation;
-import io.skep.domain.engine.job.JobCommand.YieldJobs;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.process.job.JobCommand.Activation;
+import io.skep.domain.engine.process.job.JobCommand.YieldJobs;
 import io.skep.gateway.commands.CommandGatewayFixture;
 import io.skep.gateway.secret.JobSecretsFixture;
 import io.skep.port.in.GatewaySettings;

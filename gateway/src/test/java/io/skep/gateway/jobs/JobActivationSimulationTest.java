@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.Seeds;
-import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.gateway.commands.CommandGatewayFixture;
 import io.skep.gateway.secret.JobSecretsFixture;
 import io.skep.port.in.GatewaySettings;

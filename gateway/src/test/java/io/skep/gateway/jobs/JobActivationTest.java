@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.port.out.FakeBrokers;
 import io.skep.port.out.FakeMembership;
 import io.skep.port.out.SimulatedTime;

@@ -1,6 +1,6 @@
 package io.skep.gateway.jobs;
 
-import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.json.JsonObject;
 
 /// Jobs of the type `work`, as partitions hand them out.
@@ -25,7 +25,7 @@ final class SampleJobs {
         DEADLINE_MS,
         JsonObject.empty(),
         "<default>",
-        io.skep.domain.engine.job.JobKind.BPMN_ELEMENT,
+        io.skep.domain.engine.process.job.JobKind.BPMN_ELEMENT,
         java.util.List.of());
   }
 }

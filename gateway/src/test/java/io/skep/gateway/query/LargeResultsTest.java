@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.batch.BatchItem;
-import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.engine.operation.batch.BatchItem;
+import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.search.Page;
 import io.skep.domain.view.BatchOperationFields;
 import io.skep.domain.view.Entity;

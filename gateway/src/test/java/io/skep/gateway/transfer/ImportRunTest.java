@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer.InstanceImported;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.transfer.ImportCommand.ImportInstance;
-import io.skep.domain.engine.transfer.ImportId;
-import io.skep.domain.engine.transfer.ImportOptions;
-import io.skep.domain.engine.transfer.ImportStatus;
+import io.skep.domain.engine.operation.transfer.ImportCommand.ImportInstance;
+import io.skep.domain.engine.operation.transfer.ImportId;
+import io.skep.domain.engine.operation.transfer.ImportOptions;
+import io.skep.domain.engine.operation.transfer.ImportStatus;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.in.Caller;

@@ -1,7 +1,7 @@
 package io.skep.partition.directory;
 
 import io.skep.domain.directory.DirectoryContent;
-import io.skep.domain.engine.directory.DirectoryTable;
+import io.skep.domain.engine.admin.directory.DirectoryTable;
 import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
 import io.skep.domain.protocol.QueryResult.DirectoryFetched;
 import io.skep.partition.log.Sequencer;

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Outcome;
-import io.skep.domain.engine.element.ElementInstance;
-import io.skep.domain.engine.purge.PurgeEvent;
+import io.skep.domain.engine.admin.purge.PurgeEvent;
+import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.protocol.PartitionQuery.AwaitChanges;
 import io.skep.domain.protocol.QueryResult;
 import io.skep.domain.search.Changed;

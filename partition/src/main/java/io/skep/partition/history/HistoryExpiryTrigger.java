@@ -2,7 +2,7 @@ package io.skep.partition.history;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.history.HistoryCommand;
+import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.partition.leader.DueTrigger;
 import io.skep.partition.leader.LeaderDuty;
 import io.skep.port.out.OperatorLog;

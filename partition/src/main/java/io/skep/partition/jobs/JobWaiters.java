@@ -1,7 +1,7 @@
 package io.skep.partition.jobs;
 
-import io.skep.domain.engine.job.JobOrigin;
-import io.skep.domain.engine.job.Leases;
+import io.skep.domain.engine.process.job.JobOrigin;
+import io.skep.domain.engine.process.job.Leases;
 import io.skep.port.out.BrokerClient.JobsAvailable;
 import io.skep.port.out.OperatorLog;
 import java.util.Iterator;

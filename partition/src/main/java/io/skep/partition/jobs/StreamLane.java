@@ -1,8 +1,8 @@
 package io.skep.partition.jobs;
 
-import io.skep.domain.engine.job.Job;
-import io.skep.domain.engine.job.JobCommand.StreamJobs;
-import io.skep.domain.engine.permission.OnlyProcesses;
+import io.skep.domain.engine.admin.permission.OnlyProcesses;
+import io.skep.domain.engine.process.job.Job;
+import io.skep.domain.engine.process.job.JobCommand.StreamJobs;
 import io.skep.partition.log.Pending;
 import io.skep.port.out.BrokerClient.JobsAvailable;
 import java.util.ArrayDeque;
@@ -29,7 +29,7 @@ final class StreamLane {
     boolean ended;
   }
 
-  /// See [io.skep.domain.engine.job.JobOrigin#plainQueue].
+  /// See [io.skep.domain.engine.process.job.JobOrigin#plainQueue].
   final String type;
 
   /// `null` for all.

@@ -1,7 +1,7 @@
 package io.skep.partition.leader;
 
 import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.timer.TimerCommand.TriggerDue;
+import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
 import io.skep.port.out.Clock;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;

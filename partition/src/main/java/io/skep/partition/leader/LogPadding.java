@@ -1,8 +1,8 @@
 package io.skep.partition.leader;
 
 import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.erasure.ErasureCommand.PadLog;
-import io.skep.domain.engine.erasure.Scrub;
+import io.skep.domain.engine.admin.erasure.ErasureCommand.PadLog;
+import io.skep.domain.engine.admin.erasure.Scrub;
 import io.skep.port.out.PartitionLog;
 import io.skep.port.out.Scheduler;
 import java.util.concurrent.atomic.AtomicBoolean;

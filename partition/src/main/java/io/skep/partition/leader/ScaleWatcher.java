@@ -1,7 +1,7 @@
 package io.skep.partition.leader;
 
 import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.scale.ScaleTable.Scale;
+import io.skep.domain.engine.admin.scale.ScaleTable.Scale;
 import io.skep.partition.log.Effect;
 import io.skep.port.out.Membership;
 import java.util.function.Consumer;

@@ -6,11 +6,11 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.batch.BatchCommand.CreateBatch;
-import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
-import io.skep.domain.engine.envelope.AttributedCommand;
-import io.skep.domain.engine.envelope.PermittedCommand;
-import io.skep.domain.engine.envelope.TracedCommand;
+import io.skep.domain.engine.admin.envelope.AttributedCommand;
+import io.skep.domain.engine.admin.envelope.PermittedCommand;
+import io.skep.domain.engine.admin.envelope.TracedCommand;
+import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.Membership;
 

@@ -1,8 +1,8 @@
 package io.skep.partition.log;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.job.JobCommand.ActivateJobs;
-import io.skep.domain.engine.outbox.OutboxCommand;
+import io.skep.domain.engine.kernel.outbox.OutboxCommand;
+import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;

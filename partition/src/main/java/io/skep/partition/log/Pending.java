@@ -2,9 +2,9 @@ package io.skep.partition.log;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.deployment.DeploymentCommand;
-import io.skep.domain.engine.envelope.AttributedCommand;
-import io.skep.domain.engine.envelope.TracedCommand;
+import io.skep.domain.engine.admin.envelope.AttributedCommand;
+import io.skep.domain.engine.admin.envelope.TracedCommand;
+import io.skep.domain.engine.process.deployment.DeploymentCommand;
 import io.skep.port.out.BrokerClient.JobsAvailable;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.Reply;

@@ -1,6 +1,6 @@
 package io.skep.partition.replica;
 
-import io.skep.domain.engine.transfer.InstanceExport;
+import io.skep.domain.engine.operation.transfer.InstanceExport;
 import io.skep.domain.protocol.PartitionQuery.ExportInstance;
 import io.skep.domain.protocol.QueryResult.InstanceExported;
 import io.skep.partition.log.Sequencer;

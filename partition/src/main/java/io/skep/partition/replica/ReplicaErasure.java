@@ -1,8 +1,8 @@
 package io.skep.partition.replica;
 
 import io.skep.domain.engine.State;
-import io.skep.domain.engine.batch.BatchType;
-import io.skep.domain.engine.erasure.Scrub;
+import io.skep.domain.engine.admin.erasure.Scrub;
+import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.protocol.ErasureReport;
 import io.skep.partition.leader.LogPadding;
 import io.skep.port.out.Clock;

@@ -1,6 +1,6 @@
 package io.skep.partition.resources;
 
-import io.skep.domain.engine.deployment.Resource;
+import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.ProcessReader.Reading;
 import io.skep.domain.limit.Footprint;

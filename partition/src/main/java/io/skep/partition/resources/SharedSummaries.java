@@ -1,7 +1,7 @@
 package io.skep.partition.resources;
 
-import io.skep.domain.engine.deployment.ProcessSummary;
-import io.skep.domain.engine.deployment.Resource;
+import io.skep.domain.engine.process.deployment.ProcessSummary;
+import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.expression.ProcessReader;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;

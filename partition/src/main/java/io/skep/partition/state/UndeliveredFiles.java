@@ -2,9 +2,9 @@ package io.skep.partition.state;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.State;
-import io.skep.domain.engine.deployment.DeploymentCommand.DistributeDeployment;
-import io.skep.domain.engine.deployment.DeploymentCommand.DistributeResources;
-import io.skep.domain.engine.outbox.Mailbox;
+import io.skep.domain.engine.kernel.outbox.Mailbox;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeDeployment;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeResources;
 import io.skep.domain.limit.Footprint;
 
 /// Measures the files of answered deployments that other partitions have not acknowledged. They

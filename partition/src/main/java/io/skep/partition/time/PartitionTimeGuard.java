@@ -2,7 +2,7 @@ package io.skep.partition.time;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.clock.ClockCommand.ResetTime;
+import io.skep.domain.engine.admin.clock.ClockCommand.ResetTime;
 import io.skep.partition.leader.DueTrigger;
 import io.skep.partition.leader.LeaderDuty;
 import io.skep.partition.log.PartitionClock;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.skep.domain.directory.Identity.Group;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.directory.DirectoryCommand.CreateIdentity;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateIdentity;
 import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
 import io.skep.domain.protocol.QueryResult.DirectoryFetched;
 import io.skep.partition.replica.BrokerWorld;

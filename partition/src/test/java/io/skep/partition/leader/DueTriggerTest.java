@@ -3,7 +3,7 @@ package io.skep.partition.leader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.timer.TimerCommand.TriggerDue;
+import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
 import io.skep.port.out.Reply;
 import io.skep.port.out.SimulatedTime;
 import java.util.ArrayList;

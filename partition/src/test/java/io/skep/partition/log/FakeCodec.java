@@ -1,7 +1,7 @@
 package io.skep.partition.log;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.envelope.AttributedCommand;
+import io.skep.domain.engine.admin.envelope.AttributedCommand;
 import io.skep.port.out.LogCodec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.skep.partition.log;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
-import io.skep.domain.engine.store.Archive;
+import io.skep.domain.engine.kernel.store.Archive;
+import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.port.in.LimitSettings;
 import io.skep.port.out.BrokerClient.JobsAvailable;
 import io.skep.port.out.Checkpoint;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.in.threads.Arrivals;
 import io.skep.port.out.LogCodec;

@@ -2,8 +2,8 @@ package io.skep.partition.replica;
 
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.engine.FakeResources;
-import io.skep.domain.engine.listener.GlobalListener;
-import io.skep.domain.engine.record.Record;
+import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.process.listener.GlobalListener;
 import io.skep.partition.document.DocumentCopies;
 import io.skep.partition.log.FakeCodec;
 import io.skep.partition.resources.FakeDisk;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.message.MessageCommand.PublishMessage;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.json.JsonObject;
 import io.skep.partition.log.Asker;
 import io.skep.partition.replica.BrokerWorld;

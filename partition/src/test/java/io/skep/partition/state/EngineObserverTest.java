@@ -7,7 +7,7 @@ import static io.skep.partition.replica.SimulatedPartition.oneTask;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.engine.ModelBuilder;
-import io.skep.domain.engine.message.MessageCommand.PublishMessage;
+import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.json.JsonObject;
 import io.skep.partition.replica.BrokerWorld;
 import io.skep.partition.replica.SimulatedPartition;

@@ -1,9 +1,9 @@
 package io.skep.port.in;
 
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.batch.BatchItem;
-import io.skep.domain.engine.batch.BatchWork;
-import io.skep.domain.engine.dryrun.Effect;
+import io.skep.domain.engine.operation.batch.BatchItem;
+import io.skep.domain.engine.operation.batch.BatchWork;
+import io.skep.domain.engine.operation.dryrun.Effect;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 

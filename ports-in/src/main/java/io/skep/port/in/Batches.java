@@ -1,8 +1,8 @@
 package io.skep.port.in;
 
-import io.skep.domain.engine.batch.BatchItem;
-import io.skep.domain.engine.batch.BatchStatus;
-import io.skep.domain.engine.batch.BatchWork;
+import io.skep.domain.engine.operation.batch.BatchItem;
+import io.skep.domain.engine.operation.batch.BatchStatus;
+import io.skep.domain.engine.operation.batch.BatchWork;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 

@@ -2,7 +2,7 @@ package io.skep.port.in;
 
 import io.skep.domain.access.Grants;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.envelope.AttributedCommand;
+import io.skep.domain.engine.admin.envelope.AttributedCommand;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

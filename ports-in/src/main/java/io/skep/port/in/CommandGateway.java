@@ -22,7 +22,7 @@ public interface CommandGateway {
   }
 
   /// Whether commands are to come with the trace of their call, see
-  /// [io.skep.domain.engine.envelope.TracedCommand].
+  /// [io.skep.domain.engine.admin.envelope.TracedCommand].
   default boolean takesTraces() {
     return false;
   }

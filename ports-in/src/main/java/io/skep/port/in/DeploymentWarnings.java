@@ -2,8 +2,8 @@ package io.skep.port.in;
 
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.deployment.DeploymentCommand.DeployResources;
-import io.skep.domain.engine.deployment.Resource;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.port.out.Reply;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

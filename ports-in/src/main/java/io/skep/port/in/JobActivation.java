@@ -1,7 +1,7 @@
 package io.skep.port.in;
 
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.port.out.Reply;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.skep.port.in;
 
 import io.skep.domain.cluster.PartitionDistribution;
-import io.skep.domain.engine.listener.GlobalListener;
+import io.skep.domain.engine.process.listener.GlobalListener;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.skep.port.in;
 
 import io.skep.domain.engine.Answer.InstanceImported;
-import io.skep.domain.engine.transfer.ImportOptions;
+import io.skep.domain.engine.operation.transfer.ImportOptions;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

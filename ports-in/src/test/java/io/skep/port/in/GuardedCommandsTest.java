@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.variable.VariableCommand.SetVariables;
+import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.in.MaskGuard.Overwrite;
 import io.skep.port.in.query.QueryRejectedException;

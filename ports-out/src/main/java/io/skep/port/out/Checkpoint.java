@@ -1,6 +1,6 @@
 package io.skep.port.out;
 
-import io.skep.domain.engine.store.Aggregates.RecordSink;
+import io.skep.domain.engine.kernel.store.Aggregates.RecordSink;
 
 /// The state of a [Replica] as it was at one index, to be stored while the replica goes on: what
 /// has changed since the checkpoint before that was stored.

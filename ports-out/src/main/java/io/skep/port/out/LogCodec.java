@@ -1,7 +1,7 @@
 package io.skep.port.out;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.store.FibonacciHash;
+import io.skep.domain.engine.kernel.store.FibonacciHash;
 import java.util.List;
 
 /// Between commands and the bytes that the wire and the log hold.

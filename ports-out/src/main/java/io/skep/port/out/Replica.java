@@ -1,6 +1,6 @@
 package io.skep.port.out;
 
-import io.skep.domain.engine.store.Archive;
+import io.skep.domain.engine.kernel.store.Archive;
 import java.io.IOException;
 
 /// What a log drives: the state machine of a partition. All calls but [#committed], [#notLeading]

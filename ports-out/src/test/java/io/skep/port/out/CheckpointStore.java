@@ -2,8 +2,8 @@ package io.skep.port.out;
 
 import io.skep.domain.engine.CheckpointMemory;
 import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.store.Aggregates.RecordSink;
-import io.skep.domain.engine.store.Archive;
+import io.skep.domain.engine.kernel.store.Aggregates.RecordSink;
+import io.skep.domain.engine.kernel.store.Archive;
 import io.skep.domain.expression.ProcessReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,7 +3,7 @@ package io.skep.benchmarks;
 import io.skep.adapter.sbe.codec.SbeLogCodec;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.LogCodec.Batch;
 import io.skep.port.out.LogCodec.Entry;

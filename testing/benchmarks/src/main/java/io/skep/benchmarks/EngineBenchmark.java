@@ -1,10 +1,10 @@
 package io.skep.benchmarks;
 
 import io.skep.domain.engine.Answer.JobsActivated;
-import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.job.JobCommand.ActivateJobs;
-import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.json.JsonObject;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;

@@ -2,7 +2,7 @@ package io.skep.benchmarks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.domain.engine.deployment.Resource;
+import io.skep.domain.engine.process.deployment.Resource;
 
 /// Processes for the benchmarks, as files.
 final class Models {

@@ -2,8 +2,8 @@ package io.skep.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.history.Expiry;
-import io.skep.domain.engine.record.Record;
+import io.skep.domain.engine.admin.history.Expiry;
+import io.skep.domain.engine.kernel.record.Record;
 import io.skep.domain.protocol.PartitionQuery.ReadBrokerTime;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.QueryResult.BrokerTime;

@@ -2,7 +2,7 @@ package io.skep.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.export.ExportCommand;
+import io.skep.domain.engine.admin.export.ExportCommand;
 import io.skep.simulation.Tally.What;
 
 /// The system that the exporter sends records to, whichever broker it runs on. Each has to arrive

@@ -1,6 +1,6 @@
 package io.skep.simulation;
 
-import io.skep.domain.engine.backup.BackupCommand.MarkBackup;
+import io.skep.domain.engine.admin.backup.BackupCommand.MarkBackup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,10 +1,10 @@
 package io.skep.simulation;
 
-import io.skep.domain.engine.batch.BatchEvent.BatchItemEnded;
-import io.skep.domain.engine.batch.BatchType;
-import io.skep.domain.engine.element.ElementEvent;
-import io.skep.domain.engine.element.Place;
-import io.skep.domain.engine.record.Record;
+import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.operation.batch.BatchEvent.BatchItemEnded;
+import io.skep.domain.engine.operation.batch.BatchType;
+import io.skep.domain.engine.process.element.ElementEvent;
+import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.search.HistoryGap;
 import io.skep.simulation.HistoryFile.Content;
 import io.skep.simulation.HistoryFile.Row;

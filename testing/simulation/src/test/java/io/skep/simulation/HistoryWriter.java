@@ -1,9 +1,9 @@
 package io.skep.simulation;
 
 import io.skep.domain.engine.Event;
-import io.skep.domain.engine.batch.BatchEvent;
-import io.skep.domain.engine.element.ElementEvent;
-import io.skep.domain.engine.element.Place;
+import io.skep.domain.engine.operation.batch.BatchEvent;
+import io.skep.domain.engine.process.element.ElementEvent;
+import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.search.HistoryGap;
 import io.skep.port.out.history.HistoryException;
 import io.skep.port.out.history.HistoryFeed.Backfill;

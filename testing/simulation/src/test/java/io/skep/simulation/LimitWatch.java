@@ -2,10 +2,10 @@ package io.skep.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.instance.InstanceCommand.CreateProcessInstance;
-import io.skep.domain.engine.job.JobEvent;
-import io.skep.domain.engine.jobtype.JobLimit;
-import io.skep.domain.engine.record.Record;
+import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.engine.process.job.JobEvent;
+import io.skep.domain.engine.process.jobtype.JobLimit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

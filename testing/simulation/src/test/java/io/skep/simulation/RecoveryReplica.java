@@ -4,7 +4,7 @@ import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.admission.CatchUp;
 import io.skep.domain.cluster.admission.CommitPoint;
-import io.skep.domain.engine.store.Archive;
+import io.skep.domain.engine.kernel.store.Archive;
 import io.skep.port.out.Checkpoint;
 import io.skep.port.out.CheckpointStore.Image;
 import io.skep.port.out.PartitionLog.Proposal;

@@ -1,8 +1,8 @@
 package io.skep.simulation;
 
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.job.JobCommand.ActivateJobs;
-import io.skep.domain.engine.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.JobStreaming;

@@ -1,6 +1,6 @@
 package io.skep.adapter.bpmn.feel;
 
-import io.skep.domain.engine.secret.SecretSight;
+import io.skep.domain.engine.process.secret.SecretSight;
 import org.camunda.feel.impl.interpreter.EvalContext;
 import org.camunda.feel.impl.interpreter.FeelInterpreter;
 import org.camunda.feel.syntaxtree.Addition;

@@ -1,6 +1,6 @@
 package io.skep.adapter.bpmn.feel;
 
-import io.skep.domain.engine.secret.SecretSight;
+import io.skep.domain.engine.process.secret.SecretSight;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.json.JsonReader;
 import java.util.Arrays;

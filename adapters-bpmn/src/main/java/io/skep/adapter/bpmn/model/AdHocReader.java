@@ -15,10 +15,10 @@ import io.skep.adapter.bpmn.feel.AiParameters.Naming;
 import io.skep.adapter.bpmn.feel.Feel;
 import io.skep.adapter.bpmn.feel.FeelSyntaxException;
 import io.skep.adapter.bpmn.model.ProcessOutline.Placed;
-import io.skep.domain.engine.element.model.Element;
-import io.skep.domain.engine.element.model.Listener;
-import io.skep.domain.engine.element.model.Node;
-import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.Listener;
+import io.skep.domain.engine.process.element.model.Node;
+import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
@@ -45,7 +45,7 @@ final class AdHocReader {
     var completion = source.getCompletionCondition();
     int inner = node.index() + 1;
     var work = work(source, headers);
-    return new io.skep.domain.engine.element.adhoc.AdHocSubProcess(
+    return new io.skep.domain.engine.process.element.adhoc.AdHocSubProcess(
         node,
         inner,
         outline.handlersIn(node.index()),

@@ -1,7 +1,7 @@
 package io.skep.adapter.bpmn.model;
 
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeBindingType;
-import io.skep.domain.engine.deployment.Binding;
+import io.skep.domain.engine.process.deployment.Binding;
 
 /// Reads binding types: which version of a decision, a form or a process an element means. The
 /// checks of the library see to it that there is a tag if and only if it is needed.

@@ -3,7 +3,7 @@ package io.skep.adapter.bpmn.model;
 import io.camunda.zeebe.model.bpmn.BpmnModelInstance;
 import io.camunda.zeebe.model.bpmn.instance.Process;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.element.model.ProcessModel;
+import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.ProcessReader.Objection;
 import io.skep.domain.expression.ProcessReader.Readable;
 import io.skep.domain.expression.ProcessReader.Reading;

@@ -3,7 +3,7 @@ package io.skep.adapter.bpmn.model;
 import io.camunda.zeebe.model.bpmn.instance.ConditionalEventDefinition;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeConditionalFilter;
 import io.skep.adapter.bpmn.feel.VariableNames;
-import io.skep.domain.engine.element.event.definition.ConditionDefinition;
+import io.skep.domain.engine.process.element.event.definition.ConditionDefinition;
 import java.util.List;
 
 /// Reads the conditions that events wait for.

@@ -16,24 +16,24 @@ import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeScript;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeTaskDefinition;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeTaskHeaders;
 import io.skep.adapter.bpmn.model.ProcessOutline.Placed;
-import io.skep.domain.engine.element.container.EventSubProcess;
-import io.skep.domain.engine.element.container.SubProcess;
-import io.skep.domain.engine.element.event.EndEvent;
-import io.skep.domain.engine.element.event.HandlerStartEvent;
-import io.skep.domain.engine.element.event.IntermediateCatchEvent;
-import io.skep.domain.engine.element.event.definition.CompensationDefinition;
-import io.skep.domain.engine.element.gateway.EventBasedGateway;
-import io.skep.domain.engine.element.gateway.ExclusiveGateway;
-import io.skep.domain.engine.element.gateway.InclusiveGateway;
-import io.skep.domain.engine.element.gateway.ParallelGateway;
-import io.skep.domain.engine.element.model.Element;
-import io.skep.domain.engine.element.model.Flow;
-import io.skep.domain.engine.element.model.Node;
-import io.skep.domain.engine.element.task.DecisionTask;
-import io.skep.domain.engine.element.task.JobTask;
-import io.skep.domain.engine.element.task.LinkedFile;
-import io.skep.domain.engine.element.task.PassThrough;
-import io.skep.domain.engine.element.task.ScriptTask;
+import io.skep.domain.engine.process.element.container.EventSubProcess;
+import io.skep.domain.engine.process.element.container.SubProcess;
+import io.skep.domain.engine.process.element.event.EndEvent;
+import io.skep.domain.engine.process.element.event.HandlerStartEvent;
+import io.skep.domain.engine.process.element.event.IntermediateCatchEvent;
+import io.skep.domain.engine.process.element.event.definition.CompensationDefinition;
+import io.skep.domain.engine.process.element.gateway.EventBasedGateway;
+import io.skep.domain.engine.process.element.gateway.ExclusiveGateway;
+import io.skep.domain.engine.process.element.gateway.InclusiveGateway;
+import io.skep.domain.engine.process.element.gateway.ParallelGateway;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.Flow;
+import io.skep.domain.engine.process.element.model.Node;
+import io.skep.domain.engine.process.element.task.DecisionTask;
+import io.skep.domain.engine.process.element.task.JobTask;
+import io.skep.domain.engine.process.element.task.LinkedFile;
+import io.skep.domain.engine.process.element.task.PassThrough;
+import io.skep.domain.engine.process.element.task.ScriptTask;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
@@ -83,7 +83,7 @@ final class ElementCompiler {
       case PARALLEL_GATEWAY -> new ParallelGateway(node);
       case EVENT_BASED_GATEWAY -> new EventBasedGateway(node);
       case RECEIVE_TASK ->
-          new io.skep.domain.engine.element.task.ReceiveTask(
+          new io.skep.domain.engine.process.element.task.ReceiveTask(
               node, events.message((ReceiveTask) source));
       case SUB_PROCESS ->
           new SubProcess(node, outline.startOf(node.index()), outline.handlersIn(node.index()));
@@ -108,10 +108,10 @@ final class ElementCompiler {
       var handler = outline.associatedWith(event);
       // Where it is missing the checks of the library say so.
       int index = handler == null ? node.index() : handler.index();
-      return new io.skep.domain.engine.element.event.BoundaryEvent(
+      return new io.skep.domain.engine.process.element.event.BoundaryEvent(
           node, outline.attachedTo(event).index(), false, new CompensationDefinition(index));
     }
-    return new io.skep.domain.engine.element.event.BoundaryEvent(
+    return new io.skep.domain.engine.process.element.event.BoundaryEvent(
         node,
         outline.attachedTo(event).index(),
         event.cancelActivity() || catchesError(event),
@@ -122,7 +122,7 @@ final class ElementCompiler {
     if (Support.isHandler(event.getParentElement())) return handlerStart(node, event);
     return node.scope() == 0
         ? events.start(node, event)
-        : new io.skep.domain.engine.element.event.StartEvent(node);
+        : new io.skep.domain.engine.process.element.event.StartEvent(node);
   }
 
   private Element handlerStart(Node node, StartEvent event) {

@@ -10,7 +10,7 @@ import io.camunda.zeebe.model.bpmn.instance.IntermediateCatchEvent;
 import io.camunda.zeebe.model.bpmn.instance.StartEvent;
 import io.skep.adapter.bpmn.model.ProcessOutline.Placed;
 import io.skep.adapter.bpmn.model.ProcessOutline.PlacedFlow;
-import io.skep.domain.engine.element.model.Flow;
+import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.expression.Expression;
 import java.util.ArrayList;
 import java.util.HashMap;

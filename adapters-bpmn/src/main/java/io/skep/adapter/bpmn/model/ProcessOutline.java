@@ -13,7 +13,7 @@ import io.camunda.zeebe.model.bpmn.instance.Process;
 import io.camunda.zeebe.model.bpmn.instance.SequenceFlow;
 import io.camunda.zeebe.model.bpmn.instance.StartEvent;
 import io.camunda.zeebe.model.bpmn.instance.SubProcess;
-import io.skep.domain.engine.element.model.ElementType;
+import io.skep.domain.engine.process.element.model.ElementType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import io.camunda.zeebe.model.bpmn.instance.BaseElement;
 import io.camunda.zeebe.model.bpmn.instance.SubProcess;
 import io.skep.adapter.bpmn.model.ProcessOutline.Placed;
 import io.skep.adapter.bpmn.model.ProcessOutline.Role;
-import io.skep.domain.engine.job.RetryPolicy;
+import io.skep.domain.engine.process.job.RetryPolicy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -20,7 +20,7 @@ import io.camunda.zeebe.model.bpmn.instance.SubProcess;
 import io.camunda.zeebe.model.bpmn.instance.TerminateEventDefinition;
 import io.camunda.zeebe.model.bpmn.instance.ThrowEvent;
 import io.camunda.zeebe.model.bpmn.instance.TimerEventDefinition;
-import io.skep.domain.engine.element.model.ElementType;
+import io.skep.domain.engine.process.element.model.ElementType;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -9,14 +9,14 @@ import io.camunda.zeebe.model.bpmn.instance.SignalEventDefinition;
 import io.camunda.zeebe.model.bpmn.instance.TerminateEventDefinition;
 import io.camunda.zeebe.model.bpmn.instance.ThrowEvent;
 import io.skep.adapter.bpmn.model.ProcessOutline.Placed;
-import io.skep.domain.engine.element.event.CompensationThrowEvent;
-import io.skep.domain.engine.element.event.ErrorEndEvent;
-import io.skep.domain.engine.element.event.EscalationThrowEvent;
-import io.skep.domain.engine.element.event.LinkThrowEvent;
-import io.skep.domain.engine.element.event.SignalThrowEvent;
-import io.skep.domain.engine.element.event.TerminateEndEvent;
-import io.skep.domain.engine.element.model.Element;
-import io.skep.domain.engine.element.model.Node;
+import io.skep.domain.engine.process.element.event.CompensationThrowEvent;
+import io.skep.domain.engine.process.element.event.ErrorEndEvent;
+import io.skep.domain.engine.process.element.event.EscalationThrowEvent;
+import io.skep.domain.engine.process.element.event.LinkThrowEvent;
+import io.skep.domain.engine.process.element.event.SignalThrowEvent;
+import io.skep.domain.engine.process.element.event.TerminateEndEvent;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.Node;
 
 /// Reads what intermediate and end events throw.
 final class ThrowEventReader {

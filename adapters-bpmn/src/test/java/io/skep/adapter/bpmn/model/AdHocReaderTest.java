@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.skep.domain.engine.element.adhoc.AdHocActivation;
-import io.skep.domain.engine.element.adhoc.AdHocSubProcess;
+import io.skep.domain.engine.process.element.adhoc.AdHocActivation;
+import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
 import org.junit.jupiter.api.Test;
 
 class AdHocReaderTest {

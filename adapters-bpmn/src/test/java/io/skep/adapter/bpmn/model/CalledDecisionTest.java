@@ -7,9 +7,9 @@ import static io.skep.adapter.bpmn.model.Files.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.deployment.Binding;
-import io.skep.domain.engine.element.task.CallActivity;
-import io.skep.domain.engine.element.task.DecisionTask;
+import io.skep.domain.engine.process.deployment.Binding;
+import io.skep.domain.engine.process.element.task.CallActivity;
+import io.skep.domain.engine.process.element.task.DecisionTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.element.event.BoundaryEvent;
-import io.skep.domain.engine.element.event.CompensationThrowEvent;
-import io.skep.domain.engine.element.event.definition.CompensationDefinition;
-import io.skep.domain.engine.element.task.JobTask;
+import io.skep.domain.engine.process.element.event.BoundaryEvent;
+import io.skep.domain.engine.process.element.event.CompensationThrowEvent;
+import io.skep.domain.engine.process.element.event.definition.CompensationDefinition;
+import io.skep.domain.engine.process.element.task.JobTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

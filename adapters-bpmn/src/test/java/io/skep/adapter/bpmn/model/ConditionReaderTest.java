@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.element.event.ConditionStartEvent;
-import io.skep.domain.engine.element.event.IntermediateCatchEvent;
-import io.skep.domain.engine.element.event.definition.ConditionDefinition;
+import io.skep.domain.engine.process.element.event.ConditionStartEvent;
+import io.skep.domain.engine.process.element.event.IntermediateCatchEvent;
+import io.skep.domain.engine.process.element.event.definition.ConditionDefinition;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.element.container.EventSubProcess;
-import io.skep.domain.engine.element.container.SubProcess;
-import io.skep.domain.engine.element.event.HandlerStartEvent;
-import io.skep.domain.engine.element.event.definition.ErrorDefinition;
-import io.skep.domain.engine.element.model.ElementType;
+import io.skep.domain.engine.process.element.container.EventSubProcess;
+import io.skep.domain.engine.process.element.container.SubProcess;
+import io.skep.domain.engine.process.element.event.HandlerStartEvent;
+import io.skep.domain.engine.process.element.event.definition.ErrorDefinition;
+import io.skep.domain.engine.process.element.model.ElementType;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,12 +3,12 @@ package io.skep.adapter.bpmn.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.element.model.Element;
-import io.skep.domain.engine.element.model.Listener;
-import io.skep.domain.engine.element.model.ProcessModel;
-import io.skep.domain.engine.element.multiinstance.MultiInstance;
-import io.skep.domain.engine.element.task.JobTask;
-import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.Listener;
+import io.skep.domain.engine.process.element.model.ProcessModel;
+import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
+import io.skep.domain.engine.process.element.task.JobTask;
+import io.skep.domain.engine.process.job.JobKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.camunda.zeebe.model.bpmn.builder.ServiceTaskBuilder;
 import io.skep.adapter.bpmn.feel.Scope;
-import io.skep.domain.engine.element.task.JobTask;
+import io.skep.domain.engine.process.element.task.JobTask;
 import io.skep.domain.expression.Evaluation;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;

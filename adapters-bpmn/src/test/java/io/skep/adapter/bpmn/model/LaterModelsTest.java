@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.element.event.IntermediateCatchEvent;
-import io.skep.domain.engine.element.task.CallActivity;
-import io.skep.domain.engine.element.task.DecisionTask;
-import io.skep.domain.engine.element.task.JobTask;
+import io.skep.domain.engine.process.element.event.IntermediateCatchEvent;
+import io.skep.domain.engine.process.element.task.CallActivity;
+import io.skep.domain.engine.process.element.task.DecisionTask;
+import io.skep.domain.engine.process.element.task.JobTask;
 import io.skep.domain.expression.ProcessReader.Readable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -7,7 +7,7 @@ import static io.skep.adapter.bpmn.model.Files.withElements;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.element.event.TimerStartEvent;
+import io.skep.domain.engine.process.element.event.TimerStartEvent;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -5,9 +5,9 @@ import static io.skep.adapter.bpmn.model.Files.problems;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.element.model.Listener;
-import io.skep.domain.engine.element.task.NativeUserTask;
-import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.process.element.model.Listener;
+import io.skep.domain.engine.process.element.task.NativeUserTask;
+import io.skep.domain.engine.process.job.JobKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.skep.domain.engine.element.event.EndEvent;
-import io.skep.domain.engine.element.model.ElementType;
-import io.skep.domain.engine.element.task.JobTask;
-import io.skep.domain.engine.element.task.PassThrough;
-import io.skep.domain.engine.element.task.ScriptTask;
+import io.skep.domain.engine.process.element.event.EndEvent;
+import io.skep.domain.engine.process.element.model.ElementType;
+import io.skep.domain.engine.process.element.task.JobTask;
+import io.skep.domain.engine.process.element.task.PassThrough;
+import io.skep.domain.engine.process.element.task.ScriptTask;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.StaticText;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.skep.adapter.connector.job;
 
 import io.skep.adapter.connector.core.Cluster;
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.port.in.JobActivation;
 import io.skep.port.out.Reply;
 import java.util.HashSet;

@@ -3,7 +3,7 @@ package io.skep.adapter.connector.job;
 import io.skep.adapter.connector.core.Cluster;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.domain.cluster.Routing;
-import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.protocol.PartitionQuery.ReadDefinition;
 import io.skep.domain.protocol.QueryResult.DefinitionRead;
 import io.skep.port.out.Reply;

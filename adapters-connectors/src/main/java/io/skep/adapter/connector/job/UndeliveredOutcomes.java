@@ -1,9 +1,9 @@
 package io.skep.adapter.connector.job;
 
-import io.skep.domain.engine.job.JobCommand;
-import io.skep.domain.engine.job.JobCommand.CompleteJob;
-import io.skep.domain.engine.job.JobCommand.FailJob;
-import io.skep.domain.engine.job.JobCommand.ThrowError;
+import io.skep.domain.engine.process.job.JobCommand;
+import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.process.job.JobCommand.FailJob;
+import io.skep.domain.engine.process.job.JobCommand.ThrowError;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

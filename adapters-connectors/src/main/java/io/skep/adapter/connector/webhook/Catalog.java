@@ -3,9 +3,9 @@ package io.skep.adapter.connector.webhook;
 import static java.util.stream.Collectors.groupingBy;
 
 import io.skep.adapter.connector.ConnectorSettings;
-import io.skep.domain.engine.deployment.InboundVersion;
-import io.skep.domain.engine.deployment.InboundVersion.Claim;
-import io.skep.domain.engine.element.model.ConnectorElement;
+import io.skep.domain.engine.process.deployment.InboundVersion;
+import io.skep.domain.engine.process.deployment.InboundVersion.Claim;
+import io.skep.domain.engine.process.element.model.ConnectorElement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.skep.adapter.connector.webhook;
 
-import io.skep.domain.engine.deployment.InboundVersion;
+import io.skep.domain.engine.process.deployment.InboundVersion;
 import io.skep.domain.protocol.PartitionQuery.FetchInbound;
 import io.skep.domain.protocol.QueryResult.InboundFetched;
 import io.skep.port.in.CommandGateway;

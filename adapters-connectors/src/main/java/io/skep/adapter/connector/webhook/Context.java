@@ -1,8 +1,8 @@
 package io.skep.adapter.connector.webhook;
 
-import io.skep.domain.engine.deployment.InboundVersion;
-import io.skep.domain.engine.element.model.ConnectorElement;
-import io.skep.domain.engine.element.model.ConnectorElement.Trigger;
+import io.skep.domain.engine.process.deployment.InboundVersion;
+import io.skep.domain.engine.process.element.model.ConnectorElement;
+import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

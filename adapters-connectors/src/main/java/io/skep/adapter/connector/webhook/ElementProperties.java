@@ -6,7 +6,7 @@ import io.skep.adapter.connector.core.JsonFeel;
 import io.skep.adapter.connector.core.SecretText;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.webhook.Webhook.Formula;
-import io.skep.domain.engine.element.model.ConnectorElement;
+import io.skep.domain.engine.process.element.model.ConnectorElement;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.skep.adapter.connector.webhook;
 
 import io.skep.adapter.connector.core.InputException;
-import io.skep.domain.engine.deployment.InboundVersion;
-import io.skep.domain.engine.element.model.ConnectorElement;
+import io.skep.domain.engine.process.deployment.InboundVersion;
+import io.skep.domain.engine.process.element.model.ConnectorElement;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

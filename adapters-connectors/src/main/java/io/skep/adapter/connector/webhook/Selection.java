@@ -3,7 +3,7 @@ package io.skep.adapter.connector.webhook;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.core.Trees;
-import io.skep.domain.engine.element.model.ConnectorElement.Trigger;
+import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
 import io.skep.http.Problem;
 import io.skep.http.Response;
 import java.util.List;

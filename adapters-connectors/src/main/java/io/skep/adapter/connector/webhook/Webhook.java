@@ -1,7 +1,7 @@
 package io.skep.adapter.connector.webhook;
 
 import io.skep.adapter.connector.core.ResultMapping;
-import io.skep.domain.engine.element.model.ConnectorElement.Trigger;
+import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

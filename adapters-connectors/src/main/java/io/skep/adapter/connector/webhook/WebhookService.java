@@ -3,7 +3,7 @@ package io.skep.adapter.connector.webhook;
 import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.webhook.CatalogCopy.Current;
 import io.skep.adapter.connector.webhook.Delivery.Offer;
-import io.skep.domain.engine.deployment.InboundVersion;
+import io.skep.domain.engine.process.deployment.InboundVersion;
 import io.skep.domain.limit.Footprint;
 import io.skep.domain.limit.JsonLimits;
 import io.skep.domain.limit.LimitExceededException;

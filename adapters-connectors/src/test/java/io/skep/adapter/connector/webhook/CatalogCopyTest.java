@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.connector.webhook.CatalogCopy.Current;
-import io.skep.domain.engine.deployment.InboundVersion;
+import io.skep.domain.engine.process.deployment.InboundVersion;
 import io.skep.domain.protocol.PartitionQuery.FetchInbound;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.QueryResult.InboundFetched;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.bpmn.ResourceReader_Factory;
 import io.skep.adapter.connector.core.JsonFeel;
-import io.skep.domain.engine.element.model.ConnectorElement;
-import io.skep.domain.engine.element.model.ConnectorElement.Property;
-import io.skep.domain.engine.element.model.ConnectorElement.Trigger;
+import io.skep.domain.engine.process.element.model.ConnectorElement;
+import io.skep.domain.engine.process.element.model.ConnectorElement.Property;
+import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
 import io.skep.http.Headers;
 import io.skep.http.RequestHead;
 import java.time.Duration;

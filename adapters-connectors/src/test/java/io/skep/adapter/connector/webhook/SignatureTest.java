@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.element.model.ConnectorElement.Trigger;
+import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.HexFormat;

@@ -19,7 +19,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
 import io.skep.adapter.connector.core.ConnectorException;
-import io.skep.domain.engine.element.model.ConnectorElement.Trigger;
+import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
 import io.skep.http.Problem;
 import io.skep.port.out.SimulatedTime;
 import io.skep.port.out.secret.SecretStore;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.connector.core.InputException;
-import io.skep.domain.engine.element.model.ConnectorElement.Trigger;
+import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

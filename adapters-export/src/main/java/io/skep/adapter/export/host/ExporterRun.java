@@ -12,7 +12,7 @@ import io.skep.adapter.export.stream.StoredRecord;
 import io.skep.adapter.export.typed.RecordTypes;
 import io.skep.adapter.export.typed.TypedRecord;
 import io.skep.adapter.export.typed.TypedRecords;
-import io.skep.domain.engine.export.ExportPhase;
+import io.skep.domain.engine.admin.export.ExportPhase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package io.skep.adapter.history.index;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.history.store.Batch;
-import io.skep.domain.engine.clustervariable.ClusterVariable;
-import io.skep.domain.engine.clustervariable.ClusterVariableEvent;
+import io.skep.domain.engine.admin.clustervariable.ClusterVariable;
+import io.skep.domain.engine.admin.clustervariable.ClusterVariableEvent;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.view.ClusterVariableFields;
 import io.skep.domain.view.Entity;

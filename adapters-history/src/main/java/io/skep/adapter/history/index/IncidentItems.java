@@ -3,7 +3,7 @@ package io.skep.adapter.history.index;
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.ElementDictionary;
 import io.skep.adapter.history.store.Row;
-import io.skep.domain.engine.incident.IncidentEvent;
+import io.skep.domain.engine.process.incident.IncidentEvent;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.IncidentFields;
 import io.skep.domain.view.value.IncidentErrorType;

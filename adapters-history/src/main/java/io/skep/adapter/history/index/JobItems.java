@@ -1,14 +1,14 @@
 package io.skep.adapter.history.index;
 
-import static io.skep.domain.engine.timer.TimerChange.LATEST_MS;
+import static io.skep.domain.engine.process.timer.TimerChange.LATEST_MS;
 
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.ElementDictionary;
 import io.skep.adapter.history.store.Row;
-import io.skep.domain.engine.incident.IncidentEvent;
-import io.skep.domain.engine.job.JobEvent;
-import io.skep.domain.engine.job.JobOrigin;
-import io.skep.domain.engine.usertask.UserTaskEvent;
+import io.skep.domain.engine.process.incident.IncidentEvent;
+import io.skep.domain.engine.process.job.JobEvent;
+import io.skep.domain.engine.process.job.JobOrigin;
+import io.skep.domain.engine.process.usertask.UserTaskEvent;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.JobFields;

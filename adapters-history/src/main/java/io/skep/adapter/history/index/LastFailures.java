@@ -2,7 +2,7 @@ package io.skep.adapter.history.index;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.domain.engine.job.JobEvent.JobFailed;
+import io.skep.domain.engine.process.job.JobEvent.JobFailed;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonArray;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package io.skep.adapter.history.index;
 
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.ElementDictionary;
-import io.skep.domain.engine.element.ElementEvent.ElementMigrated;
-import io.skep.domain.engine.element.ElementEvent.MovedEvent;
+import io.skep.domain.engine.process.element.ElementEvent.ElementMigrated;
+import io.skep.domain.engine.process.element.ElementEvent.MovedEvent;
 import io.skep.domain.view.Entity;
 
 /// Moves the rows that a migrated element instance waits for to its new definition. Ended jobs and

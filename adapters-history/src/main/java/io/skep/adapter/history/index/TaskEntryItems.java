@@ -2,12 +2,12 @@ package io.skep.adapter.history.index;
 
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Row;
-import io.skep.domain.engine.element.Place;
-import io.skep.domain.engine.job.JobEvent;
-import io.skep.domain.engine.job.JobEvent.JobCompleted;
-import io.skep.domain.engine.usertask.TaskDraftSaved;
-import io.skep.domain.engine.usertask.TaskEntry;
-import io.skep.domain.engine.usertask.UserTaskEvent;
+import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.job.JobEvent;
+import io.skep.domain.engine.process.job.JobEvent.JobCompleted;
+import io.skep.domain.engine.process.usertask.TaskDraftSaved;
+import io.skep.domain.engine.process.usertask.TaskEntry;
+import io.skep.domain.engine.process.usertask.UserTaskEvent;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.TaskEntryFields;
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Row;
-import io.skep.domain.engine.variable.VariableEvent;
+import io.skep.domain.engine.process.variable.VariableEvent;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.field.Field;

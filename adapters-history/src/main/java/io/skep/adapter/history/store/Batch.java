@@ -2,7 +2,7 @@ package io.skep.adapter.history.store;
 
 import static java.util.Objects.requireNonNull;
 
-import io.skep.domain.engine.history.Expiry;
+import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.view.Entity;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -1,6 +1,6 @@
 package io.skep.adapter.history.store;
 
-import io.skep.domain.engine.deployment.Resource;
+import io.skep.domain.engine.process.deployment.Resource;
 import java.io.ByteArrayInputStream;
 import java.util.HashMap;
 import java.util.Map;

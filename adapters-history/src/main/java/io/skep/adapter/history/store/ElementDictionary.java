@@ -1,10 +1,10 @@
 package io.skep.adapter.history.store;
 
-import io.skep.domain.engine.deployment.ProcessDefinition;
-import io.skep.domain.engine.element.Place;
-import io.skep.domain.engine.element.model.Element;
-import io.skep.domain.engine.element.model.ElementType;
-import io.skep.domain.engine.element.model.Flow;
+import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.ElementType;
+import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.view.value.BpmnElementType;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

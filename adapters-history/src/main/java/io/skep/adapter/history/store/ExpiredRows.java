@@ -1,6 +1,6 @@
 package io.skep.adapter.history.store;
 
-import io.skep.domain.engine.history.Expiry;
+import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.view.value.AuditVolume;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

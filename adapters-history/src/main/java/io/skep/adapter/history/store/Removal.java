@@ -1,7 +1,7 @@
 package io.skep.adapter.history.store;
 
 import io.skep.domain.encoding.Numbered;
-import io.skep.domain.engine.history.Expiry;
+import io.skep.domain.engine.admin.history.Expiry;
 import java.util.List;
 
 /// A deletion that is done in the local files and pending in PostgreSQL.

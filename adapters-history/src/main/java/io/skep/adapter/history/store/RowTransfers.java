@@ -2,7 +2,7 @@ package io.skep.adapter.history.store;
 
 import io.skep.adapter.history.store.RowTransfer.Cell;
 import io.skep.adapter.history.store.RowTransfer.Item;
-import io.skep.domain.engine.history.HistoryCommand;
+import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.view.Entity;
 import io.skep.port.out.history.HistoryRetention;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.skep.adapter.history.store;
 
-import io.skep.domain.engine.element.task.UserJobTask;
-import io.skep.domain.engine.usertask.UserTaskDetails;
+import io.skep.domain.engine.process.element.task.UserJobTask;
+import io.skep.domain.engine.process.usertask.UserTaskDetails;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.value.JobState;
 import io.skep.domain.view.value.TaskImplementation;

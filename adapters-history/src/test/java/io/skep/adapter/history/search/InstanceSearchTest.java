@@ -25,7 +25,7 @@ import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.RunningItems;
 import io.skep.adapter.history.store.Schema;
 import io.skep.domain.Seeds;
-import io.skep.domain.engine.history.Expiry;
+import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.search.Cursor;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Order;

@@ -1,6 +1,6 @@
 package io.skep.adapter.raft.state;
 
-import io.skep.domain.engine.store.ArchiveException;
+import io.skep.domain.engine.kernel.store.ArchiveException;
 import io.skep.port.out.Checkpoint;
 import java.io.IOException;
 import java.util.ArrayList;

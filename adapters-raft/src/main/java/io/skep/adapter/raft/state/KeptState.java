@@ -1,7 +1,7 @@
 package io.skep.adapter.raft.state;
 
-import io.skep.domain.engine.store.Archive;
-import io.skep.domain.engine.store.LongMap;
+import io.skep.domain.engine.kernel.store.Archive;
+import io.skep.domain.engine.kernel.store.LongMap;
 import io.skep.port.out.StoredState;
 import java.io.IOException;
 import java.nio.ByteBuffer;

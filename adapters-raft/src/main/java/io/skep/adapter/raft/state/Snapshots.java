@@ -1,7 +1,7 @@
 package io.skep.adapter.raft.state;
 
 import io.skep.adapter.raft.settings.InternalApiSettings;
-import io.skep.domain.engine.store.ArchiveException;
+import io.skep.domain.engine.kernel.store.ArchiveException;
 import io.skep.port.out.Checkpoint;
 import io.skep.port.out.Replica;
 import java.io.IOException;

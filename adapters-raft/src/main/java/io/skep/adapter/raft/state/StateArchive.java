@@ -1,7 +1,7 @@
 package io.skep.adapter.raft.state;
 
-import io.skep.domain.engine.store.Archive;
-import io.skep.domain.engine.store.ArchiveException;
+import io.skep.domain.engine.kernel.store.Archive;
+import io.skep.domain.engine.kernel.store.ArchiveException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.skep.adapter.raft.state;
 
-import io.skep.domain.engine.store.ArchiveException;
+import io.skep.domain.engine.kernel.store.ArchiveException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

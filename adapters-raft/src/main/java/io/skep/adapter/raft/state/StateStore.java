@@ -1,6 +1,6 @@
 package io.skep.adapter.raft.state;
 
-import io.skep.domain.engine.store.Archive;
+import io.skep.domain.engine.kernel.store.Archive;
 import io.skep.port.out.Checkpoint;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -82,7 +82,8 @@ public final class StateStore implements AutoCloseable {
   ///
   /// @param name as of when the checkpoint is
   /// @param cancelled asked now and then; once it says yes, storing ends with an [IOException]
-  /// @throws io.skep.domain.engine.store.ArchiveException if what was stored before is damaged
+  /// @throws io.skep.domain.engine.kernel.store.ArchiveException if what was stored before is
+  ///   damaged
   public CheckpointSize store(SnapshotName name, Checkpoint checkpoint, BooleanSupplier cancelled)
       throws IOException {
     return store(name, checkpoint, false, cancelled);

@@ -3,8 +3,8 @@ package io.skep.adapter.raft.state;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.skep.domain.engine.store.Aggregates.RecordSink;
-import io.skep.domain.engine.store.Archive;
+import io.skep.domain.engine.kernel.store.Aggregates.RecordSink;
+import io.skep.domain.engine.kernel.store.Archive;
 import io.skep.port.out.Checkpoint;
 import io.skep.port.out.StoredState;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.raft.state.ModelReplica.ModelCheckpoint;
 import io.skep.disk.Disk;
-import io.skep.domain.engine.store.ArchiveException;
+import io.skep.domain.engine.kernel.store.ArchiveException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.skep.adapter.rest.admin;
 
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
-import io.skep.domain.engine.export.ExportPhase;
+import io.skep.domain.engine.admin.export.ExportPhase;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;

@@ -1,7 +1,7 @@
 package io.skep.adapter.rest.batch;
 
 import io.skep.adapter.rest.http.Request;
-import io.skep.domain.engine.batch.BatchWork;
+import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.view.field.Condition;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;

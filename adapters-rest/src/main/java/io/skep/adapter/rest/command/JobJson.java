@@ -1,8 +1,8 @@
 package io.skep.adapter.rest.command;
 
 import io.skep.domain.engine.Tenants;
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.usertask.TaskListenerHeaders;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.usertask.TaskListenerHeaders;
 import io.skep.domain.view.value.ApiJobKind;
 import io.skep.domain.view.value.JobListenerEventType;
 import io.skep.http.JsonWriter;

@@ -1,9 +1,9 @@
 package io.skep.adapter.rest.command;
 
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.job.JobCommand.ActivateJobs;
-import io.skep.domain.engine.job.JobCommand.YieldJobs;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.process.job.JobCommand.YieldJobs;
 import io.skep.http.Client;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;

@@ -3,11 +3,11 @@ package io.skep.adapter.rest.command;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.instance.Ancestry;
-import io.skep.domain.engine.instance.ModificationCommand.Activation;
-import io.skep.domain.engine.instance.ModificationCommand.ModifyProcessInstance;
-import io.skep.domain.engine.instance.ModificationCommand.Move;
-import io.skep.domain.engine.instance.ModificationCommand.ScopeVariables;
+import io.skep.domain.engine.process.instance.Ancestry;
+import io.skep.domain.engine.process.instance.ModificationCommand.Activation;
+import io.skep.domain.engine.process.instance.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.process.instance.ModificationCommand.Move;
+import io.skep.domain.engine.process.instance.ModificationCommand.ScopeVariables;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.skep.adapter.rest.command;
 
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.envelope.ReferencedCommand;
+import io.skep.domain.engine.admin.envelope.ReferencedCommand;
 
 /// Reads operation references, the numbers by which clients mark their requests.
 final class OperationReferences {

@@ -3,7 +3,7 @@ package io.skep.adapter.rest.command;
 import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.Request;
 import io.skep.domain.engine.Answer.Done;
-import io.skep.domain.engine.deployment.DeploymentCommand.DeleteResource;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
 import io.skep.http.Client;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;

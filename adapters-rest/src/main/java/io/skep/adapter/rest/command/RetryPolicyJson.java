@@ -3,7 +3,7 @@ package io.skep.adapter.rest.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.rest.http.JsonBody;
-import io.skep.domain.engine.job.RetryPolicy;
+import io.skep.domain.engine.process.job.RetryPolicy;
 import io.skep.domain.json.Json;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;

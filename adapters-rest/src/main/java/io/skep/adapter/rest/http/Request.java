@@ -1,8 +1,8 @@
 package io.skep.adapter.rest.http;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.envelope.TracedCommand;
-import io.skep.domain.engine.trace.TraceContext;
+import io.skep.domain.engine.admin.envelope.TracedCommand;
+import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.http.Headers;
 import io.skep.http.Problem;
 import io.skep.http.PublicAddress;

@@ -5,7 +5,7 @@ import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.FilterReader;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.access.MaskedVariables;
-import io.skep.domain.engine.erasure.Scrub;
+import io.skep.domain.engine.admin.erasure.Scrub;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.http.JsonWriter;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.http.TestClient;
-import io.skep.domain.engine.export.ExportPhase;
+import io.skep.domain.engine.admin.export.ExportPhase;
 import io.skep.port.in.admin.ClusterExporting;
 import io.skep.port.in.backup.Backups;
 import java.util.EnumSet;

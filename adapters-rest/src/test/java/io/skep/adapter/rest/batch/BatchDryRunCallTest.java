@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.adapter.rest.search.SearchFixture;
 import io.skep.domain.engine.Rejection.Reason;
-import io.skep.domain.engine.batch.BatchItem;
+import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.view.Entity;
 import io.skep.port.in.BatchDryRuns.Refusal;
 import io.skep.port.in.BatchDryRuns.Summary;

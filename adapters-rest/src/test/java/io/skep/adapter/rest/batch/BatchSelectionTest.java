@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.rest.search.SearchFixture;
 import io.skep.domain.cluster.Routing;
-import io.skep.domain.engine.batch.BatchItem;
+import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.view.Entity;
 import io.skep.http.Problem;
 import java.util.ArrayList;

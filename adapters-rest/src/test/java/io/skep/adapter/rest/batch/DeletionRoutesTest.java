@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.rest.http.TestClient;
 import io.skep.adapter.rest.search.SearchFixture;
-import io.skep.domain.engine.batch.BatchItem;
-import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.engine.operation.batch.BatchItem;
+import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.view.Entity;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package io.skep.adapter.rest.batch;
 
-import io.skep.domain.engine.batch.BatchItem;
-import io.skep.domain.engine.batch.BatchStatus;
-import io.skep.domain.engine.batch.BatchWork;
+import io.skep.domain.engine.operation.batch.BatchItem;
+import io.skep.domain.engine.operation.batch.BatchStatus;
+import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.port.in.Batches;
 import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;

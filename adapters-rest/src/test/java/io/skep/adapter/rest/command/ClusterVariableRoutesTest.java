@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer.ExpressionEvaluated;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.clustervariable.ClusterVariableCommand.CreateClusterVariable;
-import io.skep.domain.engine.clustervariable.ClusterVariableCommand.DeleteClusterVariable;
-import io.skep.domain.engine.clustervariable.ClusterVariableCommand.UpdateClusterVariable;
-import io.skep.domain.engine.evaluation.EvaluationCommand.EvaluateExpression;
+import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
+import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.DeleteClusterVariable;
+import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.UpdateClusterVariable;
+import io.skep.domain.engine.process.evaluation.EvaluationCommand.EvaluateExpression;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.out.Reply.Answered;
 import java.util.List;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.rest.http.TestClient;
-import io.skep.domain.engine.job.ActivatedJob;
-import io.skep.domain.engine.job.JobCommand.ActivateJobs;
-import io.skep.domain.engine.job.JobCommand.YieldJobs;
-import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.process.job.JobCommand.YieldJobs;
+import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import java.util.List;

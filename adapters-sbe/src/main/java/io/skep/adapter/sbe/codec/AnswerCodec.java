@@ -21,7 +21,7 @@ import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Answer.MessagesReceived;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.deployment.DeployedProcess;
+import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.protocol.PartitionResponse;
 import java.util.ArrayList;

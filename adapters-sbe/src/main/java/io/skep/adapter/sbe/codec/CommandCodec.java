@@ -2,16 +2,16 @@ package io.skep.adapter.sbe.codec;
 
 import io.skep.adapter.sbe.codec.Message.Origin;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.deployment.DeploymentCommand;
-import io.skep.domain.engine.element.ElementCommand;
-import io.skep.domain.engine.incident.IncidentCommand;
-import io.skep.domain.engine.instance.InstanceCommand;
-import io.skep.domain.engine.job.JobCommand;
-import io.skep.domain.engine.message.MessageCommand;
-import io.skep.domain.engine.outbox.OutboxCommand;
-import io.skep.domain.engine.signal.SignalCommand;
-import io.skep.domain.engine.timer.TimerCommand;
-import io.skep.domain.engine.variable.VariableCommand;
+import io.skep.domain.engine.kernel.outbox.OutboxCommand;
+import io.skep.domain.engine.process.deployment.DeploymentCommand;
+import io.skep.domain.engine.process.element.ElementCommand;
+import io.skep.domain.engine.process.incident.IncidentCommand;
+import io.skep.domain.engine.process.instance.InstanceCommand;
+import io.skep.domain.engine.process.job.JobCommand;
+import io.skep.domain.engine.process.message.MessageCommand;
+import io.skep.domain.engine.process.signal.SignalCommand;
+import io.skep.domain.engine.process.timer.TimerCommand;
+import io.skep.domain.engine.process.variable.VariableCommand;
 import io.skep.domain.protocol.PartitionRequest;
 import org.agrona.MutableDirectBuffer;
 

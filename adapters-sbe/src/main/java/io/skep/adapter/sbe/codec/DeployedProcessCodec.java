@@ -4,8 +4,8 @@ import io.skep.adapter.sbe.schema.DeployedProcessDecoder;
 import io.skep.adapter.sbe.schema.DeployedProcessEncoder;
 import io.skep.adapter.sbe.schema.Flag;
 import io.skep.adapter.sbe.schema.MessageHeaderEncoder;
-import io.skep.domain.engine.deployment.DeployedProcess;
-import io.skep.domain.engine.deployment.Resource;
+import io.skep.domain.engine.process.deployment.DeployedProcess;
+import io.skep.domain.engine.process.deployment.Resource;
 import org.agrona.MutableDirectBuffer;
 
 /// A version of a process, as a part of commands and answers.

@@ -3,8 +3,8 @@ package io.skep.adapter.sbe.codec;
 import io.skep.adapter.sbe.schema.ContinueFollowUpsDecoder;
 import io.skep.adapter.sbe.schema.ContinueFollowUpsEncoder;
 import io.skep.adapter.sbe.schema.MessageHeaderEncoder;
-import io.skep.domain.engine.element.ElementCommand;
-import io.skep.domain.engine.element.ElementCommand.ContinueFollowUps;
+import io.skep.domain.engine.process.element.ElementCommand;
+import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
 import org.agrona.MutableDirectBuffer;
 
 /// The one step that a partition gives itself by way of the log. The others stay in their turn.

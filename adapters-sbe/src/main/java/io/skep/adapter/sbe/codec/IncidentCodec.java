@@ -3,8 +3,8 @@ package io.skep.adapter.sbe.codec;
 import io.skep.adapter.sbe.schema.MessageHeaderEncoder;
 import io.skep.adapter.sbe.schema.ResolveIncidentDecoder;
 import io.skep.adapter.sbe.schema.ResolveIncidentEncoder;
-import io.skep.domain.engine.incident.IncidentCommand;
-import io.skep.domain.engine.incident.IncidentCommand.ResolveIncident;
+import io.skep.domain.engine.process.incident.IncidentCommand;
+import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import org.agrona.MutableDirectBuffer;
 
 /// Commands about incidents.

@@ -5,9 +5,9 @@ import io.skep.adapter.sbe.schema.BroadcastSignalEncoder;
 import io.skep.adapter.sbe.schema.DistributeSignalDecoder;
 import io.skep.adapter.sbe.schema.DistributeSignalEncoder;
 import io.skep.adapter.sbe.schema.MessageHeaderEncoder;
-import io.skep.domain.engine.signal.SignalCommand;
-import io.skep.domain.engine.signal.SignalCommand.BroadcastSignal;
-import io.skep.domain.engine.signal.SignalCommand.DistributeSignal;
+import io.skep.domain.engine.process.signal.SignalCommand;
+import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
+import io.skep.domain.engine.process.signal.SignalCommand.DistributeSignal;
 import io.skep.domain.json.JsonObject;
 import org.agrona.MutableDirectBuffer;
 

@@ -3,8 +3,8 @@ package io.skep.adapter.sbe.codec;
 import io.skep.adapter.sbe.schema.MessageHeaderEncoder;
 import io.skep.adapter.sbe.schema.TriggerDueDecoder;
 import io.skep.adapter.sbe.schema.TriggerDueEncoder;
-import io.skep.domain.engine.timer.TimerCommand;
-import io.skep.domain.engine.timer.TimerCommand.TriggerDue;
+import io.skep.domain.engine.process.timer.TimerCommand;
+import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
 import org.agrona.MutableDirectBuffer;
 
 /// Commands about time.

@@ -4,8 +4,8 @@ import io.skep.adapter.sbe.schema.Flag;
 import io.skep.adapter.sbe.schema.MessageHeaderEncoder;
 import io.skep.adapter.sbe.schema.SetVariablesDecoder;
 import io.skep.adapter.sbe.schema.SetVariablesEncoder;
-import io.skep.domain.engine.variable.VariableCommand;
-import io.skep.domain.engine.variable.VariableCommand.SetVariables;
+import io.skep.domain.engine.process.variable.VariableCommand;
+import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.json.JsonObject;
 import org.agrona.MutableDirectBuffer;
 

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.sbe.schema.MessageHeaderDecoder;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.job.JobCommand.CompleteJob;
-import io.skep.domain.engine.job.JobCommand.UpdateJobRetries;
-import io.skep.domain.engine.timer.TimerCommand.TriggerDue;
+import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.process.job.JobCommand.UpdateJobRetries;
+import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.out.LogCodec.Batch;
 import io.skep.port.out.LogCodec.MalformedCommandException;

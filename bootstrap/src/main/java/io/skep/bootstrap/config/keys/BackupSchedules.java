@@ -3,7 +3,7 @@ package io.skep.bootstrap.config.keys;
 import io.skep.bootstrap.config.value.Blanks;
 import io.skep.bootstrap.config.value.Durations;
 import io.skep.bootstrap.config.value.ValueType;
-import io.skep.domain.engine.timer.TimerSchedule;
+import io.skep.domain.engine.process.timer.TimerSchedule;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.Locale;

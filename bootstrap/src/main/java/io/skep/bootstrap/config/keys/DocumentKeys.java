@@ -6,7 +6,7 @@ import static io.skep.bootstrap.config.value.ValueType.path;
 
 import io.skep.bootstrap.config.Configuration;
 import io.skep.bootstrap.config.Key;
-import io.skep.domain.engine.document.DocumentLimits;
+import io.skep.domain.engine.process.document.DocumentLimits;
 import io.skep.port.in.document.DocumentSettings;
 import java.nio.file.Path;
 import java.util.List;

@@ -47,7 +47,7 @@ import io.skep.domain.directory.Identity;
 import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Member;
 import io.skep.domain.directory.Predefined;
-import io.skep.domain.engine.directory.EntryChecks;
+import io.skep.domain.engine.admin.directory.EntryChecks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

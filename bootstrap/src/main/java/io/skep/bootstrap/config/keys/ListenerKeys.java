@@ -2,9 +2,9 @@ package io.skep.bootstrap.config.keys;
 
 import io.skep.bootstrap.config.Key;
 import io.skep.bootstrap.config.value.ValueType;
-import io.skep.domain.engine.listener.GlobalListener;
-import io.skep.domain.engine.listener.ListenerSource;
-import io.skep.domain.engine.listener.TaskStep;
+import io.skep.domain.engine.process.listener.GlobalListener;
+import io.skep.domain.engine.process.listener.ListenerSource;
+import io.skep.domain.engine.process.listener.TaskStep;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

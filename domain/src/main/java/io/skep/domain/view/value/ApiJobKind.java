@@ -1,6 +1,6 @@
 package io.skep.domain.view.value;
 
-import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.view.field.Choice;
 
 /// The kind of a job in records, searches and answers to workers.

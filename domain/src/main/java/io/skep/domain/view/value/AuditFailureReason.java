@@ -1,6 +1,6 @@
 package io.skep.domain.view.value;
 
-import io.skep.domain.engine.audit.Failure;
+import io.skep.domain.engine.admin.audit.Failure;
 import io.skep.domain.view.field.Choice;
 
 /// Why what an entry of the audit log tells of had no effect.

@@ -1,6 +1,6 @@
 package io.skep.domain.view.value;
 
-import io.skep.domain.engine.batch.BatchStatus;
+import io.skep.domain.engine.operation.batch.BatchStatus;
 import io.skep.domain.view.field.Choice;
 
 /// The state of a batch operation.

@@ -1,6 +1,6 @@
 package io.skep.domain.view.value;
 
-import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.view.field.Choice;
 
 /// What a batch operation does to each of its items.

@@ -1,6 +1,6 @@
 package io.skep.domain.view.value;
 
-import io.skep.domain.engine.element.model.ElementType;
+import io.skep.domain.engine.process.element.model.ElementType;
 import io.skep.domain.view.field.Choice;
 
 /// The type of a BPMN element.

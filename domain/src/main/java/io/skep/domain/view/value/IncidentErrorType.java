@@ -1,6 +1,6 @@
 package io.skep.domain.view.value;
 
-import io.skep.domain.engine.incident.IncidentType;
+import io.skep.domain.engine.process.incident.IncidentType;
 import io.skep.domain.view.field.Choice;
 
 /// The cause of an incident.

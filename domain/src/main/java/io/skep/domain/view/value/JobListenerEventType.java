@@ -1,6 +1,6 @@
 package io.skep.domain.view.value;
 
-import io.skep.domain.engine.job.JobKind;
+import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.view.field.Choice;
 
 /// The event that the job of a listener was created for; UNSPECIFIED for other jobs.

@@ -1,6 +1,6 @@
 package io.skep.domain.view.value;
 
-import io.skep.domain.engine.usertask.UserTaskEvent.Step;
+import io.skep.domain.engine.process.usertask.UserTaskEvent.Step;
 import io.skep.domain.view.field.Choice;
 import org.jspecify.annotations.Nullable;
 

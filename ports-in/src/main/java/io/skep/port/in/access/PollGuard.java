@@ -1,6 +1,6 @@
 package io.skep.port.in.access;
 
-import io.skep.domain.engine.job.ActivatedJob;
+import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.JobActivation.Receiver;

@@ -1,6 +1,6 @@
 package io.skep.port.in.admin;
 
-import io.skep.domain.engine.export.ExportPhase;
+import io.skep.domain.engine.admin.export.ExportPhase;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /// The schedule and retention of automatic backups.
 ///
 /// @param nodeId of this broker
-/// @param cycle as [io.skep.domain.engine.timer.TimerSchedule#cycle] takes it; empty if none are
-///   taken
+/// @param cycle as [io.skep.domain.engine.process.timer.TimerSchedule#cycle] takes it; empty if
+///   none are taken
 /// @param keep so many that can be restored, 1 or more; 0 for all
 /// @param window for so long; `null` for ever
 public record BackupPlan(int nodeId, String cycle, int keep, @Nullable Duration window) {

@@ -1,7 +1,7 @@
 package io.skep.port.in.query;
 
-import io.skep.domain.engine.batch.BatchItem;
-import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.engine.operation.batch.BatchItem;
+import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.view.field.Condition;
 import io.skep.port.in.TenantScope;
 import java.util.List;

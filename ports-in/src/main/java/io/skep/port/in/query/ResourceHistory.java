@@ -1,6 +1,6 @@
 package io.skep.port.in.query;
 
-import io.skep.domain.engine.batch.BatchType;
+import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
 import java.util.Optional;

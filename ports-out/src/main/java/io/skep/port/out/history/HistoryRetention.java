@@ -1,7 +1,7 @@
 package io.skep.port.out.history;
 
-import io.skep.domain.engine.history.Expiry;
-import io.skep.domain.engine.history.HistoryCommand;
+import io.skep.domain.engine.admin.history.Expiry;
+import io.skep.domain.engine.admin.history.HistoryCommand;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
 

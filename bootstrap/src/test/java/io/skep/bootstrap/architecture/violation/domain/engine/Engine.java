@@ -1,6 +1,6 @@
 package io.skep.bootstrap.architecture.violation.domain.engine;
 
-import io.skep.bootstrap.architecture.violation.domain.engine.job.Jobs;
+import io.skep.bootstrap.architecture.violation.domain.engine.process.job.Jobs;
 
 /// May call deciders.
 final class Engine {

@@ -1,6 +1,6 @@
 package io.skep.bootstrap.architecture.violation.domain.engine;
 
-import io.skep.bootstrap.architecture.violation.domain.engine.job.JobTable;
+import io.skep.bootstrap.architecture.violation.domain.engine.process.job.JobTable;
 
 /// May apply events.
 final class State {

@@ -1,0 +1,195 @@
+package io.skep.domain.engine.admin.audit;
+
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Event;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Sender;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.admin.audit.AuditCommand.NoteAttempts;
+import io.skep.domain.engine.admin.audit.AuditCommand.NoteBatchChange;
+import io.skep.domain.engine.admin.directory.DirectoryEvent.AuthorizationChanged;
+import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
+import io.skep.domain.engine.operation.batch.BatchCommand.EndBatchItem;
+import io.skep.domain.engine.operation.batch.BatchItem;
+import io.skep.domain.engine.operation.batch.BatchType;
+import io.skep.domain.engine.operation.batch.RunningBatch;
+import io.skep.domain.engine.operation.transfer.ImportCommand.ImportInstance;
+import io.skep.domain.engine.process.decision.DecisionCommand.EvaluateDecision;
+import io.skep.domain.engine.process.decision.DecisionEvent.DecisionEvaluated;
+import io.skep.domain.engine.process.decision.DecisionResult;
+import io.skep.domain.engine.process.deployment.DeployedDecision;
+import io.skep.domain.engine.process.deployment.DeployedResource;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.process.deployment.DeploymentEvent.DecisionDeleted;
+import io.skep.domain.engine.process.deployment.DeploymentEvent.DecisionDeployed;
+import io.skep.domain.engine.process.deployment.DeploymentEvent.ProcessDeployed;
+import io.skep.domain.engine.process.deployment.DeploymentEvent.VersionDeployed;
+import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.engine.process.instance.InstanceEvent.InstanceCreated;
+import io.skep.domain.engine.process.variable.VariableEvent.Assignment;
+import io.skep.domain.engine.process.variable.VariableEvent.VariableCreated;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Writes the entries for one command. It begins before the command is decided, while what that
+/// ends is still there, and finishes when it is known what came of it.
+public final class Audit {
+  /// So many variables of one command get an entry each. One more entry stands for the others.
+  static final int MOST_VARIABLES = 100;
+
+  private final Command command;
+  private final Act act;
+  private final Context context;
+  private final Turn turn;
+  private long batchKey;
+  private @Nullable BatchType batchType;
+
+  private Audit(Command command, Act act, Turn turn) {
+    this.command = command;
+    this.act = act;
+    this.turn = turn;
+    Context declared = command.rules().context(command, turn.state());
+    context = declared != null ? declared : Contexts.of(act, turn.state());
+    batchKey = act.subject() == Subject.BATCH ? act.key() : turn.sender().batchKey();
+    RunningBatch batch = turn.state().batches().get(batchKey);
+    if (batch != null) batchType = batch.work().type();
+  }
+
+  /// Begins for a command of the turn's sender; `null` if the command gets no entry.
+  public static @Nullable Audit begin(Command command, Turn turn) {
+    if (turn.sender().audited() == 0) return null;
+    Act act =
+        command instanceof EndBatchItem end
+            ? deletion(turn.state().batches().get(end.batchKey()))
+            : command.rules().done(command, turn.state());
+    return act == null ? null : new Audit(command, act, turn);
+  }
+
+  /// Items that delete run no command of their own.
+  private static @Nullable Act deletion(@Nullable RunningBatch batch) {
+    BatchItem item = batch == null ? null : batch.next();
+    if (batch == null || item == null) return null;
+    return switch (batch.work().type()) {
+      case DELETE_PROCESS_INSTANCE -> Act.on(Subject.PROCESS_INSTANCE, Verb.DELETE, item.key());
+      case DELETE_DECISION_INSTANCE -> Act.on(Subject.DECISION, Verb.DELETE, item.key());
+      default -> null;
+    };
+  }
+
+  /// Appends the entries.
+  ///
+  /// @param answer `null` if it comes later: the command was accepted
+  /// @param events of the command's own step
+  public void finish(@Nullable Answer answer, List<Event> events) {
+    // It was not run, and comes again.
+    if (answer instanceof Answer.ResourcesNeeded) return;
+    if (answer instanceof Rejection rejection) {
+      // Gateways note missing permissions, and count repeated attempts together.
+      if (isOfState(rejection)) write(act, context, Failure.INVALID_STATE);
+    } else if (command instanceof NoteBatchChange note) {
+      write(act, context, note.isDone() ? null : Failure.INVALID_STATE);
+    } else if (command instanceof CreateBatch create && answer instanceof Answer.Done(long key)) {
+      batchKey = key;
+      batchType = create.work().type();
+      write(act.at(key), context);
+    } else if (act.subject() == Subject.VARIABLE && answer != null) {
+      writeVariables(events);
+    } else if (command instanceof DeployResources) {
+      events.forEach(this::writeDeployed);
+    } else if (command instanceof CreateProcessInstance || command instanceof EvaluateDecision) {
+      events.forEach(this::writeStart);
+    } else if (command instanceof ImportInstance) {
+      events.forEach(this::writeStart);
+    } else if (act.subject() == Subject.AUTHORIZATION) {
+      // The events have the key of a new one, and the content of one that is deleted.
+      for (Event event : events)
+        if (event instanceof AuthorizationChanged changed)
+          write(DirectoryActs.of(act.verb(), changed.authorization()), context);
+    } else {
+      write(act, context);
+      if (act.subject() == Subject.RESOURCE) events.forEach(this::writeDeployed);
+    }
+  }
+
+  /// For an incident whose job has no retries, clients expect NOT_FOUND.
+  private boolean isOfState(Rejection rejection) {
+    return rejection.reason() == Rejection.Reason.INVALID_STATE
+        || (rejection.reason() == Rejection.Reason.NOT_FOUND
+            && act.subject() == Subject.INCIDENT
+            && context instanceof Context.InInstance in
+            && turn.sender().sees(in.place().definition().tenantId()));
+  }
+
+  private void writeStart(Event event) {
+    if (event instanceof InstanceCreated created) {
+      long key = created.processInstanceKey();
+      var place = new Place(key, key, 0, created.definition(), created.definition().model().root());
+      write(
+          command instanceof ImportInstance
+              ? act.at(key)
+              : Act.on(Subject.PROCESS_INSTANCE, Verb.CREATE, key),
+          new Context.InInstance(place, key, 0));
+    } else if (event instanceof DecisionEvaluated(DecisionResult result, _, var place)
+        && place == null) {
+      writeDecision(Verb.EVALUATE, result.decision(), result.requirements(), result.key());
+    }
+  }
+
+  /// A value that was there already is no event, and gets no entry.
+  private void writeVariables(List<Event> events) {
+    int count = 0;
+    for (Event event : events) {
+      if (!(event instanceof Assignment set) || ++count > MOST_VARIABLES) continue;
+      Verb verb = set instanceof VariableCreated ? Verb.CREATE : Verb.UPDATE;
+      write(Act.on(Subject.VARIABLE, verb, set.key()).described(set.name()), context);
+    }
+    if (count > MOST_VARIABLES)
+      write(act.described("%d more variables".formatted(count - MOST_VARIABLES)), context);
+  }
+
+  /// A file that was there already is no event, and gets no entry.
+  private void writeDeployed(Event event) {
+    switch (event) {
+      case ProcessDeployed(var process) ->
+          write(
+              act.at(process.key()),
+              new Context.OfProcess(process.deployed(), process.deploymentKey()));
+      case VersionDeployed(var resource) ->
+          write(act.at(resource.key()), new Context.OfResource(resource));
+      case DecisionDeployed(var decision, var requirements) ->
+          writeDecision(Verb.CREATE, decision, requirements, 0);
+      case DecisionDeleted(var decision, var requirements) ->
+          writeDecision(Verb.DELETE, decision, requirements, 0);
+      default -> {}
+    }
+  }
+
+  private void writeDecision(
+      Verb verb, DeployedDecision decision, DeployedResource requirements, long evaluationKey) {
+    write(
+        Act.on(Subject.DECISION, verb, decision.key()),
+        new Context.OfDecision(decision, requirements, evaluationKey));
+  }
+
+  private void write(Act done, Context where) {
+    write(done, where, null);
+  }
+
+  private void write(Act tried, Context where, @Nullable Failure failure) {
+    Sender sender = turn.sender();
+    if (!tried.subject().isIn(sender.audited())) return;
+    var actor = new Actor(sender.username(), sender.isClient(), sender.tenantIds(), sender.tool());
+    turn.append(new AuditEvent(new Attempt(actor, tried, failure, 1), where, batchKey, batchType));
+  }
+
+  public static void process(AuditCommand command, Turn turn) {
+    if (!(command instanceof NoteAttempts note)) return;
+    for (Attempt attempt : note.attempts()) {
+      Act act = attempt.act();
+      long batchKey = act.subject() == Subject.BATCH ? act.key() : 0;
+      turn.append(new AuditEvent(attempt, Contexts.of(act, turn.state()), batchKey, null));
+    }
+  }
+}

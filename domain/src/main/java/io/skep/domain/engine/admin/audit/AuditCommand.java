@@ -1,0 +1,51 @@
+package io.skep.domain.engine.admin.audit;
+
+import io.skep.domain.cluster.Destination;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.operation.batch.BatchStatus;
+import java.util.List;
+
+/// Commands that only write entries of the audit log, for what a gateway alone knows.
+public sealed interface AuditCommand extends Command {
+  /// Writes an entry for each of some attempts that were refused.
+  record NoteAttempts(int partitionId, List<Attempt> attempts) implements AuditCommand {
+    private static final CommandKind KIND =
+        CommandKind.<NoteAttempts>to(null, null, note -> new Destination.Fixed(note.partitionId()))
+            .roleOnly()
+            .notAudited()
+            .runsWhileSuspended()
+            .sizeNotCounted()
+            .endingWork()
+            .needing(Feature.AUDIT_LOG);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Writes the one entry for a change of a batch operation, of which each partition knows a part.
+  ///
+  /// @param isDone `false` if no part was running
+  record NoteBatchChange(int partitionId, long batchKey, BatchStatus status, boolean isDone)
+      implements AuditCommand {
+    private static final CommandKind KIND =
+        CommandKind.<NoteBatchChange>to(
+                null, null, note -> new Destination.Fixed(note.partitionId()))
+            .roleOnly()
+            .audited(c -> AuditActions.ofBatch(c.batchKey(), c.status()))
+            .runsWhileSuspended()
+            .sizeNotCounted()
+            .endingWork()
+            .byKey()
+            .byPeople()
+            .needing(Feature.AUDIT_LOG);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+}

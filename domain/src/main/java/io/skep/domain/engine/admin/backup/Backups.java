@@ -1,0 +1,44 @@
+package io.skep.domain.engine.admin.backup;
+
+import io.skep.domain.cluster.KeyLeap;
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.admin.backup.BackupCommand.MarkBackup;
+import io.skep.domain.engine.admin.backup.BackupEvent.BackupMarked;
+
+/// Handles backup commands, which fix the log position that a backup includes.
+public final class Backups {
+  private Backups() {}
+
+  public static void process(BackupCommand command, Turn turn) {
+    switch (command) {
+      case MarkBackup(long backupId) -> mark(backupId, turn);
+      case BackupCommand.SkipKeys(long backupId) -> skipKeys(backupId, turn);
+    }
+  }
+
+  private static void mark(long backupId, Turn turn) {
+    if (backupId < 1) {
+      turn.reject(
+          Reason.INVALID_ARGUMENT,
+          "Expected a backup with an id of 1 or more, but it is %d".formatted(backupId));
+      return;
+    }
+    long last = turn.state().backupMark().backupId();
+    boolean isNew = backupId > last;
+    if (isNew) turn.append(new BackupMarked(-1, backupId));
+    turn.answer(new Answer.BackupMarked(Math.max(last, backupId), isNew));
+  }
+
+  private static void skipKeys(long backupId, Turn turn) {
+    if (backupId <= turn.state().backupMark().restoredId()) return;
+    long first = Routing.key(turn.state().partitionId(), 0);
+    long used = Math.max(turn.lastKey() - first, turn.position());
+    long counter = KeyLeap.behind(used, turn.machineMs());
+    // Rows of the history and documents of exporters are named after positions.
+    turn.skipPositionsTo(counter);
+    turn.append(new BackupEvent.KeysSkipped(first + counter, backupId));
+  }
+}

@@ -1,0 +1,43 @@
+package io.skep.domain.engine.admin.clock;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
+
+/// Commands by which process tests and operators control the engine's clock. Every replica learns
+/// of it at the same place in the log, so the next leader has the same time.
+public sealed interface ClockCommand extends Command {
+
+  /// Asks what the time is.
+  record ReadClock() implements ClockCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Sets the time of the partition. To repeat it changes nothing.
+  record MoveClock(ClockSetting setting) implements ClockCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Sets the partition's time back to that of its log entry, which the leader takes from its
+  /// broker's clock. Stored dates and deadlines stay as they are, except for cycles of start timers
+  /// and for job limits. Answered with [io.skep.domain.engine.Answer.TimeReset].
+  record ResetTime() implements ClockCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.TIME_RESET);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.skep.domain.engine.admin.clock;
+
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.admin.clock.ClockCommand.MoveClock;
+import io.skep.domain.engine.admin.clock.ClockCommand.ReadClock;
+import io.skep.domain.engine.admin.clock.ClockEvent.ClockMoved;
+import io.skep.domain.engine.admin.quota.Quotas;
+import io.skep.domain.engine.admin.setting.ClusterSetting;
+import io.skep.domain.engine.process.timer.StartTimers;
+import java.util.List;
+
+/// Handles the commands that control the engine's clock. What is due by then happens in the turns
+/// that follow.
+public final class Clocks {
+  /// The time of processes. The gateway sends a change to each partition itself.
+  public static final ClusterSetting<ClockSetting> SETTING =
+      ClusterSetting.of(
+              "clock",
+              ClockSetting.MACHINE,
+              (clock, out) -> out.writeBoolean(clock.isPinned()).writeLong(clock.ms()),
+              in -> new ClockSetting(in.readBoolean(), in.readLong()))
+          .keptByPurge(clock -> clock)
+          .sentAs(clock -> List.of(new MoveClock(clock)));
+
+  private Clocks() {}
+
+  public static void process(ClockCommand command, Turn turn) {
+    switch (command) {
+      case ReadClock _ -> {}
+      // The engine has set the time before the turn began.
+      case ClockCommand.ResetTime _ -> {
+        Quotas.timeWasReset(turn);
+        StartTimers.timeWasReset(turn);
+      }
+      case MoveClock(ClockSetting setting) -> {
+        if (!setting.equals(turn.state().clock())) turn.append(new ClockMoved(-1, setting));
+      }
+    }
+    ClockSetting setting = turn.state().clock();
+    turn.answer(new Answer.ClockRead(setting, setting.at(turn.machineMs())));
+  }
+}

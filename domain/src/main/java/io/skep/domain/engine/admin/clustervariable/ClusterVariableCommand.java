@@ -1,0 +1,109 @@
+package io.skep.domain.engine.admin.clustervariable;
+
+import io.skep.domain.access.PermissionType;
+import io.skep.domain.access.Permit;
+import io.skep.domain.access.ResourceType;
+import io.skep.domain.cluster.Destination.Fixed;
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.json.JsonObject;
+import java.util.function.Function;
+
+/// Commands that create, update and delete cluster variables. Partition 1 decides, and tells the
+/// others.
+public sealed interface ClusterVariableCommand extends Command {
+
+  private static <C extends Command> CommandKind ofClients(
+      PermissionType permission, Function<C, String> name) {
+    return CommandKind.<C>to(null, null, _ -> new Fixed(Routing.DEPLOYMENT_PARTITION))
+        .permission(new Permit(ResourceType.CLUSTER_VARIABLE, permission), name)
+        .notAudited()
+        .runsWhileSuspended()
+        .sizeNotCounted()
+        .endingWork();
+  }
+
+  /// Creates a cluster variable.
+  ///
+  /// @param value canonical JSON text
+  /// @param tenantId empty for all
+  /// @param holdsSecrets as in [ClusterVariable]; so with the metadata
+  @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+  record CreateClusterVariable(
+      String name, byte[] value, String tenantId, boolean holdsSecrets, JsonObject metadata)
+      implements ClusterVariableCommand {
+    private static final CommandKind KIND =
+        ofClients(PermissionType.CREATE, CreateClusterVariable::name);
+    private static final CommandKind DESCRIBED = KIND.needing(Feature.SECRETS);
+
+    /// One without secrets and metadata.
+    public CreateClusterVariable(String name, byte[] value, String tenantId) {
+      this(name, value, tenantId, false, JsonObject.empty());
+    }
+
+    @Override
+    public CommandKind kind() {
+      return holdsSecrets || !metadata.isEmpty() ? DESCRIBED : KIND;
+    }
+  }
+
+  /// Gives one that is there another value. Whether it holds secrets never changes.
+  ///
+  /// @param value canonical JSON text
+  /// @param tenantId empty for all
+  /// @param replacesMetadata whether `metadata` take the place of those that it has
+  @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+  record UpdateClusterVariable(
+      String name, byte[] value, String tenantId, boolean replacesMetadata, JsonObject metadata)
+      implements ClusterVariableCommand {
+    private static final CommandKind KIND =
+        ofClients(PermissionType.UPDATE, UpdateClusterVariable::name);
+    private static final CommandKind DESCRIBED = KIND.needing(Feature.SECRETS);
+
+    /// Leaves its metadata as they are.
+    public UpdateClusterVariable(String name, byte[] value, String tenantId) {
+      this(name, value, tenantId, false, JsonObject.empty());
+    }
+
+    @Override
+    public CommandKind kind() {
+      return replacesMetadata ? DESCRIBED : KIND;
+    }
+  }
+
+  /// Deletes a cluster variable.
+  ///
+  /// @param tenantId empty for all
+  record DeleteClusterVariable(String name, String tenantId) implements ClusterVariableCommand {
+    private static final CommandKind KIND =
+        ofClients(PermissionType.DELETE, DeleteClusterVariable::name);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Brings a value to another partition. A message between partitions.
+  record DistributeClusterVariable(ClusterVariable variable) implements ClusterVariableCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Takes one away on another partition. A message between partitions.
+  record DistributeClusterVariableDeletion(ClusterVariable variable)
+      implements ClusterVariableCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+}

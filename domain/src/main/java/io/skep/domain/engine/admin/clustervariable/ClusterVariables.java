@@ -1,0 +1,115 @@
+package io.skep.domain.engine.admin.clustervariable;
+
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.*;
+import io.skep.domain.engine.admin.clustervariable.ClusterVariableEvent.ClusterVariableDeleted;
+import io.skep.domain.engine.admin.clustervariable.ClusterVariableEvent.ClusterVariableSet;
+import io.skep.domain.engine.process.deployment.Distributions;
+import io.skep.domain.json.JsonObject;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Handles the commands of cluster variables. An expression may see any of them, so together they
+/// stay small.
+public final class ClusterVariables {
+  /// Names, values and metadata of all together.
+  static final int MAX_BYTES = 256 << 10;
+
+  private ClusterVariables() {}
+
+  public static void process(ClusterVariableCommand command, Turn turn) {
+    switch (command) {
+      case CreateClusterVariable(
+              String name,
+              byte[] value,
+              String tenantId,
+              boolean holdsSecrets,
+              JsonObject metadata) -> {
+        if (turn.state().clusterVariables().find(name, tenantId) != null) {
+          turn.reject(
+              Reason.ALREADY_EXISTS,
+              "Expected to create cluster variable '%s'%s, but there is one with this name"
+                  .formatted(name, of(tenantId)));
+          return;
+        }
+        if (name.isBlank()) {
+          turn.reject(
+              Reason.INVALID_ARGUMENT,
+              "Expected a cluster variable to have a name, but it has none");
+          return;
+        }
+        set(
+            new ClusterVariable(turn.lastKey() + 1, name, tenantId, value, holdsSecrets, metadata),
+            turn);
+      }
+      case UpdateClusterVariable(
+              String name,
+              byte[] value,
+              String tenantId,
+              boolean replacesMetadata,
+              JsonObject given) -> {
+        ClusterVariable known = find("update", name, tenantId, turn);
+        if (known == null) return;
+        JsonObject metadata = replacesMetadata ? given : known.metadata();
+        set(
+            new ClusterVariable(known.key(), name, tenantId, value, known.holdsSecrets(), metadata),
+            turn);
+      }
+      case DeleteClusterVariable(String name, String tenantId) -> {
+        ClusterVariable known = find("delete", name, tenantId, turn);
+        if (known == null) return;
+        long key = turn.nextKey();
+        turn.append(new ClusterVariableDeleted(key, known));
+        distribute(
+            key, new Answer.Done(known.key()), new DistributeClusterVariableDeletion(known), turn);
+      }
+      case DistributeClusterVariable(ClusterVariable variable) ->
+          turn.append(new ClusterVariableSet(variable.key(), variable));
+      case DistributeClusterVariableDeletion(ClusterVariable variable) ->
+          turn.append(new ClusterVariableDeleted(variable.key(), variable));
+    }
+  }
+
+  private static String of(String tenantId) {
+    return tenantId.isEmpty() ? "" : " of tenant '%s'".formatted(tenantId);
+  }
+
+  private static @Nullable ClusterVariable find(
+      String verb, String name, String tenantId, Turn turn) {
+    ClusterVariable known = turn.state().clusterVariables().find(name, tenantId);
+    if (known == null) {
+      turn.reject(
+          Reason.NOT_FOUND,
+          "Expected to %s cluster variable '%s'%s, but there is none"
+              .formatted(verb, name, of(tenantId)));
+    }
+    return known;
+  }
+
+  /// @param variable a new one has the key of this change
+  private static void set(ClusterVariable variable, Turn turn) {
+    long bytes = turn.state().clusterVariables().bytesWith(variable);
+    if (bytes > MAX_BYTES) {
+      turn.reject(
+          Reason.INVALID_ARGUMENT,
+          "Expected all cluster variables to take %d bytes at most, but with '%s' they take %d"
+              .formatted(MAX_BYTES, variable.name(), bytes));
+      return;
+    }
+    long key = turn.nextKey();
+    turn.append(new ClusterVariableSet(key, variable));
+    Answer answer =
+        variable.isPlain()
+            ? new Answer.Done(variable.key())
+            : new Answer.ClusterVariableDescribed(variable.holdsSecrets(), variable.metadata());
+    distribute(key, answer, new DistributeClusterVariable(variable), turn);
+  }
+
+  /// @param key of the change: an earlier one of the same variable may still be on its way
+  private static void distribute(long key, Answer answer, Command message, Turn turn) {
+    Distributions.begin(key, answer, List.of(message), turn);
+  }
+}

@@ -1,0 +1,233 @@
+package io.skep.domain.engine.admin.directory;
+
+import io.skep.domain.access.OwnerType;
+import io.skep.domain.directory.Authorization;
+import io.skep.domain.directory.DirectoryContent;
+import io.skep.domain.directory.Identity;
+import io.skep.domain.directory.Identity.User;
+import io.skep.domain.directory.IdentityType;
+import io.skep.domain.directory.Member;
+import io.skep.domain.directory.Predefined;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.AddMember;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateAuthorization;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateIdentity;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.DeleteAuthorization;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.DeleteIdentity;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.EndSession;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.InitializeDirectory;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.OfferSessionKey;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.RemoveMember;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.UpdateAuthorization;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.UpdateIdentity;
+import io.skep.domain.engine.admin.directory.DirectoryEvent.AuthorizationChanged;
+import io.skep.domain.engine.admin.directory.DirectoryEvent.Change;
+import io.skep.domain.engine.admin.directory.DirectoryEvent.IdentityChanged;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// Handles the commands of the directory.
+public final class Directories {
+  private final Turn turn;
+  private final DirectoryTable table;
+  private final DirectoryEdit edit;
+
+  private Directories(Turn turn) {
+    this.turn = turn;
+    table = turn.state().directory();
+    edit = new DirectoryEdit(turn);
+  }
+
+  public static void process(DirectoryCommand command, Turn turn) {
+    new Directories(turn).decide(command);
+  }
+
+  private void decide(DirectoryCommand command) {
+    switch (command) {
+      case CreateIdentity(Identity identity) -> create(identity);
+      case UpdateIdentity(Identity identity) -> update(identity);
+      case DeleteIdentity(IdentityType type, String id) -> delete(type, id);
+      case AddMember(Member member, boolean isExternal) -> add(member, isExternal);
+      case RemoveMember(Member member) -> remove(member);
+      case CreateAuthorization(Authorization wanted, boolean isExternal) ->
+          create(wanted, isExternal);
+      case UpdateAuthorization(Authorization wanted, boolean isExternal) ->
+          update(wanted, isExternal);
+      case DeleteAuthorization(long key) -> delete(key);
+      case OfferSessionKey offer -> new SessionRegisters(edit).offer(offer);
+      case EndSession end -> new SessionRegisters(edit).end(end);
+      case InitializeDirectory(DirectoryContent content) ->
+          new ConfiguredEntries(edit).make(content);
+    }
+  }
+
+  /// Deletes what no configuration has listed.
+  ///
+  /// @return whether there was any
+  public static boolean purge(Turn turn) {
+    return new ConfiguredEntries(new DirectoryEdit(turn)).deleteOthers();
+  }
+
+  /// What a client is told of an identity that is not there.
+  public static String notFound(IdentityType type, String id) {
+    return "Expected a %s with %s '%s', but there is none"
+        .formatted(type.noun(), type.idName(), id);
+  }
+
+  /// What a client is told of an authorization that is not there.
+  public static String notFound(long authorizationKey) {
+    return "Expected an authorization with key '%d', but there is none".formatted(authorizationKey);
+  }
+
+  // ---- identities
+
+  /// What is wrong with one that is to be created; `null` if nothing is.
+  static @Nullable String problemOfNew(Identity identity) {
+    return identity instanceof User user && user.passwordHash().isEmpty()
+        ? "Expected a password for user '%s', but there is none".formatted(user.username())
+        : EntryChecks.problemOf(identity);
+  }
+
+  private void create(Identity identity) {
+    if (edit.refusesInvalid(problemOfNew(identity))) return;
+    if (edit.exists(identity.type(), identity.id())) {
+      turn.reject(
+          Reason.ALREADY_EXISTS,
+          "Expected to create %s '%s', but there is one with this %s"
+              .formatted(identity.type().noun(), identity.id(), identity.type().idName()));
+    } else if (!edit.refusesGrowth(1, Entries.bytes(identity))) {
+      edit.done(edit.create(identity));
+    }
+  }
+
+  private void update(Identity wanted) {
+    Identity before = changeable("change", wanted.type(), wanted.id());
+    if (before == null || edit.refusesInvalid(EntryChecks.problemOf(wanted))) return;
+    Identity after = wanted.withKey(before.key());
+    if (after instanceof User user && user.passwordHash().isEmpty())
+      after = user.withPasswordHash(((User) before).passwordHash());
+    if (edit.refusesGrowth(0, Entries.bytes(after) - Entries.bytes(before))) return;
+    turn.append(new IdentityChanged(Change.UPDATED, after));
+    edit.done(after.key());
+  }
+
+  private void delete(IdentityType type, String id) {
+    Identity identity = changeable("delete", type, id);
+    if (identity == null) return;
+    edit.delete(identity);
+    edit.done(identity.key());
+  }
+
+  /// `null` if the command is rejected.
+  private @Nullable Identity changeable(String verb, IdentityType type, String id) {
+    if (Predefined.has(type, id)) {
+      turn.reject(
+          Reason.INVALID_STATE,
+          "Expected to %s %s '%s', but it is predefined: only its members can be changed"
+              .formatted(verb, type.noun(), id));
+      return null;
+    }
+    return edit.refusesMissing(type, id) ? null : table.find(type, id);
+  }
+
+  // ---- members
+
+  private void add(Member member, boolean isExternal) {
+    if (edit.refusesInvalid(EntryChecks.problemOf(member))
+        || edit.refusesMissing(member.holderType(), member.holderId())
+        || refusesUnknown(member.memberType(), member.memberId(), isExternal)) return;
+    if (table.has(member)) {
+      turn.reject(
+          Reason.ALREADY_EXISTS,
+          "Expected to add %s, but it is a member already".formatted(textOf(member, "to")));
+    } else if (!edit.refusesGrowth(1, Entries.bytes(member))) {
+      edit.add(member);
+      edit.done(edit.holderKey(member));
+    }
+  }
+
+  private void remove(Member member) {
+    if (edit.refusesMissing(member.holderType(), member.holderId())) return;
+    if (!table.has(member)) {
+      turn.reject(
+          Reason.NOT_FOUND,
+          "Expected to remove %s, but it is no member".formatted(textOf(member, "from")));
+      return;
+    }
+    edit.remove(member);
+    edit.done(edit.holderKey(member));
+  }
+
+  private static String textOf(Member member, String preposition) {
+    String kind = member.memberType().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    return "%s '%s' %s %s '%s'"
+        .formatted(
+            kind, member.memberId(), preposition, member.holderType().noun(), member.holderId());
+  }
+
+  private boolean refusesUnknown(OwnerType ownerType, String id, boolean isExternal) {
+    IdentityType type = IdentityType.of(ownerType);
+    return type != null && !isExternal && edit.refusesMissing(type, id);
+  }
+
+  // ---- authorizations
+
+  private void create(Authorization wanted, boolean isExternal) {
+    if (refuses(wanted.withKey(0), isExternal) || edit.refusesGrowth(1, Entries.bytes(wanted)))
+      return;
+    edit.done(edit.create(wanted));
+  }
+
+  private void update(Authorization wanted, boolean isExternal) {
+    Authorization before = changeable("change", wanted.key());
+    if (before == null
+        || refuses(wanted, isExternal || before.isOwnedBy(wanted.ownerType(), wanted.ownerId()))
+        || edit.refusesGrowth(0, Entries.bytes(wanted) - Entries.bytes(before))) return;
+    turn.append(new AuthorizationChanged(Change.UPDATED, wanted));
+    edit.done(wanted.key());
+  }
+
+  private void delete(long key) {
+    Authorization authorization = changeable("delete", key);
+    if (authorization == null) return;
+    edit.delete(authorization);
+    edit.done(key);
+  }
+
+  private boolean refuses(Authorization wanted, boolean isExternal) {
+    if (edit.refusesInvalid(EntryChecks.problemOf(wanted))
+        || refusesUnknown(wanted.ownerType(), wanted.ownerId(), isExternal)) return true;
+    if (wanted.ownerType() == OwnerType.ROLE
+        && Predefined.has(IdentityType.ROLE, wanted.ownerId())) {
+      turn.reject(
+          Reason.INVALID_STATE,
+          "Expected to give permissions to role '%s', but it is predefined: create a role of your own"
+              .formatted(wanted.ownerId()));
+      return true;
+    }
+    long same = table.keyOfSame(wanted);
+    if (same == 0 || same == wanted.key()) return false;
+    turn.reject(
+        Reason.ALREADY_EXISTS,
+        "Expected an authorization that differs from all others, but the one with key '%d' says the same"
+            .formatted(same));
+    return true;
+  }
+
+  /// `null` if the command is rejected.
+  private @Nullable Authorization changeable(String verb, long key) {
+    Authorization authorization = table.authorization(key);
+    if (authorization != null) return authorization;
+    Authorization predefined = Predefined.authorization(key);
+    if (predefined == null) {
+      turn.reject(Reason.NOT_FOUND, notFound(key));
+    } else {
+      turn.reject(
+          Reason.INVALID_STATE,
+          "Expected to %s authorization '%d', but it is part of the predefined role '%s'"
+              .formatted(verb, key, predefined.ownerId()));
+    }
+    return null;
+  }
+}

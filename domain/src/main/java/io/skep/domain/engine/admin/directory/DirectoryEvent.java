@@ -1,0 +1,79 @@
+package io.skep.domain.engine.admin.directory;
+
+import io.skep.domain.directory.Authorization;
+import io.skep.domain.directory.Identity;
+import io.skep.domain.directory.Member;
+import io.skep.domain.directory.SessionRegister;
+import io.skep.domain.engine.Event;
+import java.util.List;
+
+/// Events of the directory. Those of users hold the password's hash, which must not be shown.
+public sealed interface DirectoryEvent extends Event {
+  /// What has become of an identity or an authorization. The names are the intents of records.
+  enum Change {
+    CREATED,
+    UPDATED,
+    DELETED
+  }
+
+  /// An identity was created, replaced or deleted.
+  ///
+  /// @param identity as it is now, or as it was before its deletion
+  record IdentityChanged(Change change, Identity identity) implements DirectoryEvent {
+    @Override
+    public long key() {
+      return identity.key() == 0 ? -1 : identity.key();
+    }
+  }
+
+  /// An authorization was created, replaced or deleted.
+  ///
+  /// @param authorization as it is now, or as it was before its deletion
+  record AuthorizationChanged(Change change, Authorization authorization)
+      implements DirectoryEvent {
+    @Override
+    public long key() {
+      return authorization.key();
+    }
+  }
+
+  /// Somebody has joined a group, a role or a tenant.
+  ///
+  /// @param key of the holder, -1 for a predefined one
+  record MemberAdded(long key, Member member) implements DirectoryEvent {}
+
+  /// Somebody has left a group, a role or a tenant.
+  ///
+  /// @param key of the holder, -1 for a predefined one
+  record MemberRemoved(long key, Member member) implements DirectoryEvent {}
+
+  /// A configuration has listed entries for the first time.
+  ///
+  /// @param marks see [Entries#mark]
+  record EntriesConfigured(List<Long> marks) implements DirectoryEvent {
+    @Override
+    public long key() {
+      return -1;
+    }
+  }
+
+  /// A key of sessions or a sign-out was added.
+  ///
+  /// @param register as it is now, with keys that must not be shown
+  record SessionRegisterChanged(SessionRegister register) implements DirectoryEvent {
+    @Override
+    public long key() {
+      return -1;
+    }
+  }
+
+  /// Ends the events of a command that has changed something.
+  ///
+  /// @param version see [io.skep.domain.directory.Directory#version]
+  record DirectoryVersioned(long version) implements DirectoryEvent {
+    @Override
+    public long key() {
+      return -1;
+    }
+  }
+}

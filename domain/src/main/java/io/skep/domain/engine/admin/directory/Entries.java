@@ -1,0 +1,62 @@
+package io.skep.domain.engine.admin.directory;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.domain.directory.Authorization;
+import io.skep.domain.directory.DirectoryContent;
+import io.skep.domain.directory.Identity;
+import io.skep.domain.directory.Member;
+import io.skep.domain.encoding.RecordForm;
+import java.util.List;
+
+/// The sizes and the marks of entries. A mark is a hash by which the state remembers that a
+/// configuration has listed an entry.
+final class Entries {
+  private static final RecordForm<DirectoryContent> FORM = RecordForm.of(DirectoryContent.class);
+
+  private Entries() {}
+
+  /// How much it adds to the directory as that is sent, or a few bytes more.
+  static int bytes(Identity identity) {
+    return FORM.toBytes(
+            new DirectoryContent(List.of(identity.withKey(Long.MAX_VALUE)), List.of(), List.of()))
+        .length;
+  }
+
+  static int bytes(Member member) {
+    return encoded(member).length;
+  }
+
+  static int bytes(Authorization authorization) {
+    return encoded(authorization.withKey(Long.MAX_VALUE)).length;
+  }
+
+  /// Of its type and id alone.
+  static long mark(Identity identity) {
+    return hash(1, (identity.type().number() + ":" + identity.id()).getBytes(UTF_8));
+  }
+
+  static long mark(Member member) {
+    return hash(2, encoded(member));
+  }
+
+  /// Whatever its key.
+  static long mark(Authorization authorization) {
+    return hash(3, encoded(authorization.withKey(0)));
+  }
+
+  private static byte[] encoded(Member member) {
+    return RecordForm.of(Member.class).toBytes(member);
+  }
+
+  private static byte[] encoded(Authorization authorization) {
+    return RecordForm.of(Authorization.class).toBytes(authorization);
+  }
+
+  /// FNV-1a. Marks are stored, so it never changes.
+  private static long hash(int kind, byte[] bytes) {
+    long hash = (0xcbf29ce484222325L ^ kind) * 0x100000001b3L;
+    for (byte each : bytes) hash = (hash ^ (each & 0xff)) * 0x100000001b3L;
+    return hash;
+  }
+}

@@ -1,0 +1,16 @@
+package io.skep.domain.engine.admin.directory;
+
+import io.skep.domain.directory.DirectoryContent;
+import io.skep.domain.encoding.RecordForm;
+import io.skep.domain.encoding.StateWriter;
+import java.util.List;
+
+/// The directory as a state's head has it.
+///
+/// @param version see [io.skep.domain.directory.Directory#version]
+/// @param marks of the entries that a configuration has listed
+public record StoredDirectory(long version, DirectoryContent content, List<Long> marks) {
+  public void write(StateWriter out) {
+    RecordForm.of(StoredDirectory.class).write(this, out);
+  }
+}

@@ -1,0 +1,71 @@
+package io.skep.domain.engine.admin.envelope;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.admin.audit.Subject;
+
+/// A command of which the record stream and the audit log say who asked for it. Only what people
+/// change is worth that, see [io.skep.domain.engine.CommandKind#byPeople]. Steps that are left for
+/// a later turn say it no longer.
+///
+/// @param command no [AttributedCommand] itself
+/// @param username never empty
+/// @param isClient whether the name is an application's, not a person's
+/// @param audited what of its changes the audit log keeps: bits of
+///   [io.skep.domain.engine.admin.audit.Subject]. The gateway has decided that, so the settings of
+///   replicas do not matter
+/// @param tool the MCP tool that has sent it, for the audit log; empty if none has
+public record AttributedCommand(
+    Command command, String username, boolean isClient, int audited, String tool)
+    implements Envelope {
+
+  /// A command that no tool has sent.
+  public AttributedCommand(Command command, String username, boolean isClient, int audited) {
+    this(command, username, isClient, audited, "");
+  }
+
+  /// A command with a name for the records alone, as brokers without an audit log read it.
+  public AttributedCommand(Command command, String username) {
+    this(command, username, false, 0);
+  }
+
+  /// Whether only brokers with an audit log can read it.
+  public boolean needsAuditLog() {
+    return isClient || audited != 0;
+  }
+
+  /// The command itself if it is nothing that people change or that a permission may be lacking
+  /// for, or if nobody had to say who they are.
+  ///
+  /// @param username `null` or empty if it is not known
+  public static Command of(Command command, String username) {
+    return isWanted(command, username) ? new AttributedCommand(command, username) : command;
+  }
+
+  /// The same for a name that was proved, so that the audit log may keep all of the command.
+  ///
+  /// @param command if it has a name already, this one takes its place
+  public static Command ofProved(Command command, String username, boolean isClient) {
+    return ofProved(command, username, isClient, "");
+  }
+
+  /// The same for a command that an MCP tool may have sent.
+  ///
+  /// @param tool empty if none has
+  public static Command ofProved(Command command, String username, boolean isClient, String tool) {
+    return isWanted(command, username)
+        ? new AttributedCommand(withoutName(command), username, isClient, Subject.ALL, tool)
+        : command;
+  }
+
+  private static boolean isWanted(Command command, String username) {
+    if (username == null || username.isEmpty()) return false;
+    return command.kind().isByPeople()
+        || command instanceof AttributedCommand
+        || PermittedCommand.in(command) != null;
+  }
+
+  /// The same without a name.
+  public static Command withoutName(Command command) {
+    return command instanceof AttributedCommand attributed ? attributed.command() : command;
+  }
+}

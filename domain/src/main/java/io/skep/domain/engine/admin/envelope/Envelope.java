@@ -1,0 +1,31 @@
+package io.skep.domain.engine.admin.envelope;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+
+/// A command with facts about its sender. Envelopes nest in one order, each at most once: name,
+/// tenants, permissions, trace, reference. [CommandContext] reads and writes them.
+public sealed interface Envelope extends Command
+    permits AttributedCommand,
+        RestrictedCommand,
+        PermittedCommand,
+        TracedCommand,
+        ReferencedCommand {
+
+  /// The kind of an envelope that lacks its command.
+  CommandKind KIND = CommandKind.ofMembers();
+
+  /// The command inside, which may be an envelope that comes later in the order.
+  Command command();
+
+  /// That of the command itself.
+  @Override
+  default CommandKind kind() {
+    return command() == null ? KIND : command().kind();
+  }
+
+  @Override
+  default Command itself() {
+    return command() == null ? this : command().itself();
+  }
+}

@@ -1,0 +1,18 @@
+package io.skep.domain.engine.admin.envelope;
+
+import io.skep.domain.engine.Command;
+
+/// A command with an operation reference: a client's own number, by which it finds the resulting
+/// records. Steps that are left for a later turn have it no longer.
+///
+/// @param command no [ReferencedCommand] itself
+/// @param operationReference any number but 0
+public record ReferencedCommand(Command command, long operationReference) implements Envelope {
+
+  /// Wraps a command if it has an operation reference.
+  ///
+  /// @param operationReference 0 if there is none
+  public static Command of(Command command, long operationReference) {
+    return operationReference == 0 ? command : new ReferencedCommand(command, operationReference);
+  }
+}

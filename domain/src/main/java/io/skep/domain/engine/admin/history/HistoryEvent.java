@@ -1,0 +1,13 @@
+package io.skep.domain.engine.admin.history;
+
+import io.skep.domain.engine.Event;
+
+/// Events that change the history, other than those of processes. Keys are always -1.
+public sealed interface HistoryEvent extends Event {
+  /// Rows are gone.
+  record HistoryExpired(long key, Expiry expiry) implements HistoryEvent {}
+
+  /// Rows of a removed partition are kept here.
+  @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+  record HistoryAdopted(long key, byte[] rows) implements HistoryEvent {}
+}

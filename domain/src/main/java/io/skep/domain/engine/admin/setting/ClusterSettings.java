@@ -1,0 +1,66 @@
+package io.skep.domain.engine.admin.setting;
+
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.admin.clock.Clocks;
+import io.skep.domain.engine.admin.clustervariable.ClusterVariableTable;
+import io.skep.domain.engine.admin.setting.SettingCommand.DistributeSetting;
+import io.skep.domain.engine.kernel.outbox.Mail;
+import io.skep.domain.engine.process.businessid.UniquenessSwitch;
+import io.skep.domain.engine.process.deployment.Distributions;
+import io.skep.domain.engine.process.jobtype.JobTypeTable;
+import io.skep.domain.engine.process.listener.GlobalListenerTable;
+import io.skep.domain.engine.process.trace.Sampling;
+import java.util.List;
+
+/// Lists the cluster settings and distributes their values.
+public final class ClusterSettings {
+  /// In the order in which an added partition receives them. Logs depend on it: add to the end.
+  public static final List<ClusterSetting<?>> ALL =
+      List.of(
+          UniquenessSwitch.SETTING,
+          JobTypeTable.SETTING,
+          Clocks.SETTING,
+          GlobalListenerTable.SETTING,
+          ClusterVariableTable.SETTING,
+          Sampling.SETTING);
+
+  private ClusterSettings() {}
+
+  public static void process(SettingCommand command, Turn turn) {
+    switch (command) {
+      case DistributeSetting(String id, byte[] value) -> receive(byId(id), value, turn);
+    }
+  }
+
+  /// Changes a setting on partition 1, sends it to the other partitions, and answers once they have
+  /// it. The command that calls this has to need the setting's feature.
+  public static <T> void change(ClusterSetting<T> setting, T value, Answer answer, Turn turn) {
+    long key = turn.nextKey();
+    turn.append(new SettingChanged<>(key, setting, value));
+    Distributions.begin(key, answer, setting.messages(value, turn), turn);
+  }
+
+  /// Sends all settings to a partition that was added.
+  public static void share(int partitionId, Turn turn) {
+    for (ClusterSetting<?> setting : ALL) send(setting, partitionId, turn);
+  }
+
+  /// Sends the current value of a setting to another partition.
+  public static <T> void send(ClusterSetting<T> setting, int partitionId, Turn turn) {
+    for (Command message : setting.messages(turn.state().settings().get(setting), turn))
+      Mail.send(partitionId, message, turn);
+  }
+
+  private static <T> void receive(ClusterSetting<T> setting, byte[] value, Turn turn) {
+    turn.append(new SettingChanged<>(-1, setting, setting.reader().apply(new StateReader(value))));
+  }
+
+  private static ClusterSetting<?> byId(String id) {
+    for (ClusterSetting<?> setting : ALL) if (setting.id().equals(id)) return setting;
+    throw new IllegalArgumentException(
+        "Expected a cluster setting that this version knows, but it is '%s'".formatted(id));
+  }
+}

@@ -1,0 +1,45 @@
+package io.skep.domain.engine.admin.setting;
+
+import io.skep.domain.engine.kernel.store.Journal;
+import java.util.HashMap;
+import java.util.Map;
+
+/// The values of all cluster settings on one partition.
+public final class SettingTable {
+  private final Journal journal;
+  private final Map<String, Object> values = new HashMap<>();
+
+  public SettingTable(Journal journal) {
+    this.journal = journal;
+  }
+
+  /// The current value, which is the initial one until it is changed.
+  @SuppressWarnings("unchecked")
+  public <T> T get(ClusterSetting<T> setting) {
+    return (T) values.getOrDefault(setting.id(), setting.initial());
+  }
+
+  /// Replaces a value. Only for applying an event and for reading a snapshot.
+  public <T> void set(ClusterSetting<T> setting, T value) {
+    journal.note((_, before) -> values.put(setting.id(), before), 0, get(setting));
+    values.put(setting.id(), value);
+  }
+
+  public <T> void apply(SettingChanged<T> event) {
+    set(event.setting(), event.value());
+  }
+
+  /// Leaves of each setting what its declaration keeps through a purge.
+  public void purge() {
+    for (ClusterSetting<?> each : ClusterSettings.ALL) values.put(each.id(), afterPurge(each));
+  }
+
+  /// Whether a purge would change no setting.
+  public boolean isPurged() {
+    return ClusterSettings.ALL.stream().allMatch(each -> afterPurge(each).equals(get(each)));
+  }
+
+  private <T> T afterPurge(ClusterSetting<T> setting) {
+    return setting.afterPurge().apply(get(setting));
+  }
+}

@@ -1,9 +1,0 @@
-package io.skep.domain.engine.audit;
-
-import org.jspecify.annotations.Nullable;
-
-/// An act, with its actor and what came of it.
-///
-/// @param failure `null` if it took effect
-/// @param times how often it was tried, 1 or more
-public record Attempt(Actor actor, Act act, @Nullable Failure failure, int times) {}

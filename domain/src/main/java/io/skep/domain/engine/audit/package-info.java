@@ -1,5 +1,0 @@
-/// The audit log: what a command does in the log's terms, and the events that say who did it.
-@NullMarked
-package io.skep.domain.engine.audit;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Batch operations, which apply one change to many process instances.
-@NullMarked
-package io.skep.domain.engine.batch;
-
-import org.jspecify.annotations.NullMarked;

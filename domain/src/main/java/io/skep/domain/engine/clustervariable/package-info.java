@@ -1,5 +1,0 @@
-/// Variables that the expressions of all processes can read.
-@NullMarked
-package io.skep.domain.engine.clustervariable;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// BPMN compensation: the completed activities that can be undone, and running their handlers.
-@NullMarked
-package io.skep.domain.engine.compensation;
-
-import org.jspecify.annotations.NullMarked;

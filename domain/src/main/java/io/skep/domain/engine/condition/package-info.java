@@ -1,5 +1,0 @@
-/// Conditional events, which occur when a condition on variables becomes true.
-@NullMarked
-package io.skep.domain.engine.condition;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The directory as state of the first partition: its commands, events and rules.
-@NullMarked
-package io.skep.domain.engine.directory;
-
-import org.jspecify.annotations.NullMarked;

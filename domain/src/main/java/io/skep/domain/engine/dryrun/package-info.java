@@ -1,5 +1,0 @@
-/// Dry runs, which show the effect of a command without changing the state.
-@NullMarked
-package io.skep.domain.engine.dryrun;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-package io.skep.domain.engine.element.event.definition;
-
-/// An escalation that is caught.
-public record EscalationDefinition(String code) implements ThrownDefinition {}

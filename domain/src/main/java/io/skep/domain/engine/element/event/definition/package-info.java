@@ -1,2 +1,0 @@
-/// Event definitions: what an event catches or throws.
-package io.skep.domain.engine.element.event.definition;

@@ -1,5 +1,0 @@
-/// Multi-instance activities: the element, its iterations and its output collection.
-@NullMarked
-package io.skep.domain.engine.element.multiinstance;
-
-import org.jspecify.annotations.NullMarked;

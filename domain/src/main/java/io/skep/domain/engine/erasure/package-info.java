@@ -1,5 +1,0 @@
-/// Erasures: the point of a log before which no file may stay.
-@NullMarked
-package io.skep.domain.engine.erasure;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The positions up to which exporters have handled records.
-@NullMarked
-package io.skep.domain.engine.export;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,124 @@
+package io.skep.domain.engine.kernel.outbox;
+
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.admin.purge.PurgeCommand.SentUpTo;
+import io.skep.domain.engine.admin.purge.PurgeCommand.SkipMessage;
+import io.skep.domain.engine.admin.purge.PurgeEvent;
+import io.skep.domain.engine.admin.purge.PurgeEvent.PartitionPurged;
+import io.skep.domain.engine.admin.scale.ScaleEvent;
+import io.skep.domain.engine.admin.scale.ScaleEvent.PartitionCountSet;
+import io.skep.domain.engine.kernel.outbox.OutboxEvent.*;
+import io.skep.domain.engine.kernel.store.Journal;
+import io.skep.domain.engine.kernel.store.KeptCommand;
+import io.skep.domain.engine.kernel.store.Table;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Messages to and from other partitions, by the other partition. Only
+/// [io.skep.domain.engine.State#apply] calls apply.
+public final class MailboxTable {
+  private static final Mailbox EMPTY = new Mailbox();
+
+  private final Table<Mailbox> rows;
+
+  public MailboxTable(Journal journal) {
+    this(new Table<>(journal));
+  }
+
+  private MailboxTable(Table<Mailbox> rows) {
+    this.rows = rows;
+  }
+
+  /// For reading only. Empty if there was never anything.
+  public Mailbox get(int partitionId) {
+    Mailbox mailbox = rows.get(partitionId);
+    return mailbox == null ? EMPTY : mailbox;
+  }
+
+  public void apply(OutboxEvent event) {
+    switch (event) {
+      case MessageSent(_, int toPartition, _, var message) -> edit(toPartition).send(message);
+      case MessagesAcknowledged(_, int toPartition, long upToNumber) ->
+          edit(toPartition).acknowledge(upToNumber);
+      case MessageReceived(_, int fromPartition, long number) ->
+          edit(fromPartition).lastReceived = number;
+    }
+  }
+
+  public void apply(ScaleEvent event) {
+    if (!(event instanceof PartitionCountSet(_, int count))) return;
+    for (long partitionId : rows.sortedKeys()) if (partitionId > count) rows.remove(partitionId);
+  }
+
+  /// Goes on where another table was purged. Messages that are not acknowledged are replaced by
+  /// such as do nothing: the receiver waits for their numbers.
+  public void goOnFrom(MailboxTable before, PurgeEvent purge) {
+    for (long partitionId : before.rows.sortedKeys()) {
+      Mailbox purged = before.rows.get(partitionId);
+      var mailbox = new Mailbox();
+      mailbox.lastSent = purged.lastSent;
+      mailbox.lastReceived = purged.lastReceived;
+      for (int m = 0; m < purged.unacknowledgedCount(); m++) mailbox.add(new SkipMessage());
+      rows.insert(partitionId, mailbox);
+    }
+    switch (purge) {
+      case PartitionPurged(_, List<SentUpTo> dropped) -> dropped.forEach(this::drop);
+    }
+  }
+
+  private void drop(SentUpTo sent) {
+    Mailbox mailbox = edit(sent.partitionId());
+    mailbox.lastReceived = Math.max(mailbox.lastReceived, sent.number());
+  }
+
+  /// Whether there are messages that have not arrived, or are not known to have.
+  public boolean hasUnacknowledged() {
+    for (long partitionId : rows.sortedKeys())
+      if (rows.get(partitionId).unacknowledgedCount() > 0) return true;
+    return false;
+  }
+
+  private Mailbox edit(int partitionId) {
+    if (!rows.has(partitionId)) rows.insert(partitionId, new Mailbox());
+    return rows.edit(partitionId);
+  }
+
+  /// All as they are now, between two turns: later turns copy what they change.
+  public Frozen freeze() {
+    var frozen = new TreeMap<Long, Mailbox>();
+    for (long partitionId : rows.sortedKeys()) frozen.put(partitionId, rows.get(partitionId));
+    return new Frozen(frozen);
+  }
+
+  /// Mailboxes as they were. Fit for another thread.
+  public record Frozen(SortedMap<Long, Mailbox> byPartition) {
+
+    public void write(StateWriter out) {
+      out.writeInt(byPartition.size());
+      byPartition.forEach((partitionId, mailbox) -> write(partitionId, mailbox, out));
+    }
+
+    private static void write(long partitionId, Mailbox mailbox, StateWriter out) {
+      out.writeLong(partitionId)
+          .writeLong(mailbox.lastSent)
+          .writeLong(mailbox.lastReceived)
+          .writeInt(mailbox.unacknowledgedCount());
+      for (int m = 0; m < mailbox.unacknowledgedCount(); m++)
+        KeptCommand.write(mailbox.unacknowledged(m), out);
+    }
+  }
+
+  public void read(StateReader in) {
+    int count = in.readCount();
+    for (int i = 0; i < count; i++) {
+      var mailbox = new Mailbox();
+      rows.insert(in.readLong(), mailbox);
+      mailbox.lastSent = in.readLong();
+      mailbox.lastReceived = in.readLong();
+      int messages = in.readCount();
+      for (int m = 0; m < messages; m++) mailbox.add(KeptCommand.read(in));
+    }
+  }
+}

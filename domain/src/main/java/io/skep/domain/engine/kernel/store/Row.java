@@ -1,0 +1,25 @@
+package io.skep.domain.engine.kernel.store;
+
+/// Something a [Table] holds. It may be changed only in the turn that made it; later turns copy it
+/// first. So what a turn did can be taken back.
+public abstract class Row implements Cloneable {
+  /// The turn that made this copy, 0 if it was read. Kept by the table.
+  long turn;
+
+  /// What it is a part of, `null` if nothing. Kept by the table.
+  Aggregate owner;
+
+  /// A copy that can be changed without changing this one. Rows with parts that are changed in
+  /// place have to copy those as well.
+  protected Row copy() {
+    try {
+      return (Row) clone();
+    } catch (CloneNotSupportedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  public Aggregate owner() {
+    return owner;
+  }
+}

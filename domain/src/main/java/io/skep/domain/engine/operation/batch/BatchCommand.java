@@ -1,0 +1,94 @@
+package io.skep.domain.engine.operation.batch;
+
+import io.skep.domain.access.PermissionType;
+import io.skep.domain.access.Permit;
+import io.skep.domain.access.ResourceType;
+import io.skep.domain.cluster.Destination;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.admin.audit.Act;
+import io.skep.domain.engine.admin.audit.AuditActions;
+import io.skep.domain.engine.admin.audit.Subject;
+import io.skep.domain.engine.admin.audit.Verb;
+import io.skep.domain.engine.admin.permission.CommandPermits;
+import java.util.List;
+
+/// Commands of batch operations, which process many instances a few at a time, between other
+/// commands.
+public sealed interface BatchCommand extends Command {
+
+  /// Begins a batch with the items of one partition. It has the same key on each partition that has
+  /// some.
+  ///
+  /// @param batchKey 0 for a new key, which is in the answer
+  record CreateBatch(int partitionId, long batchKey, BatchWork work, List<BatchItem> items)
+      implements BatchCommand {
+    private static final CommandKind KIND =
+        CommandKind.<CreateBatch>to(
+                null, null, command -> new Destination.Fixed(command.partitionId()))
+            // Each item is checked when its turn comes.
+            .permissionFrom(
+                c -> List.of(CommandPermits.ofItems(c.work().type())),
+                (gate, c) -> gate.target(c.work().targetDefinitionKey()))
+            // The other partitions get their parts under the key that the first has made.
+            .audited(c -> c.batchKey() == 0 ? Act.on(Subject.BATCH, Verb.CREATE, 0) : null)
+            .runsWhileSuspended()
+            .sizeNotCounted()
+            .byKey()
+            .byPeople();
+    private static final CommandKind OF_JOBS = KIND.needing(Feature.JOB_LEASES);
+    private static final CommandKind OF_TIMERS = KIND.needing(Feature.TIMER_CONTROL);
+
+    @Override
+    public CommandKind kind() {
+      return switch (work == null ? null : work.type()) {
+        case UPDATE_JOB -> OF_JOBS;
+        case RESCHEDULE_TIMER, TRIGGER_TIMER -> OF_TIMERS;
+        case null, default -> KIND;
+      };
+    }
+  }
+
+  /// Suspends a batch, has it go on, or ends it where it is.
+  ///
+  /// @param status anything but [BatchStatus#COMPLETED]
+  record ChangeBatch(int partitionId, long batchKey, BatchStatus status) implements BatchCommand {
+    private static final CommandKind KIND =
+        CommandKind.<ChangeBatch>to(
+                null, null, command -> new Destination.Fixed(command.partitionId()))
+            .permissionOnAll(new Permit(ResourceType.BATCH, PermissionType.UPDATE))
+            .auditedIfForbidden(c -> AuditActions.ofBatch(c.batchKey(), c.status()))
+            .runsWhileSuspended()
+            .sizeNotCounted()
+            .byKey()
+            .byPeople();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Deals with the next items. Each is a turn of its own.
+  record ContinueBatches() implements BatchCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Notes what came of an item.
+  ///
+  /// @param failure empty if it is done
+  record EndBatchItem(long batchKey, String failure) implements BatchCommand {
+    private static final CommandKind KIND = CommandKind.step();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+}

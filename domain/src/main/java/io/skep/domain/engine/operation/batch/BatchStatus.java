@@ -1,0 +1,27 @@
+package io.skep.domain.engine.operation.batch;
+
+import io.skep.domain.encoding.Numbered;
+
+/// The status of a batch operation.
+public enum BatchStatus implements Numbered {
+  ACTIVE(1),
+  SUSPENDED(2),
+  CANCELED(3),
+  COMPLETED(4);
+
+  private final int number;
+
+  BatchStatus(int number) {
+    this.number = number;
+  }
+
+  @Override
+  public int number() {
+    return number;
+  }
+
+  /// Whether nothing more will happen to it.
+  public boolean isFinal() {
+    return this == CANCELED || this == COMPLETED;
+  }
+}

@@ -1,0 +1,89 @@
+package io.skep.domain.engine.operation.batch;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.process.instance.ModificationCommand.Mapping;
+import io.skep.domain.engine.process.instance.ModificationCommand.MigrateProcessInstance;
+import io.skep.domain.engine.process.instance.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.process.instance.ModificationCommand.Move;
+import io.skep.domain.engine.process.job.JobChanges;
+import io.skep.domain.engine.process.timer.TimerChange;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The operation that a batch applies to all its items, with its parameters. Changes by the rule of
+/// [io.skep.domain.encoding.RecordForm].
+///
+/// @param targetDefinitionKey for migrations, else 0
+/// @param mappings for migrations
+/// @param moves for modifications
+/// @param operationReference goes into the records of all items; 0 if the client gave none
+/// @param jobChanges for updates of jobs, else `null`
+/// @param timerChange for new dates of timers, else `null`
+public record BatchWork(
+    BatchType type,
+    long targetDefinitionKey,
+    List<Mapping> mappings,
+    List<Move> moves,
+    long operationReference,
+    @Nullable JobChanges jobChanges,
+    @Nullable TimerChange timerChange) {
+
+  /// Work that is not about jobs or timers.
+  public BatchWork(
+      BatchType type,
+      long targetDefinitionKey,
+      List<Mapping> mappings,
+      List<Move> moves,
+      long operationReference) {
+    this(type, targetDefinitionKey, mappings, moves, operationReference, null, null);
+  }
+
+  /// An update of jobs.
+  public static BatchWork updating(JobChanges changes) {
+    return new BatchWork(BatchType.UPDATE_JOB, 0, List.of(), List.of(), 0, changes, null);
+  }
+
+  /// New dates for timers.
+  public static BatchWork rescheduling(TimerChange change) {
+    return new BatchWork(BatchType.RESCHEDULE_TIMER, 0, List.of(), List.of(), 0, null, change);
+  }
+
+  /// Work without a reference.
+  public BatchWork(
+      BatchType type, long targetDefinitionKey, List<Mapping> mappings, List<Move> moves) {
+    this(type, targetDefinitionKey, mappings, moves, 0);
+  }
+
+  /// Work that needs no more than its type.
+  public static BatchWork of(BatchType type) {
+    return new BatchWork(type, 0, List.of(), List.of());
+  }
+
+  /// The same work under another reference, 0 for none.
+  public BatchWork referenced(long reference) {
+    return new BatchWork(
+        type, targetDefinitionKey, mappings, moves, reference, jobChanges, timerChange);
+  }
+
+  /// What a migration or a modification asks of one instance.
+  ///
+  /// @throws IllegalStateException if the work is of another type
+  public Command changeOf(long processInstanceKey) {
+    return switch (type) {
+      case MIGRATE_PROCESS_INSTANCE ->
+          new MigrateProcessInstance(processInstanceKey, targetDefinitionKey, mappings);
+      case MODIFY_PROCESS_INSTANCE ->
+          new ModifyProcessInstance(processInstanceKey, List.of(), List.of(), List.of(), moves);
+      default ->
+          throw new IllegalStateException(
+              "Expected a migration or a modification, but it is " + type);
+    };
+  }
+
+  /// Whether brokers before logic version 3 cannot read it.
+  public boolean hasReferenceOrSuspension() {
+    return operationReference != 0
+        || type == BatchType.SUSPEND_PROCESS_INSTANCE
+        || type == BatchType.RESUME_PROCESS_INSTANCE;
+  }
+}

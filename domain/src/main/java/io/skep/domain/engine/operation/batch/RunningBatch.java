@@ -1,0 +1,75 @@
+package io.skep.domain.engine.operation.batch;
+
+import io.skep.domain.encoding.RecordForm;
+import io.skep.domain.engine.admin.permission.Permissions;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A batch that has not ended on this partition. Changes by the rule of [RecordForm].
+///
+/// @param done how many items are, without failure
+/// @param failed how many items have failed
+/// @param tenantIds whose things it may deal with; empty for all tenants
+/// @param username who has asked for it, empty if that is not known
+/// @param startedAtMs epoch milliseconds, 0 if that is not known
+/// @param permissions against which each item is checked; `null` if its creator may do it to all
+/// @param audited as of the command that began it, see [io.skep.domain.engine.Sender#audited]
+public record RunningBatch(
+    long key,
+    BatchWork work,
+    List<BatchItem> items,
+    int done,
+    int failed,
+    boolean isSuspended,
+    List<String> tenantIds,
+    String username,
+    long startedAtMs,
+    @Nullable Permissions permissions,
+    boolean isClient,
+    int audited) {
+  static final RecordForm<RunningBatch> FORM = RecordForm.of(RunningBatch.class);
+
+  /// Items that are still to be dealt with.
+  public List<BatchItem> left() {
+    return items.subList(done + failed, items.size());
+  }
+
+  /// The next item to process.
+  ///
+  /// @return `null` if all are dealt with
+  public @Nullable BatchItem next() {
+    return done + failed < items.size() ? items.get(done + failed) : null;
+  }
+
+  RunningBatch counting(int done, int failed) {
+    return new RunningBatch(
+        key,
+        work,
+        items,
+        done,
+        failed,
+        isSuspended,
+        tenantIds,
+        username,
+        startedAtMs,
+        permissions,
+        isClient,
+        audited);
+  }
+
+  RunningBatch suspended(boolean isSuspended) {
+    return new RunningBatch(
+        key,
+        work,
+        items,
+        done,
+        failed,
+        isSuspended,
+        tenantIds,
+        username,
+        startedAtMs,
+        permissions,
+        isClient,
+        audited);
+  }
+}

@@ -1,0 +1,255 @@
+package io.skep.domain.engine.operation.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.json.Json;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.json.JsonReader;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// A JSON value of an imported instance, or a member that is left out, with its place. A reader
+/// that expects another kind of value notes a fault and gets its fallback, so that one pass finds
+/// all faults.
+final class Given {
+  /// Objects and arrays within each other, without those of variables. Bounds each recursion.
+  static final int MAX_DEPTH = 500;
+
+  /// Values in an instance, without those of variables. Fewer on a small heap.
+  static final int MAX_VALUES = 400_000;
+
+  /// The end of the year 9999.
+  static final long LAST_TIME_MS = 253_402_300_799_999L;
+
+  /// Members whose content is the user's own, and stays text.
+  private static final Set<String> OPAQUE =
+      Set.of("variables", "items", "headers", "draft", "corrections", "occurredWith", "notes");
+
+  private static final byte[] NULL = Json.nullValue();
+  private static final int QUOTED_CHARACTERS = 80;
+
+  private final Findings findings;
+  private final @Nullable Given parent;
+
+  /// `null` in an array.
+  private final @Nullable String name;
+
+  private final int index;
+  private byte[] text = NULL;
+  private int from;
+  private int to = NULL.length;
+  private List<Given> parts = List.of();
+  private boolean isRead;
+  private boolean isSkipped;
+
+  private Given(Findings findings, @Nullable Given parent, @Nullable String name, int index) {
+    this.findings = findings;
+    this.parent = parent;
+    this.name = name;
+    this.index = index;
+  }
+
+  static Given parse(JsonObject instance, HeapLimits limits, Findings findings) {
+    var root = new Given(findings, null, "$", 0);
+    int most = limits.scaled(MAX_VALUES);
+    if (root.read(instance.text(), new JsonReader(instance.text()), 1, most) < 0)
+      root.fault("Expected at most %d values beside variables, but there are more", most);
+    return root;
+  }
+
+  /// @param room for so many values
+  /// @return the room that is left; negative if there is too little, and the rest is not read
+  private int read(byte[] all, JsonReader in, int depth, int room) {
+    text = all;
+    from = in.position();
+    int left = room - 1;
+    boolean isObject = in.peek() == '{';
+    if (!(isObject || in.peek() == '[') || (name != null && OPAQUE.contains(name))) {
+      in.skip();
+    } else if (depth > MAX_DEPTH) {
+      fault("Expected at most %d levels of nesting, but there are more", MAX_DEPTH);
+      in.skip();
+    } else {
+      parts = new ArrayList<>();
+      in.enter();
+      while (left >= 0 && in.next()) {
+        var part = new Given(findings, this, isObject ? in.name() : null, parts.size());
+        parts.add(part);
+        left = part.read(all, in, depth + 1, left);
+      }
+    }
+    to = in.position();
+    return left;
+  }
+
+  static boolean isNumber(char first) {
+    return first == '-' || (first >= '0' && first <= '9');
+  }
+
+  private char kind() {
+    return (char) text[from];
+  }
+
+  private byte[] bytes() {
+    return Arrays.copyOfRange(text, from, to);
+  }
+
+  String path() {
+    if (parent == null) return "$";
+    if (index < 0) return parent.path() + name;
+    return parent.path() + (name == null ? "[" + index + "]" : "." + name);
+  }
+
+  boolean isAbsent() {
+    return kind() == 'n';
+  }
+
+  /// A member of this object. It is absent if there is none.
+  Given get(String member) {
+    if (kind() != '{' && !isAbsent()) expected("an object");
+    for (Given part : parts) {
+      if (!member.equals(part.name)) continue;
+      part.isRead = true;
+      return part;
+    }
+    return new Given(findings, this, member, 0);
+  }
+
+  /// The place of an event that this list leaves out.
+  Given unlisted(String eventId) {
+    return new Given(findings, this, "[?(@.eventId=='" + eventId + "')]", -1);
+  }
+
+  boolean has(String member) {
+    return !get(member).isAbsent();
+  }
+
+  /// The items of this array; none if it is absent.
+  List<Given> items() {
+    if (kind() != '[') return otherwise("an array", List.of());
+    for (Given part : parts) {
+      part.isRead = true;
+      if (part.isAbsent()) part.expected("an item");
+    }
+    return parts;
+  }
+
+  String text(String fallback) {
+    return kind() == '"' ? Json.unquote(bytes()) : otherwise("a string", fallback);
+  }
+
+  List<String> texts() {
+    return items().stream().map(item -> item.text("")).toList();
+  }
+
+  /// A source's name for something; empty if there is none.
+  String id() {
+    String id = isNumber(kind()) ? Json.wholeNumber(bytes()) : text("");
+    if (id != null && id.length() <= ImportId.MAX_LENGTH) return id;
+    return otherwise("a whole number or at most " + ImportId.MAX_LENGTH + " characters", "");
+  }
+
+  boolean flag() {
+    return kind() == 't' || (kind() != 'f' && otherwise("true or false", false));
+  }
+
+  int integer(int fallback, int min, int max) {
+    Long number = number();
+    if (number != null && number >= min && number <= max) return Math.toIntExact(number);
+    return otherwise("a whole number from " + min + " to " + max, fallback);
+  }
+
+  private @Nullable Long number() {
+    String digits = isNumber(kind()) ? Json.wholeNumber(bytes()) : null;
+    return digits == null ? null : Long.valueOf(digits);
+  }
+
+  /// Epoch milliseconds.
+  long time(long fallback) {
+    Long number = number();
+    if (number != null) return number;
+    try {
+      if (kind() == '"') return OffsetDateTime.parse(text("")).toInstant().toEpochMilli();
+    } catch (DateTimeException | ArithmeticException e) {
+      // Told below, with the value.
+    }
+    return otherwise("a time such as 2026-01-01T09:00:00Z, or epoch milliseconds", fallback);
+  }
+
+  /// A time that a clock can have shown.
+  long pastTime(long fallback) {
+    long ms = time(fallback);
+    return ms > 0 && ms <= LAST_TIME_MS ? ms : otherwise("a time from 1970 to 9999", fallback);
+  }
+
+  /// `null` if it is absent or none of them.
+  <E extends Enum<E>> @Nullable E oneOf(List<E> choices) {
+    if (isAbsent()) return null;
+    String given = text("");
+    for (E choice : choices) if (choice.name().equals(given)) return choice;
+    expected("one of " + choices);
+    return null;
+  }
+
+  /// An object whose members are the user's own; empty if it is absent.
+  JsonObject object() {
+    return kind() == '{' ? JsonObject.parse(bytes()) : otherwise("an object", JsonObject.empty());
+  }
+
+  /// An array whose items are the user's own, as text; `null` if it is absent.
+  byte @Nullable [] array() {
+    if (kind() == '[') return bytes();
+    if (!isAbsent()) expected("an array");
+    return null;
+  }
+
+  private <T> T otherwise(String expected, T fallback) {
+    if (!isAbsent()) expected(expected);
+    return fallback;
+  }
+
+  /// Notes that this is something else than it should be.
+  void expected(String what) {
+    int length = Math.min(to - from, QUOTED_CHARACTERS);
+    String value = new String(text, from, length, UTF_8) + (length < to - from ? "..." : "");
+    fault("Expected %s, but %s", what, isAbsent() ? "there is none" : "it is " + value);
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod") // the domain has no such annotation
+  void fault(String format, Object... values) {
+    findings.fault(this, String.format(Locale.ROOT, format, values));
+  }
+
+  /// Notes what Skep has put in this place.
+  void workedOut(String what) {
+    findings.workedOut(this, what);
+  }
+
+  /// Nothing more in it is read, so nothing in it counts as unknown.
+  void skip() {
+    isSkipped = true;
+  }
+
+  /// Notes a fault for each member in it that no reader has asked for, unless that says nothing.
+  void refuseRest() {
+    if (isSkipped) return;
+    for (Given part : parts) {
+      if (part.isRead) part.refuseRest();
+      else if (part.name != null && !part.isEmpty() && !part.name.equals("notes"))
+        part.fault(
+            "Expected a member that the format has here, once, but '%s' is none: it is unknown, or does not go with this type and state",
+            part.name);
+    }
+  }
+
+  private boolean isEmpty() {
+    return isAbsent() || kind() == 'f' || ((kind() == '[' || kind() == '{') && to - from == 2);
+  }
+}

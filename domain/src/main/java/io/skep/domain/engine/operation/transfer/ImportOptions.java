@@ -1,0 +1,30 @@
+package io.skep.domain.engine.operation.transfer;
+
+import io.skep.domain.encoding.Numbered;
+
+/// How an instance is imported.
+///
+/// @param againIfEnded whether it is installed again if its earlier import has ended
+/// @param isDryRun whether it is only checked
+public record ImportOptions(Suspension suspension, boolean againIfEnded, boolean isDryRun) {
+  /// Installs an instance as it is written, once.
+  public static final ImportOptions USUAL = new ImportOptions(Suspension.AS_WRITTEN, false, false);
+
+  /// Which of a root instance and those it has called are installed suspended.
+  public enum Suspension implements Numbered {
+    AS_WRITTEN(1),
+    ALL(2),
+    NONE(3);
+
+    private final int number;
+
+    Suspension(int number) {
+      this.number = number;
+    }
+
+    @Override
+    public int number() {
+      return number;
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package io.skep.domain.engine.operation.transfer;
+
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.ProcessModel;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// An element instance of an import, with what was said of it.
+final class Imported {
+  final Given given;
+  final Place place;
+  final Stage stage;
+  final Lookups lookups;
+
+  /// Its children, or the instance that it has called.
+  final List<Imported> inner = new ArrayList<>(0);
+
+  /// The steps that are pending at it.
+  final List<StepKind> steps = new ArrayList<>(0);
+
+  /// Its own incidents that repeat its step when they are resolved.
+  int incidents;
+
+  /// The key of its incident with `stopsSteps`, 0 if there is none.
+  long stoppedBy;
+
+  /// Whether something in this scope was given that has left it for good.
+  boolean hasLeftChild;
+
+  private final Turn turn;
+
+  Imported(Given given, Place place, Stage stage, Lookups lookups, Turn turn) {
+    this.given = given;
+    this.place = place;
+    this.stage = stage;
+    this.lookups = lookups;
+    this.turn = turn;
+  }
+
+  long key() {
+    return place.key();
+  }
+
+  Element element() {
+    return place.element();
+  }
+
+  ProcessModel model() {
+    return place.definition().model();
+  }
+
+  /// As it is now.
+  ElementInstance self() {
+    return turn.state().elements().get(place.key());
+  }
+
+  boolean isProcess() {
+    return place.scopeKey() == 0;
+  }
+
+  int count(StepKind kind) {
+    int count = 0;
+    for (StepKind step : steps) if (step == kind) count++;
+    return count;
+  }
+
+  boolean has(StepKind kind) {
+    return steps.contains(kind);
+  }
+
+  /// Takes what an expression of the model has given. If it has failed, the incident that it has
+  /// raised becomes a fault.
+  ///
+  /// @param place of what was left out
+  <T> @Nullable T evaluated(Given place, @Nullable T value) {
+    if (value == null)
+      place.fault(
+          "Expected a value here or from the model, but: %s",
+          turn.state().incidents().get(turn.lastKey()).created().message());
+    return value;
+  }
+}

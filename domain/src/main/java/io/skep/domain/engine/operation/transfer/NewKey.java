@@ -1,0 +1,28 @@
+package io.skep.domain.engine.operation.transfer;
+
+import io.skep.domain.encoding.Numbered;
+
+/// The key that an import has given to something.
+///
+/// @param id what the source calls it
+public record NewKey(Kind kind, String id, long key) {
+  /// What has ids. Each kind has its own.
+  public enum Kind implements Numbered {
+    PROCESS_INSTANCE(1),
+    ELEMENT_INSTANCE(2),
+    JOB(3),
+    USER_TASK(4),
+    INCIDENT(5);
+
+    private final int number;
+
+    Kind(int number) {
+      this.number = number;
+    }
+
+    @Override
+    public int number() {
+      return number;
+    }
+  }
+}

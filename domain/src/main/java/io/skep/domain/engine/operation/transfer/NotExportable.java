@@ -1,0 +1,21 @@
+package io.skep.domain.engine.operation.transfer;
+
+import io.skep.domain.engine.Rejection;
+
+/// Ends an export that cannot be finished. It never leaves [InstanceExport].
+final class NotExportable extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final Rejection.Reason reason;
+
+  /// @param why to stand behind "Expected to export ..., but "
+  NotExportable(Rejection.Reason reason, String why) {
+    super(why, null, false, false);
+    this.reason = reason;
+  }
+
+  Rejection of(long key) {
+    return new Rejection(
+        reason, "Expected to export process instance '%d', but %s".formatted(key, getMessage()));
+  }
+}

@@ -1,0 +1,30 @@
+package io.skep.domain.engine.operation.transfer;
+
+import io.skep.domain.engine.process.businessid.UniqueId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What a partition remembers of an import: the instance that it has installed, or the partition
+/// that it has forwarded the import to. Exactly one of the two is there.
+///
+/// @param hop the place of this partition on the import's route, 0 for the home
+/// @param dueAtMs when it is reviewed, epoch milliseconds
+public record Receipt(
+    ImportId id, int hop, long dueAtMs, @Nullable Installed installed, @Nullable Forward forward) {
+  /// An instance that was installed here.
+  ///
+  /// @param startedAtMs as its source has said; 0 if it has not
+  /// @param route as in [ImportCommand.ImportInstance]
+  /// @param hasEnded whether the last review has found it ended
+  public record Installed(
+      long processInstanceKey,
+      long startedAtMs,
+      List<NewKey> keys,
+      List<Integer> route,
+      boolean hasEnded) {}
+
+  /// The next partition on the route.
+  ///
+  /// @param reserved a business id that is held until the instance is installed, or `null`
+  public record Forward(int partitionId, @Nullable UniqueId reserved) {}
+}

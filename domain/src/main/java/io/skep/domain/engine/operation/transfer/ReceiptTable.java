@@ -1,0 +1,107 @@
+package io.skep.domain.engine.operation.transfer;
+
+import io.skep.domain.encoding.RecordForm;
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.kernel.store.Aggregate;
+import io.skep.domain.engine.kernel.store.Aggregates;
+import io.skep.domain.engine.kernel.store.FingerprintIndex;
+import io.skep.domain.engine.kernel.store.Fingerprints;
+import io.skep.domain.engine.kernel.store.Journal;
+import io.skep.domain.engine.kernel.store.Row;
+import io.skep.domain.engine.kernel.store.Table;
+import io.skep.domain.engine.process.timer.DueIndex;
+import org.jspecify.annotations.Nullable;
+
+/// The receipts of imports. Each is an aggregate. Only [io.skep.domain.engine.State#apply] calls
+/// apply.
+public final class ReceiptTable {
+  private final Aggregates aggregates;
+  private final Fingerprints fingerprints;
+  private final DueIndex due;
+  private final Table<ReceiptRow> rows;
+  private final FingerprintIndex byId;
+
+  public ReceiptTable(
+      Journal journal, Aggregates aggregates, Fingerprints fingerprints, DueIndex due) {
+    this.aggregates = aggregates;
+    this.fingerprints = fingerprints;
+    this.due = due;
+    rows = new Table<>(journal, aggregates);
+    byId = new FingerprintIndex(journal);
+  }
+
+  private static final class ReceiptRow extends Row {
+    Receipt receipt;
+
+    ReceiptRow(Receipt receipt) {
+      this.receipt = receipt;
+    }
+
+    @Override
+    protected ReceiptRow copy() {
+      return new ReceiptRow(receipt);
+    }
+  }
+
+  /// How many there are, in memory or not.
+  public int count() {
+    return byId.size();
+  }
+
+  /// The receipt, or `null` if there is none.
+  public @Nullable Receipt get(long key) {
+    ReceiptRow row = rows.get(key);
+    return row == null ? null : row.receipt;
+  }
+
+  /// The key of the receipt for one hop of an import, 0 if there is none.
+  long keyOf(ImportId id, int hop) {
+    long fingerprint = fingerprintOf(id);
+    for (long key = 0; (key = byId.after(fingerprint, key)) != 0; ) {
+      Receipt receipt = rows.get(key).receipt;
+      if (receipt.hop() == hop && receipt.id().equals(id)) return key;
+    }
+    return 0;
+  }
+
+  private long fingerprintOf(ImportId id) {
+    return fingerprints.and(fingerprints.and(fingerprints.of(id.id()), id.source()), id.tenantId());
+  }
+
+  public void apply(ReceiptChanged event) {
+    long key = event.key();
+    Receipt before = get(key);
+    Receipt after = event.receipt();
+    if (before != null) {
+      byId.remove(fingerprintOf(before.id()), key);
+      due.remove(before.dueAtMs(), DueIndex.Kind.RECEIPT, key);
+    }
+    if (after == null) {
+      aggregates.end(rows.remove(key).owner());
+      return;
+    }
+    if (before != null) rows.edit(key).receipt = after;
+    else rows.insert(key, aggregates.begin(Aggregate.Kind.RECEIPT, key), new ReceiptRow(after));
+    index(key);
+  }
+
+  /// Enters a receipt that was inserted or loaded into the indexes.
+  public void index(long key) {
+    Receipt receipt = rows.get(key).receipt;
+    byId.add(fingerprintOf(receipt.id()), key);
+    due.add(receipt.dueAtMs(), DueIndex.Kind.RECEIPT, key);
+  }
+
+  public void forget(long key) {
+    rows.forget(key);
+  }
+
+  public void write(long key, StateWriter out) {
+    RecordForm.of(Receipt.class).write(rows.get(key).receipt, out);
+  }
+
+  public void load(Aggregate owner, StateReader in) {
+    rows.load(owner.key(), owner, new ReceiptRow(RecordForm.of(Receipt.class).read(in)));
+  }
+}

@@ -1,0 +1,212 @@
+package io.skep.domain.engine.operation.transfer;
+
+import io.skep.domain.encoding.SealedForm;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.State;
+import io.skep.domain.engine.process.condition.ConditionCommand.CheckCondition;
+import io.skep.domain.engine.process.element.ElementCommand;
+import io.skep.domain.engine.process.element.ElementCommand.ActivateElement;
+import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
+import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
+import io.skep.domain.engine.process.element.ElementCommand.ContinueListeners;
+import io.skep.domain.engine.process.element.ElementCommand.ContinueLoop;
+import io.skep.domain.engine.process.element.ElementCommand.EnterElement;
+import io.skep.domain.engine.process.element.ElementCommand.EnterEvent;
+import io.skep.domain.engine.process.element.ElementCommand.ResumeElement;
+import io.skep.domain.engine.process.element.ElementCommand.TerminateElement;
+import io.skep.domain.engine.process.element.ElementCommand.TerminateEmptied;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.PartKind;
+import io.skep.domain.engine.process.element.adhoc.AdHocCommand.ContinueAdHoc;
+import io.skep.domain.engine.process.job.JobResult;
+import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAwaited;
+import io.skep.domain.engine.process.message.MessageCommand.CorrelateMessage;
+import io.skep.domain.engine.process.message.MessageCommand.ReopenSubscription;
+import io.skep.domain.engine.process.signal.SignalCommand.ReachListeners;
+import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
+import io.skep.domain.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Writes the steps that an instance has yet to take: those that a suspension or an incident holds
+/// back, and those that a turn has left. Steps that would do nothing are left out.
+final class StepExport {
+  private final State state;
+
+  /// By their keys, and by those of their parts.
+  private final Map<Long, ElementInstance> elements = new HashMap<>();
+
+  private final List<Command> held = new ArrayList<>();
+  private final List<Long> signals = new ArrayList<>();
+
+  StepExport(State state) {
+    this.state = state;
+  }
+
+  void know(ElementInstance self) {
+    elements.put(self.key(), self);
+    for (int i = 0; i < self.partCount(); i++) {
+      elements.put(self.partKey(i), self);
+      if (self.partKind(i) == PartKind.SIGNAL_SUBSCRIPTION) signals.add(self.partKey(i));
+    }
+    if (self.isSuspended()) held.addAll(self.heldSteps());
+  }
+
+  /// Once all elements are known.
+  List<JsonObject> pending() {
+    List<Command> left = state.backlog().commands();
+    for (Command step : left)
+      if (bringsEvent(step))
+        throw new NotExportable(
+            Reason.INVALID_STATE, "a message or signal is on its way into it: try again");
+    held.addAll(left);
+    return write(held);
+  }
+
+  private boolean bringsEvent(Command step) {
+    return switch (step) {
+      case CorrelateMessage message -> elements.containsKey(message.subscriptionKey());
+      case CorrelateAwaited message -> elements.containsKey(message.subscriptionKey());
+      case ReachListeners to -> signals.stream().anyMatch(key -> reaches(to, key));
+      default -> false;
+    };
+  }
+
+  private boolean reaches(ReachListeners to, long key) {
+    return key > to.afterKey()
+        && key <= to.upToKey()
+        && state.signalSubscriptions().get(key).start().signalName().equals(to.name());
+  }
+
+  /// Once all elements in a process instance are known.
+  void stopped(ElementInstance process, Members out) {
+    if (!process.isStopped()) return;
+    List<Command> steps = process.stoppedSteps().commands();
+    // An import opens each subscription anew.
+    for (Command step : steps)
+      if (!isStep(step) && !(step instanceof ReopenSubscription))
+        throw new NotExportable(
+            Reason.INVALID_STATE,
+            "an incident holds back a step %s, which cannot travel: resolve it, and try again"
+                .formatted(SealedForm.nameOf(step)));
+    List<JsonObject> written = write(steps);
+    if (written.isEmpty()) out.json("stoppedSteps", new byte[] {'[', ']'});
+    else out.list("stoppedSteps", written);
+  }
+
+  private static boolean isStep(Command step) {
+    return step instanceof ElementCommand
+        || step instanceof CheckCondition
+        || step instanceof ContinueTask
+        || step instanceof ContinueAdHoc;
+  }
+
+  private List<JsonObject> write(List<Command> steps) {
+    var written = new ArrayList<JsonObject>();
+    for (Command step : steps) {
+      Members members = write(step);
+      if (members != null) written.add(members.build());
+    }
+    return written;
+  }
+
+  private @Nullable Members write(Command command) {
+    return switch (command) {
+      case ElementCommand step -> write(step);
+      case CheckCondition(long key) ->
+          at(
+              key,
+              self ->
+                  step(StepKind.CHECK_CONDITION, self)
+                      .text("eventId", idOf(state.conditions().get(key).event(), self)));
+      case ContinueTask(long key, JobResult result) -> at(key, self -> taskResult(result, self));
+      case ContinueAdHoc(long key, JobResult result) ->
+          inActive(key, self -> adHocResult(result, self));
+      default -> null;
+    };
+  }
+
+  private @Nullable Members write(ElementCommand command) {
+    return switch (command) {
+      case ActivateElement(long key, int element, int flow) when flow < 0 ->
+          inActive(key, self -> entry(StepKind.BEGIN_SCOPE, element, self));
+      case ActivateElement(long key, _, int flow) ->
+          inActive(
+              key,
+              self ->
+                  step(StepKind.TAKE_FLOW, self)
+                      .text("flowId", self.definition().model().flows().get(flow).id()));
+      case EnterEvent(long key, int element, JsonObject variables) ->
+          inActive(
+              key,
+              self -> entry(StepKind.ENTER_EVENT, element, self).object("variables", variables));
+      case EnterElement(long key, int element, JsonObject variables, int steps) ->
+          inActive(
+              key,
+              self ->
+                  entry(StepKind.ENTER_ELEMENT, element, self)
+                      .object("variables", variables)
+                      .flag("afterTerminations", steps != 0));
+      case CompleteElement(long key, JsonObject variables) ->
+          inActive(key, self -> step(StepKind.COMPLETE, self).object("variables", variables));
+      case ContinueListeners(long key, JsonObject variables) ->
+          at(key, self -> step(StepKind.CONTINUE_LISTENERS, self).object("variables", variables));
+      case ContinueLoop(long key) -> inActive(key, self -> step(StepKind.CONTINUE_LOOP, self));
+      case ResumeElement(long key) -> at(key, self -> step(StepKind.RETRY, self));
+      case TerminateElement(long key) -> at(key, self -> step(StepKind.TERMINATE, self));
+      case TerminateEmptied(long key) -> at(key, self -> step(StepKind.TERMINATE_EMPTIED, self));
+      case ContinueFollowUps _ -> null;
+    };
+  }
+
+  private @Nullable Members at(long key, Function<ElementInstance, @Nullable Members> write) {
+    ElementInstance self = elements.get(key);
+    return self == null ? null : write.apply(self);
+  }
+
+  private @Nullable Members inActive(long key, Function<ElementInstance, Members> write) {
+    return at(key, self -> self.isActive() ? write.apply(self) : null);
+  }
+
+  private static Members step(StepKind kind, ElementInstance at) {
+    return new Members().text("step", kind.name()).text("at", Long.toString(at.key()));
+  }
+
+  private static Members entry(StepKind kind, int element, ElementInstance scope) {
+    return step(kind, scope).text("elementId", idOf(element, scope));
+  }
+
+  private static String idOf(int element, ElementInstance in) {
+    return in.definition().model().element(element).id();
+  }
+
+  private @Nullable Members taskResult(JobResult result, ElementInstance self) {
+    long key = self.part(PartKind.USER_TASK);
+    if (key == 0 || state.userTasks().get(key).waiting() == null) return null;
+    return step(StepKind.CONTINUE_TASK, self)
+        .flag("denied", result.denied())
+        .text("deniedReason", result.deniedReason())
+        .object("corrections", result.corrections());
+  }
+
+  private static Members adHocResult(JobResult result, ElementInstance self) {
+    List<JsonObject> activities =
+        result.activities().stream()
+            .map(
+                each ->
+                    new Members()
+                        .text("elementId", each.elementId())
+                        .object("variables", each.variables())
+                        .build())
+            .toList();
+    return step(StepKind.CONTINUE_AD_HOC, self)
+        .list("activities", activities)
+        .flag("conditionMet", result.done())
+        .flag("cancelRemaining", result.endsRest());
+  }
+}

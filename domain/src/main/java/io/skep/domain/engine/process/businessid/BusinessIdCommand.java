@@ -1,0 +1,111 @@
+package io.skep.domain.engine.process.businessid;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
+import java.util.List;
+
+/// What partitions tell each other to keep business ids unique. Each id has a **home**, the
+/// partition of its hash, which counts the instances that have it.
+public sealed interface BusinessIdCommand extends Command {
+
+  /// From the leader of partition 1: what its configuration says.
+  record ConfigureUniqueness(boolean isOn) implements BusinessIdCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// From partition 1 to all.
+  ///
+  /// @param epoch counts the changes of the setting, from 1
+  /// @param partitionCount so many partitions may have instances from before
+  record SwitchUniqueness(boolean isOn, long epoch, int partitionCount)
+      implements BusinessIdCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Counts the next instance from before uniqueness was switched on.
+  ///
+  /// @param fingerprint with `afterKey` the place in the index of instances with details
+  record CountInstances(long epoch, long fingerprint, long afterKey) implements BusinessIdCommand {
+    private static final CommandKind KIND = CommandKind.step();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// To all homes: a partition has told them of all its instances.
+  record InstancesCounted(long epoch, int partitionId) implements BusinessIdCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// To the home: one more instance has the id, whether it is free or not.
+  record HoldBusinessId(UniqueId id) implements BusinessIdCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// To the home: one instance less has the id.
+  record ReleaseBusinessId(UniqueId id) implements BusinessIdCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// To the home: a message asks for its id in each process that it would start.
+  ///
+  /// @param epoch of the setting that the sender knows
+  record ClaimBusinessId(long epoch, MessageStart start) implements BusinessIdCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// To the message's partition, which starts an instance for each granted id or releases it.
+  ///
+  /// @param granted those of the start's process ids in which the id was free
+  record AnswerClaim(MessageStart start, List<String> granted) implements BusinessIdCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// To the partition of a kept message that has waited for an id: it is granted now.
+  record HandOverBusinessId(UniqueId id, long messageKey) implements BusinessIdCommand {
+    private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+}

@@ -1,0 +1,21 @@
+package io.skep.domain.engine.process.businessid;
+
+import java.util.List;
+
+/// A business id that is in use, as its home knows it.
+///
+/// @param holders how many instances have it, or are about to. More than one only by migrations and
+///   from before uniqueness was switched on
+/// @param waiters kept messages that start an instance when it is free, the oldest first
+public record Claim(UniqueId id, int holders, List<Waiter> waiters) {
+
+  /// A kept message that waits for the id.
+  ///
+  /// @param deadlineMs the end of its time to live, epoch milliseconds
+  public record Waiter(long messageKey, long deadlineMs) {}
+
+  /// The waiters that have not expired.
+  List<Waiter> waitersAt(long nowMs) {
+    return waiters.stream().filter(waiter -> waiter.deadlineMs() > nowMs).toList();
+  }
+}

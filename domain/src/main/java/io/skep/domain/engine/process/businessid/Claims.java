@@ -1,0 +1,78 @@
+package io.skep.domain.engine.process.businessid;
+
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.outbox.Mail;
+import io.skep.domain.engine.process.businessid.BusinessIdCommand.AnswerClaim;
+import io.skep.domain.engine.process.businessid.BusinessIdCommand.ClaimBusinessId;
+import io.skep.domain.engine.process.businessid.BusinessIdCommand.HandOverBusinessId;
+import io.skep.domain.engine.process.businessid.BusinessIdEvent.ClaimChanged;
+import io.skep.domain.engine.process.businessid.Claim.Waiter;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Decides at the home of business ids who may have them.
+final class Claims {
+  private Claims() {}
+
+  static boolean isFree(UniqueId id, Turn turn) {
+    return turn.state().claims().keyOf(id) == 0;
+  }
+
+  static void hold(UniqueId id, Turn turn) {
+    long key = turn.state().claims().keyOf(id);
+    if (key == 0) {
+      turn.append(new ClaimChanged(turn.nextKey(), new Claim(id, 1, List.of())));
+      return;
+    }
+    Claim claim = turn.state().claims().get(key);
+    turn.append(new ClaimChanged(key, new Claim(id, claim.holders() + 1, claim.waiters())));
+  }
+
+  /// The last holder hands the id to the oldest waiting message, so nothing overtakes that.
+  static void release(UniqueId id, Turn turn) {
+    long key = turn.state().claims().keyOf(id);
+    // A purge has reached this partition first.
+    if (key == 0) return;
+    Claim claim = turn.state().claims().get(key);
+    List<Waiter> waiters = claim.waitersAt(turn.nowMs());
+    if (claim.holders() > 1 || waiters.isEmpty()) {
+      turn.append(new ClaimChanged(key, new Claim(id, claim.holders() - 1, waiters)));
+      return;
+    }
+    long next = waiters.getFirst().messageKey();
+    turn.append(
+        new ClaimChanged(key, new Claim(id, 1, List.copyOf(waiters.subList(1, waiters.size())))));
+    Mail.deliver(Routing.ofKey(next), new HandOverBusinessId(id, next), turn);
+  }
+
+  static void claim(ClaimBusinessId command, Turn turn) {
+    Uniqueness uniqueness = turn.state().claims().uniqueness();
+    if (command.epoch() > uniqueness.epoch() || !uniqueness.isComplete()) {
+      UniquenessSwitch.defer(command, turn);
+      return;
+    }
+    MessageStart start = command.start();
+    var granted = new ArrayList<String>();
+    for (String processId : start.processIds()) {
+      UniqueId id = start.idIn(processId);
+      if (!uniqueness.isOn() || isFree(id, turn)) {
+        hold(id, turn);
+        granted.add(processId);
+      } else if (start.content().timeToLiveMs() > 0) {
+        await(id, new Waiter(start.messageKey(), start.content().deadlineMs()), turn);
+      }
+    }
+    Mail.deliver(
+        Routing.ofKey(start.messageKey()), new AnswerClaim(start, List.copyOf(granted)), turn);
+  }
+
+  private static void await(UniqueId id, Waiter waiter, Turn turn) {
+    long key = turn.state().claims().keyOf(id);
+    Claim claim = turn.state().claims().get(key);
+    if (claim.waiters().contains(waiter)) return;
+    var waiters = new ArrayList<>(claim.waitersAt(turn.nowMs()));
+    waiters.add(waiter);
+    turn.append(new ClaimChanged(key, new Claim(id, claim.holders(), List.copyOf(waiters))));
+  }
+}

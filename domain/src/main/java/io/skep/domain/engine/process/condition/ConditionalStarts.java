@@ -1,0 +1,102 @@
+package io.skep.domain.engine.process.condition;
+
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Tenants;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.admin.permission.CommandPermits;
+import io.skep.domain.engine.process.condition.ConditionCommand.CheckCondition;
+import io.skep.domain.engine.process.condition.ConditionCommand.EvaluateConditional;
+import io.skep.domain.engine.process.condition.ConditionEvent.ConditionsEvaluated;
+import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.element.event.ConditionStartEvent;
+import io.skep.domain.engine.process.element.event.SubscribedStartEvent.Trigger;
+import io.skep.domain.engine.process.element.lifecycle.Elements;
+import io.skep.domain.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Starts processes by conditions, when a client asks for them to be evaluated.
+public final class ConditionalStarts {
+  private ConditionalStarts() {}
+
+  public static void process(ConditionCommand command, Turn turn) {
+    switch (command) {
+      case EvaluateConditional evaluate -> evaluate(evaluate, turn);
+      case CheckCondition(long key) -> turn.conditions().lookAgain(key);
+    }
+  }
+
+  private record Start(ProcessDefinition definition, int event) {}
+
+  /// The ids of the processes that would be started.
+  public static List<String> started(EvaluateConditional command, Turn turn) {
+    List<Start> starts = starts(command, turn);
+    if (starts == null) return List.of();
+    return starts.stream()
+        .filter(start -> isTrue(start, command.variables(), turn))
+        .map(start -> start.definition.bpmnProcessId())
+        .toList();
+  }
+
+  private static void evaluate(EvaluateConditional command, Turn turn) {
+    List<Start> starts = starts(command, turn);
+    if (starts == null) {
+      turn.reject(
+          Reason.NOT_FOUND,
+          "Expected a process definition with key '%d', but there is none"
+              .formatted(command.processDefinitionKey()));
+      return;
+    }
+    long key = turn.nextKey();
+    turn.append(
+        new ConditionsEvaluated(
+            key, command.processDefinitionKey(), command.variables(), command.tenantId()));
+    var started = new ArrayList<Answer.InstanceCreated>();
+    for (Start start : starts) {
+      // A condition with a random number may hold now that did not when permissions were checked.
+      if (isTrue(start, command.variables(), turn)
+          && turn.sender().may(CommandPermits.CREATE_INSTANCE, start.definition.bpmnProcessId()))
+        started.add(start(start, command.variables(), turn));
+    }
+    turn.answer(new Answer.ConditionsEvaluated(key, started, command.tenantId()));
+  }
+
+  private static Answer.InstanceCreated start(Start start, JsonObject variables, Turn turn) {
+    long instanceKey = turn.nextKey();
+    ProcessDefinition definition = start.definition;
+    Elements.enterProcess(instanceKey, definition, start.event, variables, turn);
+    return new Answer.InstanceCreated(
+        definition.key(),
+        definition.bpmnProcessId(),
+        definition.version(),
+        instanceKey,
+        definition.tenantId());
+  }
+
+  /// @return `null` if there is no such definition
+  private static @Nullable List<Start> starts(EvaluateConditional command, Turn turn) {
+    long definitionKey = command.processDefinitionKey();
+    if (definitionKey <= 0) {
+      return turn
+          .state()
+          .startSubscriptions()
+          .of(Trigger.CONDITION, "", command.tenantId())
+          .stream()
+          .map(subscription -> new Start(subscription.definition(), subscription.startEvent()))
+          .toList();
+    }
+    ProcessDefinition definition = turn.state().processes().get(definitionKey);
+    if (definition == null || !Tenants.same(definition.tenantId(), command.tenantId())) return null;
+    return definition.model().triggeredStarts().stream()
+        .filter(event -> definition.model().element(event) instanceof ConditionStartEvent)
+        .map(event -> new Start(definition, event))
+        .toList();
+  }
+
+  private static boolean isTrue(Start start, JsonObject variables, Turn turn) {
+    var event = (ConditionStartEvent) start.definition.model().element(start.event);
+    return Conditions.isTrue(turn.evaluate(event.condition().condition(), 0, variables));
+  }
+}

@@ -1,0 +1,44 @@
+package io.skep.domain.engine.process.decision;
+
+import io.skep.domain.cluster.Destination;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.admin.audit.Act;
+import io.skep.domain.engine.admin.audit.Subject;
+import io.skep.domain.engine.admin.audit.Verb;
+import io.skep.domain.engine.admin.permission.CommandPermits;
+import io.skep.domain.engine.admin.permission.PermissionGate;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
+
+/// Commands that evaluate DMN decisions.
+public sealed interface DecisionCommand extends Command {
+
+  /// Evaluates a decision without a process.
+  ///
+  /// @param decisionId of the newest version; counts if it is not empty
+  /// @param decisionKey of any version, if there is no id
+  record EvaluateDecision(
+      String decisionId, long decisionKey, JsonObject variables, String tenantId)
+      implements DecisionCommand {
+    private static final CommandKind KIND =
+        CommandKind.<EvaluateDecision>to(
+                "DECISION_EVALUATION", "EVALUATE", _ -> new Destination.Any())
+            .permissionByIdOrKey(
+                CommandPermits.EVALUATE_DECISION,
+                EvaluateDecision::decisionId,
+                PermissionGate::decision)
+            .audited(
+                c ->
+                    Act.on(Subject.DECISION, Verb.EVALUATE, c.decisionKey())
+                        .described(c.decisionId()))
+            .runsWhileSuspended()
+            .size(c -> Footprint.of(c.variables()))
+            .byPeople();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+}

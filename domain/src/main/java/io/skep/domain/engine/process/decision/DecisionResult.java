@@ -1,0 +1,52 @@
+package io.skep.domain.engine.process.decision;
+
+import io.skep.domain.engine.process.deployment.DecisionDefinition;
+import io.skep.domain.engine.process.deployment.DeployedDecision;
+import io.skep.domain.engine.process.deployment.DeployedResource;
+import io.skep.domain.expression.DecisionOutcome;
+import io.skep.domain.expression.DecisionOutcome.Decided;
+import io.skep.domain.expression.DecisionOutcome.Failed;
+import io.skep.domain.expression.EvaluatedDecision;
+import io.skep.domain.json.Json;
+import java.util.List;
+
+/// The result of evaluating a decision.
+///
+/// @param key of the evaluation
+/// @param requirements without the content of their file
+/// @param output canonical JSON text, `null` in it if the evaluation failed
+/// @param evaluated as in [DecisionOutcome]
+/// @param failedDecisionId empty if the evaluation did not fail
+/// @param failureMessage for people, empty if the evaluation did not fail
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record DecisionResult(
+    long key,
+    DeployedDecision decision,
+    DeployedResource requirements,
+    byte[] output,
+    List<EvaluatedDecision> evaluated,
+    String failedDecisionId,
+    String failureMessage) {
+
+  static DecisionResult of(long key, DecisionDefinition definition, DecisionOutcome outcome) {
+    DeployedDecision decision = definition.decision();
+    DeployedResource requirements = definition.requirements().withoutContent();
+    return switch (outcome) {
+      case Decided(byte[] output, var evaluated) ->
+          new DecisionResult(key, decision, requirements, output, evaluated, "", "");
+      case Failed(String failedId, String message, var evaluated) ->
+          new DecisionResult(
+              key,
+              decision,
+              requirements,
+              Json.nullValue(),
+              evaluated,
+              failedId,
+              "Expected to evaluate decision '%s', but %s".formatted(decision.id(), message));
+    };
+  }
+
+  public boolean isFailure() {
+    return !failedDecisionId.isEmpty();
+  }
+}

@@ -1,0 +1,63 @@
+package io.skep.domain.engine.process.decision;
+
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Tenants;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.decision.DecisionCommand.EvaluateDecision;
+import io.skep.domain.engine.process.decision.DecisionEvent.DecisionEvaluated;
+import io.skep.domain.engine.process.deployment.DecisionDefinition;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.json.JsonObject;
+import org.jspecify.annotations.Nullable;
+
+/// Evaluates decisions, for clients and for elements.
+public final class Decisions {
+  private Decisions() {}
+
+  public static void process(DecisionCommand command, Turn turn) {
+    switch (command) {
+      case EvaluateDecision evaluate -> evaluate(evaluate, turn);
+    }
+  }
+
+  private static void evaluate(EvaluateDecision command, Turn turn) {
+    DecisionDefinition decision = find(command, turn);
+    if (decision == null) return;
+    var outcome = turn.evaluate(decision, command.variables());
+    var result = DecisionResult.of(turn.nextKey(), decision, outcome);
+    turn.append(new DecisionEvaluated(result, command.variables(), null));
+    turn.answer(new Answer.DecisionEvaluated(result));
+  }
+
+  /// Zeebe's reason is INVALID_ARGUMENT, also for what is not there.
+  private static @Nullable DecisionDefinition find(EvaluateDecision command, Turn turn) {
+    String id = command.decisionId();
+    long key = command.decisionKey();
+    DecisionDefinition decision =
+        id.isEmpty()
+            ? turn.state().resources().decision(key)
+            : turn.state().resources().latestDecision(id, command.tenantId());
+    boolean isThere =
+        decision != null && Tenants.same(decision.requirements().tenantId(), command.tenantId());
+    if (!isThere) {
+      turn.reject(
+          Reason.INVALID_ARGUMENT,
+          id.isEmpty()
+              ? "Expected to evaluate decision '%d', but no decision found for key '%d'"
+                  .formatted(key, key)
+              : "Expected to evaluate decision '%s', but no decision found for id '%s'"
+                  .formatted(id, id));
+    }
+    return isThere ? decision : null;
+  }
+
+  /// Evaluates a decision against what an element sees.
+  public static DecisionResult evaluate(
+      DecisionDefinition decision, ElementInstance self, Turn turn) {
+    var outcome = turn.evaluate(decision, self.key());
+    var result = DecisionResult.of(turn.nextKey(), decision, outcome);
+    turn.append(new DecisionEvaluated(result, JsonObject.empty(), self.place()));
+    return result;
+  }
+}

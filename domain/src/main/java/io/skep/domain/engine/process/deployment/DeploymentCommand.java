@@ -1,0 +1,117 @@
+package io.skep.domain.engine.process.deployment;
+
+import io.skep.domain.cluster.Destination.Fixed;
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.admin.audit.Act;
+import io.skep.domain.engine.admin.audit.Subject;
+import io.skep.domain.engine.admin.audit.Verb;
+import io.skep.domain.engine.admin.permission.CommandPermits;
+import io.skep.domain.limit.Footprint;
+import java.util.List;
+
+/// What can be done with definitions.
+public sealed interface DeploymentCommand extends Command {
+
+  /// Deploys files: all of them or none.
+  ///
+  /// @param tenantId whose they are, `<default>` if there are no tenants
+  record DeployResources(List<Resource> resources, String tenantId) implements DeploymentCommand {
+    private static final CommandKind KIND =
+        CommandKind.<DeployResources>to(
+                "DEPLOYMENT", "CREATE", _ -> new Fixed(Routing.DEPLOYMENT_PARTITION))
+            .permissionOnAll(CommandPermits.DEPLOY)
+            .audited(_ -> Act.on(Subject.RESOURCE, Verb.CREATE, 0))
+            .runsWhileSuspended()
+            .size(c -> Footprint.ofFiles(c.resources()))
+            .endingWork()
+            .byPeople();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Brings what partition 1 deployed to another partition. A message between partitions.
+  ///
+  /// @param processes with the keys and versions that partition 1 gave them
+  record DistributeDeployment(long deploymentKey, List<DeployedProcess> processes)
+      implements DeploymentCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers("DEPLOYMENT", "DISTRIBUTE").endingWork();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Brings decisions, forms and other files that partition 1 deployed to another partition. A
+  /// message between partitions.
+  ///
+  /// @param resources with the keys and versions that partition 1 gave them
+  record DistributeResources(long deploymentKey, List<DeployedResource> resources)
+      implements DeploymentCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers("DEPLOYMENT", "DISTRIBUTE").endingWork();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Deletes a version of a process, of decisions, of a form or of another file. Instances of a
+  /// process that run go on.
+  ///
+  /// @param resourceKey the key of the process definition, the decision requirements, the form or
+  ///   the file
+  record DeleteResource(long resourceKey) implements DeploymentCommand {
+    private static final CommandKind KIND =
+        CommandKind.toKey("RESOURCE_DELETION", "DELETE", DeleteResource::resourceKey)
+            .permission(CommandPermits.DELETIONS, (gate, c) -> gate.deletion(c.resourceKey()))
+            .audited(Subject.RESOURCE, Verb.DELETE)
+            .runsWhileSuspended()
+            .sizeNotCounted()
+            .endingWork()
+            .byPeople();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Deletes on another partition what partition 1 has deleted. A message between partitions.
+  record DistributeDeletion(long resourceKey) implements DeploymentCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers("RESOURCE_DELETION", "DELETE").endingWork();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// A partition has all messages up to a number. Never comes from outside.
+  record NoteDelivery(int partitionId, long upToNumber) implements DeploymentCommand {
+    private static final CommandKind KIND = CommandKind.step();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Enough has been waited for other partitions. Never comes from outside.
+  record EndDistribution(long deploymentKey) implements DeploymentCommand {
+    private static final CommandKind KIND = CommandKind.step();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+}

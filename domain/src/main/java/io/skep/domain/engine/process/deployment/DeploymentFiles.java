@@ -1,0 +1,152 @@
+package io.skep.domain.engine.process.deployment;
+
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.model.ProcessModel;
+import io.skep.domain.engine.process.element.task.JobTask;
+import io.skep.domain.engine.process.job.JobKind;
+import io.skep.domain.expression.DecisionModel;
+import io.skep.domain.expression.ProcessReader.Decisions;
+import io.skep.domain.expression.ProcessReader.Document;
+import io.skep.domain.expression.ProcessReader.Objection;
+import io.skep.domain.expression.ProcessReader.Readable;
+import io.skep.domain.expression.ProcessReader.Unreadable;
+import io.skep.domain.expression.StaticText;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The parsed files of a deployment and their validation errors, before versions and keys are
+/// assigned.
+final class DeploymentFiles {
+  private final List<NewProcess> processes = new ArrayList<>();
+  private final List<NewResource> resources = new ArrayList<>();
+  private final StringBuilder problems = new StringBuilder();
+  private boolean isLater;
+  private boolean belongTogether;
+
+  /// Files by the kind and id of what they hold.
+  private final Map<String, Resource> taken = new LinkedHashMap<>();
+
+  private DeploymentFiles() {}
+
+  record NewProcess(ProcessModel model, Resource file) {}
+
+  /// @param decisions `null` if it is of another kind
+  record NewResource(
+      ResourceKind kind, String id, String versionTag, DecisionModel decisions, Resource file) {}
+
+  static DeploymentFiles read(List<Resource> files, Turn turn) {
+    var read = new DeploymentFiles();
+    for (Resource file : files) read.add(file, turn);
+    if (turn.has(Feature.CHECKED_DEPLOYMENT_BINDINGS) && read.problems.isEmpty())
+      read.processes.forEach(read::checkBindings);
+    return read;
+  }
+
+  private void checkBindings(NewProcess process) {
+    for (DeploymentBindings.Reference bound : DeploymentBindings.of(process.model())) {
+      belongTogether = true;
+      if (!(bound.id() instanceof StaticText id)
+          || taken.containsKey(nameOf(bound.kind(), id.text()))) continue;
+      refuse(
+          process.file(),
+          "Expected %s '%s' in this deployment, since element '%s' has the binding type 'deployment', but no file has it. Deploy them together, or choose another binding type."
+              .formatted(bound.kind(), id.text(), bound.elementId()));
+    }
+  }
+
+  private static String nameOf(String kind, String id) {
+    return kind + " id '" + id + "'";
+  }
+
+  /// Whether a process among them is bound to the deployment that it comes in.
+  boolean belongTogether() {
+    return belongTogether;
+  }
+
+  private void add(Resource file, Turn turn) {
+    if (!turn.has(Feature.TEXT_FILES) && ResourceNames.ending(file.name()).equals("txt")) {
+      refuse(
+          file,
+          "unknown resource type, expected a name that ends with .bpmn, .dmn, .form or anything but .txt");
+      return;
+    }
+    switch (turn.reader().read(file.name(), file.content())) {
+      case Unreadable(String text) -> refuse(file, text);
+      case Readable(var models, var objections, int sinceLogic) -> {
+        for (Objection objection : objections)
+          if (turn.logicVersion() >= objection.sinceLogic()) refuse(file, objection.text());
+        isLater |= turn.logicVersion() < sinceLogic;
+        for (ProcessModel model : models) {
+          take("process", model.bpmnProcessId(), file);
+          processes.add(new NewProcess(model, file));
+        }
+      }
+      case Decisions(var model) -> {
+        for (var decision : model.decisions()) take("decision", decision.id(), file);
+        add(new NewResource(ResourceKind.DECISION_REQUIREMENTS, model.id(), "", model, file));
+      }
+      case Document(ResourceKind kind, String id, String versionTag, int sinceLogic) -> {
+        isLater |= turn.logicVersion() < sinceLogic;
+        add(new NewResource(kind, id, versionTag, null, file));
+      }
+    }
+  }
+
+  private void refuse(Resource file, String text) {
+    problems.append("\n'").append(file.name()).append("': ").append(text);
+  }
+
+  private void add(NewResource resource) {
+    take(resource.kind().label(), resource.id(), resource.file());
+    resources.add(resource);
+  }
+
+  private void take(String kind, String id, Resource file) {
+    Resource other = taken.putIfAbsent(nameOf(kind, id), file);
+    if (other == null) return;
+    problems.append(
+        "\nDuplicated %s id in resources '%s' and '%s': '%s'"
+            .formatted(kind, other.name(), file.name(), id));
+  }
+
+  /// Whether only a later logic version than that of the turn takes all of them.
+  boolean isLater() {
+    return isLater;
+  }
+
+  /// Text for the person who deployed them, empty if they can be deployed.
+  String problems() {
+    return problems.toString();
+  }
+
+  /// Whether workers are to be told of other files, which logic version 1 does not know.
+  boolean hasLinkedFiles() {
+    return processes.stream()
+        .flatMap(process -> process.model().elements().stream())
+        .anyMatch(element -> element instanceof JobTask task && !task.linked().isEmpty());
+  }
+
+  /// Whether somebody listens to what logic version 1 tells nobody.
+  boolean hasLaterListeners() {
+    return processes.stream()
+        .flatMap(process -> process.model().elements().stream())
+        .flatMap(element -> element.node().listeners().stream())
+        .anyMatch(
+            listener ->
+                listener.kind() == JobKind.BEFORE_ALL_LISTENER
+                    || listener.kind() == JobKind.CANCEL_LISTENER);
+  }
+
+  /// In the order of the files.
+  List<NewProcess> processes() {
+    return processes;
+  }
+
+  /// In the order of the files.
+  List<NewResource> resources() {
+    return resources;
+  }
+}

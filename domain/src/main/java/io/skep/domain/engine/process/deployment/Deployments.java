@@ -1,0 +1,116 @@
+package io.skep.domain.engine.process.deployment;
+
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.*;
+import io.skep.domain.engine.process.deployment.DeploymentEvent.*;
+import java.util.List;
+
+/// Deploys files on every partition.
+public final class Deployments {
+  private Deployments() {}
+
+  public static void process(DeploymentCommand command, Turn turn) {
+    switch (command) {
+      case DeployResources deploy -> deploy(deploy, turn);
+      case DistributeDeployment deployment -> take(deployment, turn);
+      case DistributeResources(_, var resources) -> take(resources, turn);
+      case DeleteResource(long key) -> Deletions.delete(key, turn);
+      case DistributeDeletion(long key) -> Deletions.take(key, turn);
+      case NoteDelivery(int partitionId, long upToNumber) ->
+          Distributions.noteDelivery(partitionId, upToNumber, turn);
+      case EndDistribution(long key) -> Distributions.end(key, turn);
+    }
+  }
+
+  private static void deploy(DeployResources command, Turn turn) {
+    if (command.resources().isEmpty()) {
+      turn.reject(
+          Reason.INVALID_ARGUMENT, "Expected to deploy at least one resource, but none given");
+      return;
+    }
+    var files = DeploymentFiles.read(command.resources(), turn);
+    String problems = files.problems();
+    if (!problems.isEmpty()) {
+      turn.reject(
+          Reason.INVALID_ARGUMENT,
+          "Expected to deploy new resources, but encountered the following errors:" + problems);
+      return;
+    }
+    if (files.isLater()) {
+      turn.reject(
+          Reason.INVALID_ARGUMENT,
+          "Expected to deploy new resources, but there are elements that are not supported");
+      return;
+    }
+    if (!turn.has(Feature.LINKED_RESOURCES) && files.hasLinkedFiles()) {
+      turn.reject(
+          Reason.INVALID_ARGUMENT,
+          "Expected to deploy new resources, but extension element 'zeebe:linkedResources' is not supported");
+      return;
+    }
+    if (!turn.has(Feature.CANCEL_LISTENERS) && files.hasLaterListeners()) {
+      turn.reject(
+          Reason.INVALID_ARGUMENT,
+          "Expected to deploy new resources, but execution listeners can listen to 'start' and 'end' only");
+      return;
+    }
+    long deploymentKey = turn.nextKey();
+    var versioning = new Versioning(deploymentKey, command.tenantId(), turn);
+    boolean unchanged = versioning.isUnchanged(files);
+    var processes =
+        files.processes().stream()
+            .map(file -> unchanged ? versioning.found(file) : versioning.deploy(file))
+            .toList();
+    var resources =
+        files.resources().stream()
+            .map(file -> unchanged ? versioning.found(file) : versioning.deploy(file))
+            .toList();
+    turn.append(
+        new ResourcesDeployed(
+            deploymentKey, processes, resources, command.tenantId(), turn.sender().username()));
+    var answer =
+        new Answer.ResourcesDeployed(
+            deploymentKey,
+            processes.stream().map(DeployedProcess::withoutContent).toList(),
+            command.tenantId(),
+            resources.stream().map(DeployedResource::withoutContent).toList());
+    // Messages go out even if nothing has changed: once they are acknowledged, so is all that went
+    // before them.
+    Distributions.begin(
+        deploymentKey, answer, Distributions.messages(deploymentKey, processes, resources), turn);
+  }
+
+  static void add(ProcessDefinition definition, Turn turn) {
+    turn.append(new ProcessDeployed(definition));
+    if (isLatest(definition, turn)) StartSubscriptions.of(definition, turn).renew(false, turn);
+  }
+
+  static boolean isLatest(ProcessDefinition definition, Turn turn) {
+    ProcessDefinition latest =
+        turn.state().processes().latest(definition.bpmnProcessId(), definition.tenantId());
+    return latest == definition;
+  }
+
+  static void add(DeployedResource resource, Turn turn) {
+    turn.append(new VersionDeployed(resource));
+    for (DeployedDecision decision : resource.decisions())
+      turn.append(new DecisionDeployed(decision, resource));
+  }
+
+  private static void take(DistributeDeployment deployment, Turn turn) {
+    for (DeployedProcess process : deployment.processes()) {
+      if (turn.state().processes().get(process.key()) == null)
+        add(new StoredProcess(process, deployment.deploymentKey()).parse(turn.reader()), turn);
+    }
+  }
+
+  private static void take(List<DeployedResource> resources, Turn turn) {
+    for (DeployedResource resource : resources) {
+      if (turn.state().resources().get(resource.key()) == null)
+        add(resource.sharedBy(turn.reader()), turn);
+    }
+  }
+}

@@ -1,0 +1,178 @@
+package io.skep.domain.engine.process.deployment;
+
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.Tenants;
+import io.skep.domain.engine.kernel.store.Journal;
+import io.skep.domain.engine.process.deployment.DeploymentEvent.ProcessDeleted;
+import io.skep.domain.engine.process.deployment.DeploymentEvent.ProcessDeployed;
+import io.skep.domain.engine.process.deployment.InboundVersion.Claim;
+import io.skep.domain.engine.process.element.model.ConnectorElement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// The versions of processes that have inbound connectors, and since when each process has named a
+/// context. Only [io.skep.domain.engine.State#apply] calls apply.
+///
+/// The versions are an index of [ProcessTable]. Stored is only the age of a claim whose first
+/// version was deleted: without it, to clean up old versions would hand the context to a process
+/// that has named it in between.
+public final class InboundTable implements Journal.Undoable {
+  private static final long ODD = 0x9E3779B97F4A7C15L;
+
+  private final Map<Long, Entry> byKey = new TreeMap<>();
+
+  /// Keys of deleted versions, by [#claimName].
+  private final Map<String, Long> inherited = new TreeMap<>();
+
+  private final Versions versions;
+  private final Journal journal;
+  private long changes;
+
+  /// Has no reference to the model, which may be evicted.
+  private record Entry(
+      DeployedProcess process, long deploymentKey, int fileHash, List<ConnectorElement> elements) {
+    String name() {
+      return Tenants.qualify(process.bpmnProcessId(), process.tenantId());
+    }
+
+    List<String> contexts() {
+      return elements.stream()
+          .map(ConnectorElement::context)
+          .filter(context -> !context.isEmpty())
+          .distinct()
+          .toList();
+    }
+  }
+
+  /// What a change has replaced; the values are `null` if there was nothing.
+  private sealed interface Before {}
+
+  private record EntryBefore(Entry entry) implements Before {}
+
+  private record ClaimBefore(String name, Long sinceKey) implements Before {}
+
+  /// All versions at one time.
+  ///
+  /// @param fingerprint the same for the same content on every replica; never 0
+  /// @param versions by ascending key
+  public record Listing(long fingerprint, List<InboundVersion> versions) {}
+
+  InboundTable(Journal journal, Versions versions) {
+    this.journal = journal;
+    this.versions = versions;
+  }
+
+  /// Grows whenever the [#listing] may have changed.
+  public long changes() {
+    return changes;
+  }
+
+  /// Follows deployments and deletions.
+  ///
+  /// @param keepsClaims whether a claim keeps its age when its first version is deleted
+  public void apply(DeploymentEvent event, boolean keepsClaims) {
+    if (event instanceof ProcessDeployed(ProcessDefinition definition)) {
+      if (load(definition)) journal.note(this, definition.key(), new EntryBefore(null));
+      // Another version may no longer be the newest.
+      if (!byKey.isEmpty()) changes++;
+    } else if (event instanceof ProcessDeleted(ProcessDefinition definition, _)) {
+      if (!byKey.isEmpty()) changes++;
+      Entry removed = byKey.remove(definition.key());
+      if (removed == null) return;
+      journal.note(this, definition.key(), new EntryBefore(removed));
+      if (keepsClaims) for (String context : removed.contexts()) passOn(removed, context);
+    }
+  }
+
+  private boolean load(ProcessDefinition definition) {
+    List<ConnectorElement> inbound =
+        definition.model().connectors().stream().filter(ConnectorElement::isInbound).toList();
+    return load(definition.deployed(), definition.deploymentKey(), inbound);
+  }
+
+  /// Makes a version known, and tells whether it has inbound connectors.
+  boolean load(DeployedProcess process, long deploymentKey, List<ConnectorElement> inbound) {
+    if (inbound.isEmpty()) return false;
+    int fileHash = Arrays.hashCode(process.resource().content());
+    byKey.put(process.key(), new Entry(process.withoutContent(), deploymentKey, fileHash, inbound));
+    return true;
+  }
+
+  private void passOn(Entry removed, String context) {
+    String process = removed.name();
+    String name = claimName(process, context);
+    journal.note(this, 0, new ClaimBefore(name, inherited.get(name)));
+    boolean isStillNamed =
+        byKey.values().stream()
+            .anyMatch(other -> other.name().equals(process) && other.contexts().contains(context));
+    if (isStillNamed) inherited.merge(name, removed.process().key(), Math::min);
+    else inherited.remove(name);
+  }
+
+  private static String claimName(String process, String context) {
+    return process.length() + ":" + process + context;
+  }
+
+  /// Takes time in proportion to the number of versions that have inbound connectors.
+  public Listing listing() {
+    var since = new HashMap<>(inherited);
+    var all = new ArrayList<InboundVersion>(byKey.size());
+    long fingerprint = 0;
+    // By ascending key, so the first version that names a context comes first.
+    for (Entry entry : byKey.values()) {
+      DeployedProcess process = entry.process();
+      boolean isLatest = versions.latest(entry.name()) == process.key();
+      fingerprint =
+          mix(mix(fingerprint, process.key()), 2L * entry.fileHash() + (isLatest ? 1 : 0));
+      fingerprint = mix(fingerprint, entry.name().hashCode());
+      var claims = new ArrayList<Claim>();
+      for (String context : entry.contexts()) {
+        long sinceKey = since.merge(claimName(entry.name(), context), process.key(), Math::min);
+        claims.add(new Claim(context, sinceKey));
+        fingerprint = mix(fingerprint, sinceKey);
+      }
+      all.add(
+          new InboundVersion(
+              process.key(),
+              entry.deploymentKey(),
+              process.tenantId(),
+              process.bpmnProcessId(),
+              process.version(),
+              isLatest,
+              entry.elements(),
+              claims));
+    }
+    return new Listing(fingerprint | 1, all);
+  }
+
+  private static long mix(long hash, long value) {
+    return Long.rotateLeft((hash ^ value) * ODD, 31) + ODD;
+  }
+
+  @Override
+  public void undo(long key, Object before) {
+    changes++;
+    switch ((Before) before) {
+      case EntryBefore(Entry entry) -> byKey.compute(key, (_, _) -> entry);
+      case ClaimBefore(String name, Long sinceKey) -> inherited.compute(name, (_, _) -> sinceKey);
+    }
+  }
+
+  /// The bytes that [#read] takes. They do not change with the table.
+  public byte[] stored() {
+    var out = new StateWriter().writeInt(inherited.size());
+    inherited.forEach((name, sinceKey) -> out.writeText(name).writeLong(sinceKey));
+    return out.toBytes();
+  }
+
+  public void read(byte[] stored) {
+    var in = new StateReader(stored);
+    int count = in.readCount();
+    for (int i = 0; i < count; i++) inherited.put(in.readText(), in.readLong());
+  }
+}

@@ -1,0 +1,27 @@
+package io.skep.domain.engine.process.deployment;
+
+import io.skep.domain.engine.process.element.model.ConnectorElement;
+import java.util.List;
+
+/// A version of a process that has inbound connectors, as gateways get it.
+///
+/// @param key the process definition key
+/// @param deploymentKey 0 if it is not known
+/// @param isLatest whether it is the newest version of its process
+/// @param elements the inbound ones, in document order
+/// @param claims one for each context that the elements name
+public record InboundVersion(
+    long key,
+    long deploymentKey,
+    String tenantId,
+    String bpmnProcessId,
+    int version,
+    boolean isLatest,
+    List<ConnectorElement> elements,
+    List<Claim> claims) {
+
+  /// Since when a process has named a context. Of several processes the earliest holds it.
+  ///
+  /// @param sinceKey key of the first version that named it, which may have been deleted since
+  public record Claim(String context, long sinceKey) {}
+}

@@ -1,0 +1,25 @@
+package io.skep.domain.engine.process.deployment;
+
+import io.skep.domain.engine.process.element.model.ProcessModel;
+
+/// A version of a process, ready to run.
+///
+/// @param deploymentKey of the deployment that made this version, 0 if it is not known
+public record ProcessDefinition(DeployedProcess deployed, ProcessModel model, long deploymentKey) {
+
+  public long key() {
+    return deployed.key();
+  }
+
+  public String bpmnProcessId() {
+    return deployed.bpmnProcessId();
+  }
+
+  public int version() {
+    return deployed.version();
+  }
+
+  public String tenantId() {
+    return deployed.tenantId();
+  }
+}

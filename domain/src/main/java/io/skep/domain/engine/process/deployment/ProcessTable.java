@@ -1,0 +1,287 @@
+package io.skep.domain.engine.process.deployment;
+
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.Tenants;
+import io.skep.domain.engine.kernel.store.Aggregate;
+import io.skep.domain.engine.kernel.store.Aggregate.Kind;
+import io.skep.domain.engine.kernel.store.Aggregates;
+import io.skep.domain.engine.kernel.store.Journal;
+import io.skep.domain.engine.kernel.store.Row;
+import io.skep.domain.engine.kernel.store.Table;
+import io.skep.domain.engine.process.deployment.DeploymentEvent.*;
+import io.skep.domain.engine.process.deployment.Versions.Version;
+import io.skep.domain.engine.process.element.ElementEvent;
+import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.expression.ProcessReader;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// All versions of all processes. Only [io.skep.domain.engine.State#apply] calls apply.
+///
+/// Each version is an aggregate of its own. It is evicted when it is not used or memory is short,
+/// and is parsed again when it is needed. A restored partition has none in memory.
+public final class ProcessTable implements Journal.Undoable {
+  /// By key, also those that were deleted while instances of them run.
+  private final Table<Definition> rows;
+
+  /// Those that were not deleted.
+  private final Versions versions;
+
+  /// How many instances have not ended of versions that were deleted while instances of them ran.
+  private final Map<Long, Integer> retired = new TreeMap<>();
+
+  private final InboundTable inbound;
+  private final Aggregates aggregates;
+  private final Journal journal;
+  private ProcessReader reader;
+
+  public ProcessTable(Journal journal, Aggregates aggregates) {
+    this.journal = journal;
+    this.aggregates = aggregates;
+    rows = new Table<>(journal, aggregates);
+    versions = new Versions(journal);
+    inbound = new InboundTable(journal, versions);
+  }
+
+  /// Those versions that have inbound connectors.
+  public InboundTable inbound() {
+    return inbound;
+  }
+
+  /// Never changes.
+  private static final class Definition extends Row {
+    final ProcessDefinition definition;
+
+    Definition(ProcessDefinition definition) {
+      this.definition = definition;
+    }
+  }
+
+  /// @param reader for those that come back to memory
+  public void use(ProcessReader reader) {
+    this.reader = reader;
+  }
+
+  /// The definition, or `null` if there is none.
+  public ProcessDefinition get(long key) {
+    return retired.containsKey(key) ? null : ofInstance(key);
+  }
+
+  /// The definition that an instance runs by, which may have been deleted; `null` if there is none.
+  public ProcessDefinition ofInstance(long key) {
+    Definition row = rows.get(key);
+    if (row == null) return null;
+    aggregates.used(row.owner());
+    return row.definition;
+  }
+
+  /// The definition if it is in memory; else `null`.
+  public ProcessDefinition resident(long key) {
+    Definition row = rows.resident(key);
+    return row == null ? null : row.definition;
+  }
+
+  /// Whether there is a version with this key, which may have been deleted. Loads nothing.
+  public boolean has(long key) {
+    return retired.containsKey(key) || versions.keyAbove(key - 1) == key;
+  }
+
+  /// A version that [#has] finds, with its file. It is not parsed and does not stay in memory.
+  public DeployedProcess deployed(long key) {
+    return stored(key).deployed();
+  }
+
+  StoredProcess stored(long key) {
+    ProcessDefinition resident = resident(key);
+    if (resident != null) return new StoredProcess(resident.deployed(), resident.deploymentKey());
+    var in = new StateReader(aggregates.bytesOf(key));
+    return StoredProcess.read(Aggregate.layoutOf(in.readByte()), in);
+  }
+
+  ProcessSummary summarize(StoredProcess process) {
+    return process.summarize(reader);
+  }
+
+  /// The newest version, or `null` if there is none.
+  public ProcessDefinition latest(String bpmnProcessId, String tenantId) {
+    long key = versions.latest(Tenants.qualify(bpmnProcessId, tenantId));
+    return key == 0 ? null : ofInstance(key);
+  }
+
+  /// The definition, or `null` if there is none.
+  public ProcessDefinition version(String bpmnProcessId, int version, String tenantId) {
+    long key = versions.of(Tenants.qualify(bpmnProcessId, tenantId), version);
+    return key == 0 ? null : ofInstance(key);
+  }
+
+  /// The newest version with a tag, or `null` if there is none.
+  public ProcessDefinition tagged(String bpmnProcessId, String tag, String tenantId) {
+    long key = versions.of(Tenants.qualify(bpmnProcessId, tenantId), Binding.taggedWith(tag), 0);
+    return key == 0 ? null : ofInstance(key);
+  }
+
+  /// The version that an element refers to, or `null` if there is none.
+  ///
+  /// @param caller the element's process
+  public ProcessDefinition bound(String bpmnProcessId, Binding binding, ProcessDefinition caller) {
+    String name = Tenants.qualify(bpmnProcessId, caller.tenantId());
+    long key = versions.of(name, binding, caller.deploymentKey());
+    return key == 0 ? null : ofInstance(key);
+  }
+
+  /// The version of a process that is deployed next, also if others were deleted.
+  public int nextVersion(String bpmnProcessId, String tenantId) {
+    return versions.next(Tenants.qualify(bpmnProcessId, tenantId));
+  }
+
+  /// The lowest key above the given one of those that were not deleted, [Long#MAX_VALUE] if there
+  /// is none.
+  long keyAbove(long key) {
+    return versions.keyAbove(key);
+  }
+
+  /// How many there are that were not deleted.
+  public int size() {
+    return versions.size();
+  }
+
+  /// How many are in memory, deleted ones included.
+  public int residentCount() {
+    return rows.size();
+  }
+
+  /// How many instances still run of a version that was deleted; 0 if it was not.
+  public int drainingInstances(long key) {
+    return retired.getOrDefault(key, 0);
+  }
+
+  /// How many deleted versions are kept for the sake of their instances.
+  public int retiredCount() {
+    return retired.size();
+  }
+
+  public void apply(DeploymentEvent event) {
+    switch (event) {
+      case ProcessDeployed(ProcessDefinition definition) -> {
+        long key = definition.key();
+        rows.insert(key, aggregates.begin(Kind.DEFINITION, key), new Definition(definition));
+        versions.add(versionOf(definition));
+      }
+      case ProcessDeleted(ProcessDefinition definition, int running) -> {
+        versions.remove(versionOf(definition));
+        if (running > 0) retire(definition.key(), running);
+        else end(definition.key());
+      }
+      case VersionDeployed _,
+          VersionDeleted _,
+          DecisionDeployed _,
+          DecisionDeleted _,
+          ResourcesDeployed _,
+          ResourceDeleted _,
+          StartSubscriptionOpened _,
+          StartSubscriptionClosed _,
+          DistributionStarted _,
+          DistributionAcknowledged _,
+          DistributionEnded _ -> {}
+    }
+  }
+
+  public void apply(ElementEvent event) {
+    if (retired.isEmpty()) return;
+    switch (event) {
+      case ElementEvent.ElementCompleted(Place place) -> ended(place);
+      case ElementEvent.ElementTerminated(Place place) -> ended(place);
+      case ElementEvent.ElementMigrated migrated -> ended(migrated.before());
+      default -> {}
+    }
+  }
+
+  private void ended(Place place) {
+    long key = place.definition().key();
+    Integer running = retired.get(key);
+    if (running == null || place.scopeKey() != 0) return;
+    retire(key, running - 1);
+    if (running == 1) end(key);
+  }
+
+  private void end(long key) {
+    aggregates.end(rows.remove(key).owner());
+  }
+
+  private static Version versionOf(ProcessDefinition definition) {
+    return versionOf(
+        definition.deployed(), definition.model().versionTag(), definition.deploymentKey());
+  }
+
+  private static Version versionOf(DeployedProcess process, String tag, long deploymentKey) {
+    return new Version(nameOf(process), process.version(), process.key(), tag, deploymentKey);
+  }
+
+  private static String nameOf(DeployedProcess process) {
+    return Tenants.qualify(process.bpmnProcessId(), process.tenantId());
+  }
+
+  private void retire(long key, int running) {
+    Integer before = running == 0 ? retired.remove(key) : retired.put(key, running);
+    journal.note(this, key, before);
+  }
+
+  /// @param before how many instances there were, `null` if the version was not deleted
+  @Override
+  public void undo(long key, Object before) {
+    if (before == null) retired.remove(key);
+    else retired.put(key, (Integer) before);
+  }
+
+  /// Whether new instances are made of it: then it stays in memory while there is room.
+  public boolean isLatest(long key) {
+    return versions.latest(nameOf(rows.get(key).definition.deployed())) == key;
+  }
+
+  /// Enters a stored version into the indexes without loading it. Its file is parsed only if a scan
+  /// is not enough.
+  ///
+  /// @param layout as for [#load]
+  public void index(int layout, StateReader in) {
+    StoredProcess stored = StoredProcess.read(layout, in);
+    DeployedProcess process = stored.deployed();
+    if (retired.containsKey(process.key())) return;
+    String tag = reader.scanVersionTag(process.resource(), process.bpmnProcessId()).orElse(null);
+    if (tag == null) {
+      ProcessSummary summary = summarize(stored);
+      tag = summary.versionTag();
+      inbound.load(process, stored.deploymentKey(), summary.inbound());
+    }
+    versions.load(versionOf(process, tag, stored.deploymentKey()));
+  }
+
+  public void forget(long key) {
+    rows.forget(key);
+  }
+
+  public void write(long key, StateWriter out) {
+    ProcessDefinition definition = rows.get(key).definition;
+    definition.deployed().write(out);
+    out.writeLong(definition.deploymentKey());
+  }
+
+  /// @param layout 0 if it does not know its deployment, else 1
+  public void load(Aggregate owner, int layout, StateReader in) {
+    rows.load(owner.key(), owner, new Definition(StoredProcess.read(layout, in).parse(reader)));
+  }
+
+  /// Writes what no version knows of itself.
+  public void write(StateWriter out) {
+    out.writeInt(retired.size());
+    retired.forEach((key, running) -> out.writeLong(key).writeInt(running));
+    versions.write(out);
+  }
+
+  /// To be read before the versions are indexed.
+  public void read(StateReader in) {
+    int retiredCount = in.readCount();
+    for (int i = 0; i < retiredCount; i++) retired.put(in.readLong(), in.readInt());
+    versions.read(in);
+  }
+}

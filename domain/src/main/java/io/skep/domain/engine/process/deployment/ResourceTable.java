@@ -1,0 +1,264 @@
+package io.skep.domain.engine.process.deployment;
+
+import io.skep.domain.encoding.CorruptStateException;
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.Tenants;
+import io.skep.domain.engine.kernel.store.Aggregate;
+import io.skep.domain.engine.kernel.store.Aggregate.Kind;
+import io.skep.domain.engine.kernel.store.Aggregates;
+import io.skep.domain.engine.kernel.store.Journal;
+import io.skep.domain.engine.kernel.store.Row;
+import io.skep.domain.engine.kernel.store.Table;
+import io.skep.domain.engine.process.deployment.DeploymentEvent.DecisionDeleted;
+import io.skep.domain.engine.process.deployment.DeploymentEvent.DecisionDeployed;
+import io.skep.domain.engine.process.deployment.DeploymentEvent.VersionDeleted;
+import io.skep.domain.engine.process.deployment.DeploymentEvent.VersionDeployed;
+import io.skep.domain.engine.process.deployment.Versions.Version;
+import io.skep.domain.expression.DecisionModel;
+import io.skep.domain.expression.ProcessReader;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.LongConsumer;
+
+/// All versions of deployed files that are no processes: decisions, forms, and any others. Only
+/// [io.skep.domain.engine.State#apply] calls apply.
+///
+/// Each version is an aggregate of its own, which stays in memory and leaves it like the version of
+/// a process.
+public final class ResourceTable {
+  /// By the keys of decision requirements, forms and files.
+  private final Table<ResourceRow> rows;
+
+  /// By decision key.
+  private final Table<DecisionRow> decisions;
+
+  private final Map<ResourceKind, Versions> versions = new EnumMap<>(ResourceKind.class);
+  private final Versions decisionVersions;
+  private final Aggregates aggregates;
+  private ProcessReader reader;
+
+  public ResourceTable(Journal journal, Aggregates aggregates) {
+    this.aggregates = aggregates;
+    rows = new Table<>(journal, aggregates);
+    decisions = new Table<>(journal, aggregates);
+    decisionVersions = new Versions(journal);
+    for (ResourceKind kind : ResourceKind.values()) versions.put(kind, new Versions(journal));
+  }
+
+  /// Never changes.
+  private static final class ResourceRow extends Row {
+    final DeployedResource resource;
+
+    /// Read from the file when a decision is evaluated, `null` before.
+    DecisionModel model;
+
+    ResourceRow(DeployedResource resource) {
+      this.resource = resource;
+    }
+  }
+
+  /// Never changes.
+  private static final class DecisionRow extends Row {
+    final DeployedDecision decision;
+
+    DecisionRow(DeployedDecision decision) {
+      this.decision = decision;
+    }
+  }
+
+  /// Sets the reader that parses deployed files.
+  ///
+  /// @param reader for decisions that are evaluated
+  public void use(ProcessReader reader) {
+    this.reader = reader;
+  }
+
+  /// The version, or `null` if there is none.
+  ///
+  /// @param key of decision requirements, a form or a file
+  public DeployedResource get(long key) {
+    ResourceRow row = row(key);
+    return row == null ? null : row.resource;
+  }
+
+  private ResourceRow row(long key) {
+    ResourceRow row = rows.get(key);
+    if (row != null) aggregates.used(row.owner());
+    return row;
+  }
+
+  /// The newest version, or `null` if there is none.
+  public DeployedResource latest(ResourceKind kind, String id, String tenantId) {
+    return get(versions.get(kind).latest(Tenants.qualify(id, tenantId)));
+  }
+
+  /// One version, or `null` if there is none.
+  public DeployedResource version(ResourceKind kind, String id, int version, String tenantId) {
+    return get(versions.get(kind).of(Tenants.qualify(id, tenantId), version));
+  }
+
+  /// The version that an element refers to, or `null` if there is none.
+  ///
+  /// @param caller the element's process
+  public DeployedResource bound(
+      ResourceKind kind, String id, Binding binding, ProcessDefinition caller) {
+    String name = Tenants.qualify(id, caller.tenantId());
+    return get(versions.get(kind).of(name, binding, caller.deploymentKey()));
+  }
+
+  /// The decision, or `null` if there is none.
+  public DecisionDefinition decision(long decisionKey) {
+    DecisionRow decision = decisions.get(decisionKey);
+    if (decision == null) return null;
+    ResourceRow requirements = row(decision.owner().key());
+    if (requirements.model == null) requirements.model = read(requirements.resource);
+    return new DecisionDefinition(decision.decision, requirements.resource, requirements.model);
+  }
+
+  private DecisionModel read(DeployedResource requirements) {
+    Resource file = requirements.resource();
+    if (reader.read(file.name(), file.content()) instanceof ProcessReader.Decisions(var model))
+      return model;
+    throw new CorruptStateException(
+        "Expected resource '%s' to hold the decisions that were deployed from it as version %d of '%s', but it does not"
+            .formatted(file.name(), requirements.version(), requirements.id()));
+  }
+
+  /// The newest version of a decision, or `null` if there is none.
+  public DecisionDefinition latestDecision(String decisionId, String tenantId) {
+    return decision(decisionVersions.latest(Tenants.qualify(decisionId, tenantId)));
+  }
+
+  /// The version of a decision that an element refers to, or `null` if there is none.
+  ///
+  /// @param caller the element's process
+  public DecisionDefinition boundDecision(
+      String decisionId, Binding binding, ProcessDefinition caller) {
+    String name = Tenants.qualify(decisionId, caller.tenantId());
+    return decision(decisionVersions.of(name, binding, caller.deploymentKey()));
+  }
+
+  /// The number of the version that is deployed next, also if others were deleted.
+  int nextVersion(ResourceKind kind, String id, String tenantId) {
+    return versions.get(kind).next(Tenants.qualify(id, tenantId));
+  }
+
+  int nextDecisionVersion(String decisionId, String tenantId) {
+    return decisionVersions.next(Tenants.qualify(decisionId, tenantId));
+  }
+
+  /// The lowest key of a version above the given one, [Long#MAX_VALUE] if there is none.
+  long keyAbove(long key) {
+    long lowest = Long.MAX_VALUE;
+    for (Versions each : versions.values()) lowest = Math.min(lowest, each.keyAbove(key));
+    return lowest;
+  }
+
+  /// How many versions there are.
+  public int size() {
+    return versions.values().stream().mapToInt(Versions::size).sum();
+  }
+
+  /// How many are in memory.
+  public int residentCount() {
+    return rows.size();
+  }
+
+  public void apply(DeploymentEvent event) {
+    switch (event) {
+      case VersionDeployed(DeployedResource resource) -> {
+        long key = resource.key();
+        rows.insert(key, aggregates.begin(Kind.RESOURCE, key), new ResourceRow(resource));
+        versions.get(resource.kind()).add(versionOf(resource));
+      }
+      case DecisionDeployed(DeployedDecision decision, DeployedResource requirements) -> {
+        Aggregate owner = rows.get(requirements.key()).owner();
+        decisions.insert(decision.key(), owner, new DecisionRow(decision));
+        decisionVersions.add(versionOf(decision, requirements));
+      }
+      case DecisionDeleted(DeployedDecision decision, DeployedResource requirements) -> {
+        decisions.remove(decision.key());
+        decisionVersions.remove(versionOf(decision, requirements));
+      }
+      case VersionDeleted(DeployedResource resource) -> {
+        versions.get(resource.kind()).remove(versionOf(resource));
+        aggregates.end(rows.remove(resource.key()).owner());
+      }
+      default -> {}
+    }
+  }
+
+  private static Version versionOf(DeployedResource resource) {
+    return new Version(
+        nameOf(resource),
+        resource.version(),
+        resource.key(),
+        resource.versionTag(),
+        resource.deploymentKey());
+  }
+
+  private static Version versionOf(DeployedDecision decision, DeployedResource requirements) {
+    return new Version(
+        Tenants.qualify(decision.id(), requirements.tenantId()),
+        decision.version(),
+        decision.key(),
+        decision.versionTag(),
+        requirements.deploymentKey());
+  }
+
+  private static String nameOf(DeployedResource resource) {
+    return Tenants.qualify(resource.id(), resource.tenantId());
+  }
+
+  /// Whether it is asked for without its key: then it stays in memory while there is room.
+  public boolean isLatest(long key) {
+    DeployedResource resource = rows.get(key).resource;
+    return versions.get(resource.kind()).latest(nameOf(resource)) == key;
+  }
+
+  /// Makes one that was loaded known.
+  public void index(long key) {
+    DeployedResource resource = rows.get(key).resource;
+    versions.get(resource.kind()).load(versionOf(resource));
+    for (DeployedDecision decision : resource.decisions())
+      decisionVersions.load(versionOf(decision, resource));
+  }
+
+  /// Gives the keys by which it may be asked for, except its own.
+  public void forEachKey(long key, LongConsumer keys) {
+    for (DeployedDecision decision : rows.get(key).resource.decisions())
+      keys.accept(decision.key());
+  }
+
+  public void forget(long key) {
+    forEachKey(key, decisions::forget);
+    rows.forget(key);
+  }
+
+  public void write(long key, StateWriter out) {
+    DeployedResource.FORM.write(rows.get(key).resource, out);
+  }
+
+  /// Reads a stored resource into memory.
+  ///
+  /// @param stays whether it is loaded to be used, and not only to be indexed
+  public void load(Aggregate owner, StateReader in, boolean stays) {
+    DeployedResource stored = DeployedResource.FORM.read(in);
+    DeployedResource resource = stays ? stored.sharedBy(reader) : stored;
+    rows.load(owner.key(), owner, new ResourceRow(resource));
+    for (DeployedDecision decision : resource.decisions())
+      decisions.load(decision.key(), owner, new DecisionRow(decision));
+  }
+
+  /// Writes what no version knows of itself.
+  public void write(StateWriter out) {
+    versions.values().forEach(each -> each.write(out));
+    decisionVersions.write(out);
+  }
+
+  public void read(StateReader in) {
+    versions.values().forEach(each -> each.read(in));
+    decisionVersions.read(in);
+  }
+}

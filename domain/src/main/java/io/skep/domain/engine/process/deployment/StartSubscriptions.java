@@ -1,0 +1,41 @@
+package io.skep.domain.engine.process.deployment;
+
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.deployment.DeploymentEvent.StartSubscriptionClosed;
+import io.skep.domain.engine.process.deployment.DeploymentEvent.StartSubscriptionOpened;
+import io.skep.domain.engine.process.timer.StartTimer;
+import io.skep.domain.engine.process.timer.StartTimers;
+import java.util.List;
+
+/// Which start events wait: those of the newest version of each process.
+record StartSubscriptions(
+    String id, String tenantId, List<StartSubscription> subscriptions, List<StartTimer> timers) {
+
+  /// The start events of a process that wait now.
+  ///
+  /// @param version any of the process
+  static StartSubscriptions of(ProcessDefinition version, Turn turn) {
+    String id = version.bpmnProcessId();
+    String tenantId = version.tenantId();
+    return new StartSubscriptions(
+        id,
+        tenantId,
+        turn.state().startSubscriptions().of(id, tenantId),
+        turn.state().startTimers().of(id, tenantId));
+  }
+
+  /// Another version has become the newest, or there is none any more.
+  ///
+  /// @param again whether it was the newest before
+  void renew(boolean again, Turn turn) {
+    for (StartSubscription subscription : subscriptions)
+      turn.append(new StartSubscriptionClosed(subscription));
+    ProcessDefinition latest = turn.state().processes().latest(id, tenantId);
+    StartTimers.renew(timers, latest, again, turn);
+    if (latest == null) return;
+    for (int start : latest.model().triggeredStarts()) {
+      turn.append(
+          new StartSubscriptionOpened(new StartSubscription(turn.nextKey(), latest, start)));
+    }
+  }
+}

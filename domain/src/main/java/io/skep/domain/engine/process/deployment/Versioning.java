@@ -1,0 +1,127 @@
+package io.skep.domain.engine.process.deployment;
+
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.deployment.DeploymentFiles.NewProcess;
+import io.skep.domain.engine.process.deployment.DeploymentFiles.NewResource;
+import io.skep.domain.expression.DecisionModel;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/// Assigns versions and keys to deployed resources, or finds those that they already have.
+///
+/// It has them if the same content under the same name makes up the newest version, which was not
+/// deleted. What is deployed together belongs together: if one file has changed, all of them get a
+/// new version.
+record Versioning(long deploymentKey, String tenantId, Turn turn) {
+
+  boolean isUnchanged(DeploymentFiles files) {
+    return files.processes().stream().allMatch(this::isUnchanged)
+        && files.resources().stream().allMatch(this::isUnchanged)
+        && (!files.belongTogether() || cameTogether(files));
+  }
+
+  /// Whether the newest versions of all files are of one deployment.
+  private boolean cameTogether(DeploymentFiles files) {
+    LongStream processes =
+        files.processes().stream()
+            .map(
+                process ->
+                    turn.state().processes().latest(process.model().bpmnProcessId(), tenantId))
+            .mapToLong(ProcessDefinition::deploymentKey);
+    LongStream resources =
+        files.resources().stream().mapToLong(file -> latest(file).deploymentKey());
+    long[] deployments = LongStream.concat(processes, resources).distinct().toArray();
+    return deployments.length == 1 && deployments[0] != 0;
+  }
+
+  private boolean isUnchanged(NewProcess process) {
+    String id = process.model().bpmnProcessId();
+    ProcessDefinition latest = turn.state().processes().latest(id, tenantId);
+    return latest != null
+        && latest.version() == turn.state().processes().nextVersion(id, tenantId) - 1
+        && isSame(latest.deployed().resource(), process.file())
+        && (latest.deployed().namesSecrets() || !namesSecrets(process));
+  }
+
+  /// The same file means something else since there are secrets, and gets a new version.
+  private boolean namesSecrets(NewProcess process) {
+    return turn.has(Feature.SECRETS)
+        && process.model().elements().stream()
+            .map(element -> element.node().inputs())
+            .anyMatch(inputs -> inputs != null && inputs.namesSecrets());
+  }
+
+  private boolean isUnchanged(NewResource resource) {
+    DeployedResource latest = latest(resource);
+    int next = turn.state().resources().nextVersion(resource.kind(), resource.id(), tenantId);
+    return latest != null
+        && latest.version() == next - 1
+        && isSame(latest.resource(), resource.file());
+  }
+
+  private static boolean isSame(Resource one, Resource other) {
+    return one.name().equals(other.name()) && Arrays.equals(one.content(), other.content());
+  }
+
+  private DeployedResource latest(NewResource resource) {
+    return turn.state().resources().latest(resource.kind(), resource.id(), tenantId);
+  }
+
+  DeployedProcess found(NewProcess process) {
+    return turn.state()
+        .processes()
+        .latest(process.model().bpmnProcessId(), tenantId)
+        .deployed()
+        .asDuplicate();
+  }
+
+  DeployedResource found(NewResource resource) {
+    return latest(resource).asDuplicate();
+  }
+
+  DeployedProcess deploy(NewProcess process) {
+    String id = process.model().bpmnProcessId();
+    int version = turn.state().processes().nextVersion(id, tenantId);
+    var deployed =
+        new DeployedProcess(
+            id,
+            version,
+            turn.nextKey(),
+            turn.reader().share(process.file()),
+            tenantId,
+            false,
+            namesSecrets(process));
+    Deployments.add(new ProcessDefinition(deployed, process.model(), deploymentKey), turn);
+    return deployed;
+  }
+
+  DeployedResource deploy(NewResource resource) {
+    DecisionModel model = resource.decisions();
+    List<DeployedDecision> decisions =
+        model == null ? List.of() : model.decisions().stream().map(this::number).toList();
+    var deployed =
+        new DeployedResource(
+            resource.kind(),
+            resource.id(),
+            turn.state().resources().nextVersion(resource.kind(), resource.id(), tenantId),
+            turn.nextKey(),
+            model == null ? "" : model.name(),
+            model == null ? "" : model.namespace(),
+            resource.versionTag(),
+            turn.reader().share(resource.file()),
+            tenantId,
+            deploymentKey,
+            decisions,
+            false);
+    Deployments.add(deployed, turn);
+    return deployed;
+  }
+
+  private DeployedDecision number(DecisionModel.Decision decision) {
+    int version = turn.state().resources().nextDecisionVersion(decision.id(), tenantId);
+    return new DeployedDecision(
+        decision.id(), decision.name(), version, turn.nextKey(), decision.versionTag());
+  }
+}

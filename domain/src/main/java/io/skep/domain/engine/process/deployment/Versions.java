@@ -1,0 +1,141 @@
+package io.skep.domain.engine.process.deployment;
+
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.kernel.store.Journal;
+import io.skep.domain.engine.kernel.store.SortedKeys;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// The versions of all deployed resources of one kind, by id. Their numbers are not used again.
+///
+/// Each tenant has its own: an id is one by [io.skep.domain.engine.Tenants#qualify] here.
+final class Versions implements Journal.Undoable {
+  private final Map<String, TreeMap<Integer, Version>> byId = new HashMap<>();
+
+  /// The highest version that was deleted, by id.
+  private final Map<String, Integer> lastDeleted = new TreeMap<>();
+
+  private final SortedKeys keys = new SortedKeys();
+  private final Journal journal;
+  private int size;
+
+  Versions(Journal journal) {
+    this.journal = journal;
+  }
+
+  /// @param number counts from 1 for each id
+  /// @param tag empty if it has none
+  /// @param deploymentKey 0 if it is not known
+  record Version(String id, int number, long key, String tag, long deploymentKey) {
+    Version {
+      // One copy for all versions and partitions, whether they were deployed or restored.
+      id = id.intern();
+      tag = tag.intern();
+    }
+  }
+
+  private sealed interface Change {}
+
+  private record Added(Version version) implements Change {}
+
+  /// @param lastDeleted before, `null` if there was none
+  private record Removed(Version version, Integer lastDeleted) implements Change {}
+
+  int size() {
+    return size;
+  }
+
+  /// The lowest key above the given one, [Long#MAX_VALUE] if there is none.
+  long keyAbove(long key) {
+    return keys.above(key, Long.MAX_VALUE);
+  }
+
+  /// The key of the newest version, 0 if there is none.
+  long latest(String id) {
+    var versions = byId.get(id);
+    return versions == null ? 0 : versions.lastEntry().getValue().key;
+  }
+
+  /// The key of a version, 0 if there is none.
+  long of(String id, int number) {
+    var versions = byId.get(id);
+    Version version = versions == null ? null : versions.get(number);
+    return version == null ? 0 : version.key;
+  }
+
+  /// The key of the version that an element refers to, 0 if there is none.
+  ///
+  /// @param deploymentKey of the element's process
+  long of(String id, Binding binding, long deploymentKey) {
+    var versions = byId.get(id);
+    if (versions == null) return 0;
+    for (Version version : versions.descendingMap().values()) {
+      boolean isMeant =
+          switch (binding.kind()) {
+            case LATEST -> true;
+            case DEPLOYMENT -> deploymentKey != 0 && version.deploymentKey == deploymentKey;
+            case VERSION_TAG -> version.tag.equals(binding.versionTag());
+          };
+      if (isMeant) return version.key;
+    }
+    return 0;
+  }
+
+  /// The number that the next version gets.
+  int next(String id) {
+    var versions = byId.get(id);
+    int highest = versions == null ? 0 : versions.lastKey();
+    return Math.max(highest, lastDeleted.getOrDefault(id, 0)) + 1;
+  }
+
+  void add(Version version) {
+    load(version);
+    journal.note(this, 0, new Added(version));
+  }
+
+  void remove(Version version) {
+    take(version);
+    journal.note(this, 0, new Removed(version, lastDeleted.get(version.id)));
+    lastDeleted.merge(version.id, version.number, Math::max);
+  }
+
+  /// Makes one known that was there before.
+  void load(Version version) {
+    byId.computeIfAbsent(version.id, _ -> new TreeMap<>()).put(version.number, version);
+    keys.add(version.key);
+    size++;
+  }
+
+  private void take(Version version) {
+    var versions = byId.get(version.id);
+    versions.remove(version.number);
+    if (versions.isEmpty()) byId.remove(version.id);
+    keys.remove(version.key);
+    size--;
+  }
+
+  @Override
+  public void undo(long key, Object value) {
+    switch ((Change) value) {
+      case Added(Version version) -> take(version);
+      case Removed(Version version, Integer before) -> {
+        load(version);
+        if (before == null) lastDeleted.remove(version.id);
+        else lastDeleted.put(version.id, before);
+      }
+    }
+  }
+
+  /// Writes what no version knows of itself.
+  void write(StateWriter out) {
+    out.writeInt(lastDeleted.size());
+    lastDeleted.forEach((id, number) -> out.writeText(id).writeInt(number));
+  }
+
+  void read(StateReader in) {
+    int ids = in.readCount();
+    for (int i = 0; i < ids; i++) lastDeleted.put(in.readText(), in.readInt());
+  }
+}

@@ -1,0 +1,42 @@
+package io.skep.domain.engine.process.element;
+
+import io.skep.domain.engine.kernel.store.FingerprintIndex;
+import io.skep.domain.engine.kernel.store.Fingerprints;
+import io.skep.domain.engine.kernel.store.Journal;
+
+/// Process instances that have [InstanceDetails], also those that are not in memory. If there are
+/// none it costs nothing to ask.
+public final class DetailedInstances {
+  private final FingerprintIndex keys;
+  private final Fingerprints fingerprints;
+  private final ElementInstanceTable instances;
+
+  DetailedInstances(Journal journal, Fingerprints fingerprints, ElementInstanceTable instances) {
+    this.keys = new FingerprintIndex(journal);
+    this.fingerprints = fingerprints;
+    this.instances = instances;
+  }
+
+  /// What an instance was given; [InstanceDetails#NONE] of most.
+  public InstanceDetails of(long processInstanceKey) {
+    if (keys.isEmpty()) return InstanceDetails.NONE;
+    return instances.get(processInstanceKey).details();
+  }
+
+  /// Goes through all of them, in an order that is the same on every replica; `null` at the end.
+  public FingerprintIndex.Entry after(long fingerprint, long key) {
+    return keys.next(fingerprint, key);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // NONE is a sentinel
+  void add(ElementInstance root) {
+    if (root.details() != InstanceDetails.NONE)
+      keys.add(fingerprints.of(root.details().businessId()), root.key());
+  }
+
+  @SuppressWarnings("ReferenceEquality") // NONE is a sentinel
+  void remove(ElementInstance root) {
+    if (root.details() != InstanceDetails.NONE)
+      keys.remove(fingerprints.of(root.details().businessId()), root.key());
+  }
+}

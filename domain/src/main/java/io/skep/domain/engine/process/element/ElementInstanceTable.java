@@ -1,0 +1,415 @@
+package io.skep.domain.engine.process.element;
+
+import io.skep.domain.encoding.Numbered;
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.kernel.store.Aggregate;
+import io.skep.domain.engine.kernel.store.Aggregates;
+import io.skep.domain.engine.kernel.store.Fingerprints;
+import io.skep.domain.engine.kernel.store.Journal;
+import io.skep.domain.engine.kernel.store.Row;
+import io.skep.domain.engine.kernel.store.Table;
+import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.element.ElementEvent.*;
+import io.skep.domain.engine.process.element.ElementEvent.EffortCounted;
+import io.skep.domain.engine.process.element.ElementEvent.IterationTerminated;
+import io.skep.domain.engine.process.element.ElementEvent.SignalStartsCounted;
+import io.skep.domain.engine.process.element.ElementEvent.StepsReleased;
+import io.skep.domain.engine.process.element.ElementEvent.StepsStopped;
+import io.skep.domain.engine.process.element.lifecycle.DeferredEvents;
+import io.skep.domain.engine.process.element.limits.StepUsage;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.Flow;
+import io.skep.domain.engine.process.trace.OpenSpan;
+import io.skep.domain.json.JsonObject;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/// All element instances of the partition by key. Only [io.skep.domain.engine.State#apply] calls
+/// apply.
+public final class ElementInstanceTable {
+  private final Journal journal;
+  private final Aggregates aggregates;
+  private final Table<ElementInstance> rows;
+  private final Map<PartKind, PartTable<?>> partTables = new EnumMap<>(PartKind.class);
+  private final InstanceCounts counts;
+  private final SuspendedInstances suspended;
+  private final DetailedInstances detailed;
+
+  public ElementInstanceTable(Journal journal, Aggregates aggregates, Fingerprints fingerprints) {
+    this.journal = journal;
+    this.aggregates = aggregates;
+    rows = new Table<>(journal, aggregates);
+    counts = new InstanceCounts(journal);
+    suspended = new SuspendedInstances(journal);
+    detailed = new DetailedInstances(journal, fingerprints, this);
+  }
+
+  /// The instance, or `null` if there is none.
+  public ElementInstance get(long key) {
+    return rows.get(key);
+  }
+
+  /// How many are in memory.
+  public int size() {
+    return rows.size();
+  }
+
+  /// How many process instances run by a definition.
+  public int countInstances(long processDefinitionKey) {
+    return counts.of(processDefinitionKey);
+  }
+
+  public SuspendedInstances suspended() {
+    return suspended;
+  }
+
+  public DetailedInstances detailed() {
+    return detailed;
+  }
+
+  /// Keys of the definitions of which process instances run, in no order.
+  public long[] instantiated() {
+    return counts.definitions();
+  }
+
+  /// Keys of all instances in memory, ascending.
+  public long[] sortedKeys() {
+    return rows.sortedKeys();
+  }
+
+  // The commonest events need not go through the switch.
+
+  public void apply(ElementActivating event) {
+    enter(event);
+  }
+
+  public void apply(ElementActivated event) {
+    rows.edit(event.place().key()).become(ElementState.ACTIVATED);
+  }
+
+  public void apply(ElementCompleting event) {
+    rows.edit(event.place().key()).become(ElementState.COMPLETING);
+  }
+
+  public void apply(ElementCompleted event) {
+    remove(event.place().key());
+  }
+
+  public void apply(FlowTaken event) {
+    take(event);
+  }
+
+  public void apply(ElementEvent event) {
+    switch (event) {
+      case ElementActivating activating -> enter(activating);
+      case ElementActivated(Place place) -> rows.edit(place.key()).become(ElementState.ACTIVATED);
+      case ElementCompleting(Place place) -> rows.edit(place.key()).become(ElementState.COMPLETING);
+      case ElementTerminating(Place place) ->
+          rows.edit(place.key()).become(ElementState.TERMINATING);
+      case ElementCompleted(Place place) -> remove(place.key());
+      case ElementTerminated(Place place) -> remove(place.key());
+      case FlowTaken taken -> take(taken);
+      case TokensSpent(long scopeKey, var incoming) -> {
+        ElementInstance scope = rows.edit(scopeKey);
+        for (Flow flow : incoming) {
+          scope.attach().changeTokensOn(flow, -1);
+          scope.tokens--;
+        }
+      }
+      case EventTriggered(long key, int triggered, boolean ending, JsonObject variables) -> {
+        ElementInstance holder = rows.edit(key);
+        if (ending) {
+          holder.attach().endedBy = triggered;
+          holder.attach().endedWith = variables;
+        }
+        rows.edit(holder.scopeKey()).tokens++;
+      }
+      case ScopeInterrupted(long key, int by, JsonObject variables) -> {
+        ElementInstance scope = rows.edit(key);
+        scope.tokens -= scope.attachments().countedTokens();
+        scope.attach().interrupt(by, variables);
+      }
+      case TokenDropped(long key) -> rows.edit(key).tokens--;
+      case TokenMade(long key) -> rows.edit(key).tokens++;
+      case ScopeCleared(long key) -> rows.edit(key).attach().goOn();
+      case EndingsAwaited(long key, AfterEndings then) ->
+          rows.edit(key).attach().afterEndings = then;
+      case CountDeferred(long key) -> rows.edit(key).attach().isUncounted = true;
+      case ElementMigrated migrated -> migrate(migrated);
+      case ElementEvent.EndingMigrated(long key, int by) -> rows.edit(key).attach().endedBy = by;
+      case ElementEvent.HeldStepsMigrated(long key, List<Command> steps) -> {
+        HeldSteps held = HeldSteps.NONE;
+        for (Command step : steps) held = held.and(step);
+        rows.edit(key).attach().held = held;
+      }
+      case ElementEvent.EventsDeferred deferred ->
+          rows.edit(deferred.key()).attach().deferred = DeferredEvents.stored(deferred);
+      case OccurrenceKept(long key, JsonObject variables) ->
+          rows.edit(key).attach().occurredWith = variables;
+      case DetailsGiven(long key, InstanceDetails details) -> {
+        ElementInstance root = rows.edit(key);
+        detailed.remove(root);
+        root.attach().details = details;
+        detailed.add(root);
+      }
+      case ElementEvent.BusinessIdCounted(long key) -> {
+        Attachments root = rows.edit(key).attach();
+        root.details = root.details.counted();
+      }
+      case ElementEvent.TraceGiven(long key, var trace) ->
+          rows.edit(key).attach().span = new OpenSpan(trace, List.of(), 0);
+      case ElementEvent.SpanNoted(long key, var note) -> {
+        Attachments holder = rows.edit(key).attach();
+        holder.span = (holder.span == null ? OpenSpan.EMPTY : holder.span).and(note);
+      }
+      case ElementEvent.StarterNamed(long key, String username) ->
+          rows.edit(key).attach().startedBy = username;
+      case ElementEvent.SourceNamed(long key, String source, String id) -> {
+        Attachments root = rows.edit(key).attach();
+        root.source = source;
+        root.sourceId = id;
+      }
+      case ElementEvent.LoopImported(long key, Iterations progress) ->
+          rows.edit(key).attach().loop = progress;
+      case ElementEvent.IterationImported(long key, int index) ->
+          rows.edit(key).attach().iteration = index;
+      case ElementEvent.SecretsPlaced(long key, var places) ->
+          rows.edit(key).attach().secretPlaces = places.toBytes();
+      case ListenerReached(long key, int listener) -> rows.edit(key).attach().listener = listener;
+      case InstanceSuspended(Place place) -> {
+        rows.edit(place.key()).attach().held = HeldSteps.NONE;
+        suspended.add(place.key());
+      }
+      case InstanceResumed(Place place) -> {
+        rows.edit(place.key()).attach().held = null;
+        suspended.remove(place.key());
+      }
+      case StepHeld(long key, Command step) -> {
+        Attachments root = rows.edit(key).attach();
+        root.held = root.held.and(step);
+      }
+      case EffortCounted(long key, StepUsage effort) -> rows.edit(key).attach().effort = effort;
+      case StepsStopped(long key, long incidentKey, List<Command> steps) -> {
+        Attachments root = rows.edit(key).attach();
+        HeldSteps stopped = root.stopped == null ? HeldSteps.NONE : root.stopped;
+        for (Command step : steps) stopped = stopped.and(step);
+        root.stopped = stopped;
+        root.stoppedBy = incidentKey;
+      }
+      case StepsReleased(long key) -> {
+        Attachments root = rows.edit(key).attach();
+        root.stopped = null;
+        root.stoppedBy = 0;
+      }
+      case LoopStarted(long key, int size, byte[] items) ->
+          rows.edit(key).attach().loop = Iterations.of(size, items);
+      case IterationStarted(long key, long elementInstanceKey, int index, int nextAt) -> {
+        Attachments whole = rows.edit(key).attach();
+        whole.loop = whole.loop.withStarted(nextAt);
+        rows.edit(elementInstanceKey).attach().iteration = index;
+      }
+      case IterationEnding(long key, boolean last) -> {
+        Attachments whole = rows.edit(key).attach();
+        whole.loop = whole.loop.withCompleted(last);
+      }
+      case IterationTerminated(long key) -> {
+        Attachments whole = rows.edit(key).attach();
+        whole.loop = whole.loop.withTerminated();
+      }
+      case ProcessCalled(long key, long calledKey, int depth) -> {
+        rows.edit(key).attach().calledKey = calledKey;
+        Attachments called = rows.edit(calledKey).attach();
+        called.callerKey = key;
+        called.callDepth = depth;
+      }
+      case CalledProcessEnded(long key) -> rows.edit(key).attach().calledKey = 0;
+      case Escalated _, FollowUpsLeft _, FollowUpsTaken _, SignalStartsCounted _ -> {}
+    }
+  }
+
+  private void enter(ElementActivating event) {
+    Place place = event.place();
+    var entered = new ElementInstance(place);
+    entered.startedAtMs = event.atMs();
+    rows.insert(place.key(), aggregates.ofInstance(place.processInstanceKey()), entered);
+    if (place.scopeKey() == 0) counts.add(place.definition().key(), 1);
+    else enterScope(entered, event.cause());
+  }
+
+  private void take(FlowTaken event) {
+    ElementInstance scope = rows.edit(event.place().scopeKey());
+    scope.tokens++;
+    if (event.counted()) scope.attach().changeTokensOn(event.flow(), 1);
+  }
+
+  private void migrate(ElementMigrated event) {
+    Place place = event.place();
+    ElementInstance instance = rows.edit(place.key());
+    instance.move(place);
+    if (!event.countedTokens().isEmpty())
+      instance.attach().countedTokens =
+          event.countedTokens().stream().mapToLong(Long::longValue).toArray();
+    for (int i = 0; i < instance.partCount(); i++)
+      parts(instance.partKind(i)).move(instance.partKey(i), place);
+    for (MovedEvent moved : event.events())
+      for (int i = 0; i < instance.partCount(); i++)
+        if (instance.partKey(i) == moved.subscriptionKey())
+          parts(instance.partKind(i)).move(moved.subscriptionKey(), moved.event());
+    if (place.scopeKey() != 0) return;
+    counts.add(event.before().definition().key(), -1);
+    counts.add(place.definition().key(), 1);
+  }
+
+  /// A table whose rows belong to the same aggregates.
+  <R extends Row> Table<R> tableOfParts() {
+    return new Table<>(journal, aggregates);
+  }
+
+  void register(PartKind kind, PartTable<?> table) {
+    partTables.put(kind, table);
+  }
+
+  /// Where the parts of a kind are.
+  public PartTable<?> parts(PartKind kind) {
+    return partTables.get(kind);
+  }
+
+  /// An element instance has a part more.
+  ///
+  /// @return what the instance belongs to
+  Aggregate gain(long key, PartKind kind, long partKey) {
+    ElementInstance holder = rows.edit(key);
+    holder.addPart(kind, partKey);
+    return holder.owner();
+  }
+
+  /// An element instance has a part less.
+  void lose(long key, long partKey) {
+    rows.edit(key).removePart(partKey);
+  }
+
+  private void enterScope(ElementInstance child, Cause cause) {
+    ElementInstance scope = rows.edit(child.scopeKey());
+    if (cause == Cause.TOKEN) scope.tokens--;
+    child.previousSibling = scope.lastChild;
+    if (scope.lastChild == 0) scope.firstChild = child.key();
+    else rows.edit(scope.lastChild).nextSibling = child.key();
+    scope.lastChild = child.key();
+  }
+
+  private void remove(long key) {
+    ElementInstance gone = rows.remove(key);
+    if (gone.scopeKey() == 0) {
+      counts.add(gone.definition().key(), -1);
+      suspended.remove(key);
+      detailed.remove(gone);
+      aggregates.end(gone.owner());
+      return;
+    }
+    ElementInstance scope = rows.edit(gone.scopeKey());
+    if (gone.previousSibling == 0) scope.firstChild = gone.nextSibling;
+    else rows.edit(gone.previousSibling).nextSibling = gone.nextSibling;
+    if (gone.nextSibling == 0) scope.lastChild = gone.previousSibling;
+    else rows.edit(gone.nextSibling).previousSibling = gone.previousSibling;
+  }
+
+  /// Writes an instance and its parts, without what other tables hold of it. Children are written
+  /// by the caller, in their order.
+  public void write(ElementInstance instance, StateWriter out) {
+    out.writeLong(instance.key()).writeInt(instance.element().index()).write(instance);
+    out.writeInt(instance.partCount());
+    for (int i = 0; i < instance.partCount(); i++) {
+      out.writeByte(instance.partKind(i).number());
+      parts(instance.partKind(i)).write(instance.partKey(i), out);
+    }
+  }
+
+  /// Loads an instance and its parts into its scope, behind the children that were loaded before.
+  public ElementInstance load(
+      StateReader in, Aggregate owner, long scopeKey, ProcessDefinition definition) {
+    long key = in.readLong();
+    Element element = definition.model().element(in.readInt());
+    var place = new Place(key, owner.key(), scopeKey, definition, element);
+    ElementInstance instance = in.read(new ElementInstance(place));
+    put(instance, owner);
+    int count = in.readCount();
+    for (int i = 0; i < count; i++) {
+      PartKind kind = Numbered.of(in.readByte(), PartKind.ALL);
+      instance.addPart(kind, parts(kind).load(place, owner, in));
+    }
+    return instance;
+  }
+
+  /// Puts an instance that was stored into its scope.
+  private void put(ElementInstance instance, Aggregate owner) {
+    rows.load(instance.key(), owner, instance);
+    if (instance.scopeKey() != 0) append(instance, rows.get(instance.scopeKey()));
+  }
+
+  private void append(ElementInstance child, ElementInstance scope) {
+    child.previousSibling = scope.lastChild;
+    if (scope.lastChild == 0) scope.firstChild = child.key();
+    else rows.get(scope.lastChild).nextSibling = child.key();
+    scope.lastChild = child.key();
+  }
+
+  /// Notes a process instance that was loaded if it is suspended or has details. Its parts are
+  /// indexed after it.
+  public void indexRoot(ElementInstance root) {
+    if (root.isSuspended()) suspended.add(root.key());
+    detailed.add(root);
+  }
+
+  /// Enters what was loaded into the indexes.
+  public void index(ElementInstance instance) {
+    if (instance.scopeKey() == 0) counts.add(instance.definition().key(), 1);
+    for (int i = 0; i < instance.partCount(); i++)
+      parts(instance.partKind(i)).index(instance.partKey(i));
+  }
+
+  /// Lets go of an instance and its parts because they leave memory.
+  public void forget(ElementInstance instance) {
+    for (int i = 0; i < instance.partCount(); i++)
+      parts(instance.partKind(i)).forget(instance.partKey(i));
+    rows.forget(instance.key());
+  }
+
+  /// Reads what format 5 wrote of an instance itself; its parts follow elsewhere.
+  public ElementInstance loadFormat5(
+      StateReader in, Aggregate owner, long scopeKey, ProcessDefinition definition) {
+    long key = in.readLong();
+    Element element = definition.model().element(in.readInt());
+    var instance = new ElementInstance(new Place(key, owner.key(), scopeKey, definition, element));
+    instance.become(ElementState.ALL[in.readByte()]);
+    instance.tokens = in.readInt();
+    int endedBy = in.readInt();
+    long jobKey = in.readLong();
+    long incidentKey = in.readLong();
+    long[] countedTokens = new long[in.readCount()];
+    for (int i = 0; i < countedTokens.length; i++) countedTokens[i] = in.readInt();
+    if (countedTokens.length > 0) instance.attach().countedTokens = countedTokens;
+    if (endedBy >= 0) {
+      instance.attach().endedBy = endedBy;
+      instance.attach().endedWith = JsonObject.ofCanonical(in.readBytes());
+    }
+    if (jobKey != 0) instance.addPart(PartKind.JOB, jobKey);
+    if (incidentKey != 0) instance.addPart(PartKind.INCIDENT, incidentKey);
+    addPartsFormat5(instance, PartKind.TIMER, in);
+    addPartsFormat5(instance, PartKind.MESSAGE_SUBSCRIPTION, in);
+    addPartsFormat5(instance, PartKind.SIGNAL_SUBSCRIPTION, in);
+    put(instance, owner);
+    return instance;
+  }
+
+  private static void addPartsFormat5(ElementInstance instance, PartKind kind, StateReader in) {
+    for (int left = in.readCount(); left > 0; left--) instance.addPart(kind, in.readLong());
+  }
+
+  /// In format 5 the incident of a job was known to the job only.
+  public void loadJobIncidentFormat5(ElementInstance instance, long incidentKey) {
+    instance.addPart(PartKind.INCIDENT, incidentKey);
+  }
+}

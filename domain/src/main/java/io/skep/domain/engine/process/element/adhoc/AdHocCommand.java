@@ -1,0 +1,57 @@
+package io.skep.domain.engine.process.element.adhoc;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.admin.audit.Subject;
+import io.skep.domain.engine.admin.audit.Verb;
+import io.skep.domain.engine.admin.permission.CommandPermits;
+import io.skep.domain.engine.process.element.limits.InstanceSizeLimit;
+import io.skep.domain.engine.process.job.JobResult;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
+import java.util.List;
+
+/// Commands of ad-hoc sub-processes.
+public sealed interface AdHocCommand extends Command {
+
+  /// Begins with activities of an ad-hoc sub-process.
+  ///
+  /// @param elementInstanceKey of the sub-process
+  /// @param endsRest whether what is active in it ends
+  record ActivateActivities(long elementInstanceKey, List<Activity> activities, boolean endsRest)
+      implements AdHocCommand {
+    private static final CommandKind KIND =
+        CommandKind.toKey(
+                "AD_HOC_SUB_PROCESS_INSTRUCTION",
+                "ACTIVATE",
+                ActivateActivities::elementInstanceKey)
+            .permissionOnInstance(CommandPermits.UPDATE_INSTANCE)
+            .audited(Subject.PROCESS_INSTANCE, Verb.MODIFY)
+            .refusedWhileSuspended()
+            .size(c -> Footprint.ofActivities(c.activities()), InstanceSizeLimit::refusesActivities)
+            .naming("elementInstanceKey", "adHocSubProcessInstanceKey")
+            .naming("activities", "activateElements")
+            .naming("endsRest", "cancelRemainingInstances")
+            .byPeople();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Somebody has chosen what is next in an ad-hoc sub-process.
+  record ContinueAdHoc(long elementInstanceKey, JobResult result) implements AdHocCommand {
+    private static final CommandKind KIND = CommandKind.step();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// An activity to activate.
+  ///
+  /// @param variables that only this activity and what follows it know
+  record Activity(String elementId, JsonObject variables) {}
+}

@@ -1,0 +1,124 @@
+package io.skep.domain.engine.process.element.adhoc;
+
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.compensation.Compensations;
+import io.skep.domain.engine.process.element.ElementEvent.ElementCompleted;
+import io.skep.domain.engine.process.element.ElementEvent.ElementCompleting;
+import io.skep.domain.engine.process.element.ElementEvent.TokensSpent;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.gateway.ParallelGateway;
+import io.skep.domain.engine.process.element.lifecycle.Elements;
+import io.skep.domain.engine.process.element.lifecycle.Scopes;
+import io.skep.domain.engine.process.element.lifecycle.Terminations;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.Flow;
+import io.skep.domain.engine.process.element.model.ProcessModel;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Activities of an ad-hoc sub-process that were begun one by one may lead to the same parallel
+/// join. It goes on once all that lead there wait at it; those that can still bring their own
+/// tokens are left to do so.
+public final class AdHocJoins {
+  private AdHocJoins() {}
+
+  /// Something has moved in one of them.
+  ///
+  /// @return whether a join has gone on
+  public static boolean lookAgain(ElementInstance activation, Turn turn) {
+    ElementInstance whole = turn.state().elements().get(activation.scopeKey());
+    if (!waits(activation) || !whole.isActive() || whole.isInterrupted()) return false;
+    List<Flow> flows = activation.definition().model().flows();
+    long[] waiting = activation.tokensAtJoins();
+    for (int i = 0; i < waiting.length; i += 2) {
+      Element join = activation.definition().model().element(flows.get((int) waiting[i]).target());
+      if (!(join instanceof ParallelGateway)) continue;
+      Map<Long, List<Flow>> givers = givers(join, activation, whole, turn);
+      if (givers == null) continue;
+      givers.forEach((key, given) -> turn.append(new TokensSpent(key, given)));
+      Elements.join(turn.state().elements().get(activation.key()), join, turn);
+      for (long key : givers.keySet()) if (key != activation.key()) handOver(key, turn);
+      return true;
+    }
+    if (waitInVain(whole, turn)) AdHocSubProcesses.goOnIfIdle(whole, turn);
+    return false;
+  }
+
+  /// An activation has given a token to another one, whose result stands for both.
+  private static void handOver(long giverKey, Turn turn) {
+    ElementInstance giver = turn.state().elements().get(giverKey);
+    if (!giver.isEmpty() || !turn.has(Feature.AD_HOC_JOINS_WITHOUT_RESULT)) {
+      Scopes.left(giverKey, turn);
+      return;
+    }
+    turn.append(new ElementCompleting(giver.place()));
+    Compensations.remember(giver, turn);
+    Terminations.endParts(giverKey, turn);
+    turn.append(new ElementCompleted(giver.place()));
+  }
+
+  /// Whether all that is left in an ad-hoc sub-process are tokens at joins, which only further
+  /// activities can release.
+  static boolean waitInVain(ElementInstance whole, Turn turn) {
+    if (!turn.has(Feature.AD_HOC_JOINS_WITHOUT_RESULT)) return false;
+    if (!whole.hasChildren() || !whole.hasNoTokens()) return false;
+    for (long key = whole.firstChild(); key != 0; ) {
+      ElementInstance child = turn.state().elements().get(key);
+      if (!(child.element() instanceof AdHocActivation) || !waits(child)) return false;
+      if (canJoin(child, whole, turn)) return false;
+      key = child.nextSibling();
+    }
+    return true;
+  }
+
+  /// Whether a join at which its tokens wait may be about to go on.
+  private static boolean canJoin(ElementInstance activation, ElementInstance whole, Turn turn) {
+    ProcessModel model = activation.definition().model();
+    long[] waiting = activation.tokensAtJoins();
+    for (int i = 0; i < waiting.length; i += 2) {
+      Element join = model.element(model.flows().get((int) waiting[i]).target());
+      if (!(join instanceof ParallelGateway) || givers(join, activation, whole, turn) != null)
+        return true;
+    }
+    return false;
+  }
+
+  /// Whether nothing moves in it but for tokens that wait at joins.
+  private static boolean waits(ElementInstance activation) {
+    return activation.isActive()
+        && !activation.hasNoTokens()
+        && !activation.hasChildren()
+        && !activation.isInterrupted()
+        && !activation.isEmptied()
+        && activation.hasOnlyCountedTokens();
+  }
+
+  /// Who gives which tokens, `null` if some are missing.
+  private static @Nullable Map<Long, List<Flow>> givers(
+      Element join, ElementInstance activation, ElementInstance whole, Turn turn) {
+    var givers = new LinkedHashMap<Long, List<Flow>>();
+    for (Flow flow : join.node().incoming()) {
+      ElementInstance giver =
+          activation.tokensOn(flow) > 0 ? activation : giver(flow, activation, whole, turn);
+      if (giver == null) return null;
+      givers.computeIfAbsent(giver.key(), _ -> new ArrayList<>()).add(flow);
+    }
+    return givers;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // a model has one object for each element
+  private static @Nullable ElementInstance giver(
+      Flow flow, ElementInstance activation, ElementInstance whole, Turn turn) {
+    for (long key = whole.firstChild(); key != 0; ) {
+      ElementInstance other = turn.state().elements().get(key);
+      boolean isAlike = other.element() == activation.element();
+      if (isAlike && other.tokensOn(flow) > 0 && waits(other)) return other;
+      key = other.nextSibling();
+    }
+    return null;
+  }
+}

@@ -1,0 +1,124 @@
+package io.skep.domain.engine.process.element.event;
+
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.container.EventSubProcess;
+import io.skep.domain.engine.process.element.event.definition.ErrorDefinition;
+import io.skep.domain.engine.process.element.event.definition.EventDefinition;
+import io.skep.domain.engine.process.element.event.definition.ThrownDefinition;
+import io.skep.domain.engine.process.element.model.Container;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.ProcessModel;
+import io.skep.domain.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The catch event that an error or an escalation reaches.
+///
+/// The search goes from the element that throws it outwards, scope by scope. The nearest scope with
+/// an event for it catches it, and within a scope an event for this very code comes before one for
+/// every code.
+///
+/// @param thrower the instance that throws it
+/// @param holder the instance that has the event
+/// @param event index of the event
+public record Catcher(ElementInstance thrower, ElementInstance holder, int event) {
+
+  /// Finds who catches a code.
+  ///
+  /// @param kind [ErrorDefinition] or [EscalationDefinition]
+  /// @return `null` if nobody does
+  public static Catcher of(
+      ElementInstance from, Class<? extends ThrownDefinition> kind, String code, Turn turn) {
+    ElementInstance below = null;
+    for (ElementInstance at = from; at != null; below = at, at = around(at, turn)) {
+      Catcher ofAnyCode = null;
+      for (int event : eventsOf(at, below, turn)) {
+        ThrownDefinition caught = caughtBy(event, at, kind);
+        if (caught == null) continue;
+        if (caught.code().equals(code)) return new Catcher(from, at, event);
+        if (caught.code().isEmpty() && ofAnyCode == null) ofAnyCode = new Catcher(from, at, event);
+      }
+      if (ofAnyCode != null) return ofAnyCode;
+    }
+    return null;
+  }
+
+  /// Has the event occur, unless the one who throws it is about to be terminated in any case.
+  ///
+  /// @param variables what comes with it
+  /// @return whether the one who throws it goes on
+  public boolean take(JsonObject variables, Turn turn) {
+    if (!Subscriptions.goesOn(thrower, turn)) return false;
+    Subscriptions.occur(holder, event, variables, turn);
+    return !((AttachedEvent) element()).interrupting();
+  }
+
+  /// The event that catches it.
+  Element element() {
+    return holder.definition().model().element(event);
+  }
+
+  /// Says that nobody catches an error.
+  public static String describeUncaught(
+      ElementInstance from, String code, String message, Turn turn) {
+    List<String> codes = errorCodes(from, turn);
+    return "Expected to throw an error event with the code '%s'%s, but it was not caught. %s"
+        .formatted(
+            code,
+            message.isEmpty() ? "" : " with message '" + message + "'",
+            codes.isEmpty()
+                ? "No error events are available in the scope."
+                : "Available error events are [" + String.join(", ", codes) + "]");
+  }
+
+  private static List<String> errorCodes(ElementInstance from, Turn turn) {
+    var codes = new ArrayList<String>();
+    ElementInstance below = null;
+    for (ElementInstance at = from; at != null; below = at, at = around(at, turn)) {
+      for (int event : eventsOf(at, below, turn)) {
+        ThrownDefinition caught = caughtBy(event, at, ErrorDefinition.class);
+        if (caught != null && !codes.contains(caught.code())) codes.add(caught.code());
+      }
+    }
+    return codes;
+  }
+
+  /// What comes out of an event sub-process is for those beside it, but not for itself: so it can
+  /// pass on what it has caught.
+  ///
+  /// @param below through which the search came here, `null` if it begins here
+  private static List<Integer> eventsOf(ElementInstance at, ElementInstance below, Turn turn) {
+    List<Integer> onItsEdge = at.element().node().boundaryEvents();
+    Element from = below == null ? null : below.element();
+    if ((from instanceof EventSubProcess && !turn.has(Feature.HANDLERS_CATCH_FROM_HANDLERS))
+        || !(at.element() instanceof Container scope)
+        || scope.handlers().isEmpty()) return onItsEdge;
+    var events = new ArrayList<Integer>(scope.handlers());
+    if (from instanceof EventSubProcess own) events.removeIf(start -> start == own.startEvent());
+    events.addAll(onItsEdge);
+    return events;
+  }
+
+  private static ThrownDefinition caughtBy(
+      int event, ElementInstance at, Class<? extends ThrownDefinition> kind) {
+    ProcessModel model = at.definition().model();
+    EventDefinition definition = ((AttachedEvent) model.element(event)).event();
+    return kind.isInstance(definition) ? (ThrownDefinition) definition : null;
+  }
+
+  /// The next instance outwards, `null` behind the last: from a process instance that a call
+  /// activity has made to that activity.
+  private static ElementInstance around(ElementInstance at, Turn turn) {
+    ElementInstance last = at;
+    // Zeebe's rule, which clients can observe: what comes out of an event sub-process that has
+    // interrupted the scope around it is for nobody else in this process instance.
+    if (at.element() instanceof EventSubProcess handler
+        && at.definition().model().element(handler.startEvent()) instanceof HandlerStartEvent start
+        && start.interrupting()) {
+      last = turn.state().elements().get(at.processInstanceKey());
+    }
+    return last.aroundKey() == 0 ? null : turn.state().elements().get(last.aroundKey());
+  }
+}

@@ -1,0 +1,25 @@
+package io.skep.domain.engine.process.element.event;
+
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.compensation.Compensations;
+import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.lifecycle.Elements;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.Node;
+
+/// An intermediate or end event that has completed activities undone. Their handlers live in it, so
+/// that it completes when all of them have and ends them if it is ended.
+///
+/// @param activity index of the only one to be undone, or [#ALL]
+public record CompensationThrowEvent(Node node, int activity) implements Element {
+  /// Whatever has been completed.
+  public static final int ALL = -1;
+
+  @Override
+  public void enter(ElementInstance self, Turn turn) {
+    Elements.activated(self, turn);
+    if (!Compensations.trigger(self, activity, turn))
+      turn.then(new CompleteElement(self.key(), Turn.nothing()));
+  }
+}

@@ -1,0 +1,27 @@
+package io.skep.domain.engine.process.element.event;
+
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
+import io.skep.domain.engine.process.element.ElementEvent.EventTriggered;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.lifecycle.Elements;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.Node;
+
+/// Goes on with the catch event of the same link, in the same scope.
+///
+/// @param target index of that event
+public record LinkThrowEvent(Node node, int target) implements Element {
+
+  @Override
+  public boolean isLeftByEvents() {
+    return true;
+  }
+
+  @Override
+  public void enter(ElementInstance self, Turn turn) {
+    Elements.activated(self, turn);
+    turn.append(new EventTriggered(self.key(), target, true, Turn.nothing()));
+    turn.then(new CompleteElement(self.key(), Turn.nothing()));
+  }
+}

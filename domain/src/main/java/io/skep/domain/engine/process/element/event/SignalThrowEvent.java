@@ -1,0 +1,33 @@
+package io.skep.domain.engine.process.element.event;
+
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.event.definition.SignalDefinition;
+import io.skep.domain.engine.process.element.lifecycle.Elements;
+import io.skep.domain.engine.process.element.lifecycle.Extraction;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.Node;
+import io.skep.domain.engine.process.signal.SignalChains;
+import io.skep.domain.engine.process.signal.Signals;
+import io.skep.domain.engine.process.trace.TraceContext;
+import io.skep.domain.engine.process.trace.Traces;
+import io.skep.domain.engine.process.variable.Variables;
+import java.util.List;
+
+/// An intermediate or end event that broadcasts a signal, with the variables of its input mappings.
+public record SignalThrowEvent(Node node, SignalDefinition signal) implements Element {
+
+  @Override
+  public void enter(ElementInstance self, Turn turn) {
+    String name = Extraction.text(self, signal.name(), turn);
+    if (name == null || !SignalChains.allow(self, name, turn)) return;
+    Elements.activated(self, turn);
+    var variables = Variables.local(self.key(), List.of(), turn);
+    TraceContext before =
+        turn.continueTrace(turn.isTracing() ? Traces.contextOf(self.place(), turn) : null);
+    Signals.broadcast(name, variables, self.definition().tenantId(), turn);
+    turn.continueTrace(before);
+    turn.then(new CompleteElement(self.key(), Turn.nothing()));
+  }
+}

@@ -1,0 +1,20 @@
+package io.skep.domain.engine.process.element.event;
+
+import io.skep.domain.engine.process.element.model.Element;
+
+/// A start event of a process that is found by what it waits for when that happens.
+public sealed interface SubscribedStartEvent extends Element
+    permits TriggeredStartEvent, ConditionStartEvent {
+
+  Trigger trigger();
+
+  /// Of the message or signal; empty for a condition.
+  String name();
+
+  /// What makes an instance.
+  enum Trigger {
+    MESSAGE,
+    SIGNAL,
+    CONDITION
+  }
+}

@@ -1,0 +1,2 @@
+/// Event definitions: what an event catches or throws.
+package io.skep.domain.engine.process.element.event.definition;

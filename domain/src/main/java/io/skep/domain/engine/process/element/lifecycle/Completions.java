@@ -1,0 +1,129 @@
+package io.skep.domain.engine.process.element.lifecycle;
+
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.compensation.Compensations;
+import io.skep.domain.engine.process.element.ElementEvent.CountDeferred;
+import io.skep.domain.engine.process.element.ElementEvent.ElementCompleting;
+import io.skep.domain.engine.process.element.ElementEvent.ListenerReached;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.PartKind;
+import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
+import io.skep.domain.engine.process.element.adhoc.AdHocSubProcesses;
+import io.skep.domain.engine.process.element.model.Container;
+import io.skep.domain.engine.process.element.model.Node;
+import io.skep.domain.engine.process.element.multiinstance.MultiInstances;
+import io.skep.domain.engine.process.job.JobKind;
+import io.skep.domain.engine.process.variable.VariableScope;
+import io.skep.domain.engine.process.variable.Variables;
+import io.skep.domain.json.JsonObject;
+
+/// Completes element instances: output mappings, end listeners, and then what counts on a completed
+/// activity: results and completion conditions of its scope, and compensation.
+public final class Completions {
+  private Completions() {}
+
+  static void complete(long key, JsonObject variables, Turn turn) {
+    ElementInstance self = turn.state().elements().get(key);
+    if (self == null || !self.isActive() || !self.isEmpty() || Elements.isDoomed(self, turn))
+      return;
+    turn.append(new ElementCompleting(self.place()));
+    finish(self, variables, turn);
+  }
+
+  private static void finish(ElementInstance self, JsonObject variables, Turn turn) {
+    if (!applyOutputs(self, variables, turn)) return;
+    boolean isHeard = ExecutionListeners.hearEnd(self.element());
+    if (isHeard && self.scopeKey() != 0 && turn.has(Feature.COUNTED_AFTER_LISTENERS)) {
+      turn.append(new CountDeferred(self.key()));
+      // A scope hands on what can be undone in it when it is counted.
+      PartKind kept = self.element() instanceof Container ? PartKind.COMPENSATION : null;
+      Terminations.endPartsBut(kept, self.key(), turn);
+    } else if (!count(self, turn)) {
+      return;
+    }
+    if (isHeard) ExecutionListeners.call(self, JobKind.END_LISTENER, 0, turn);
+    else Elements.leave(self, turn);
+  }
+
+  /// @return whether all went well; else there is an incident
+  private static boolean applyOutputs(ElementInstance self, JsonObject variables, Turn turn) {
+    Node node = self.element().node();
+    if (node.outputs() == null) {
+      Variables.merge(self.key(), variables, turn);
+      return true;
+    }
+    Variables.setLocal(self.key(), self.processInstanceKey(), variables, turn);
+    var mappings = new OutputMappings(self, turn);
+    JsonObject outputs = mappings.evaluate();
+    if (outputs == null) return false;
+    if (self.element() instanceof AdHocSubProcess && turn.has(Feature.AD_HOC_RESULTS))
+      Variables.merge(self.scopeKey(), Scopes.results(self, turn), turn);
+    mappings.write(outputs);
+    return true;
+  }
+
+  /// Takes the variables that an end listener has given.
+  static void takeFromListener(ElementInstance self, JsonObject variables, Turn turn) {
+    if (self.isUncounted() && MultiInstances.isIteration(self)) updateLocal(self, variables, turn);
+    // The element's own variables go with it.
+    Variables.merge(self.scopeKey() == 0 ? self.key() : self.scopeKey(), variables, turn);
+  }
+
+  /// The result and the completion condition of a loop read the activity's own variables first.
+  private static void updateLocal(ElementInstance self, JsonObject variables, Turn turn) {
+    VariableScope local = turn.state().variables().get(self.key());
+    if (local == null) return;
+    var hidden = new JsonObject.Builder();
+    for (int i = 0; i < variables.size(); i++)
+      if (local.indexOf(variables.name(i)) >= 0) hidden.append(variables.name(i), variables, i);
+    Variables.setLocal(self.key(), self.processInstanceKey(), hidden.build(), turn);
+  }
+
+  /// All end listeners have run. Logic versions 1 to 3 have counted the activity before them.
+  static void afterListeners(ElementInstance self, Turn turn) {
+    if (!self.isUncounted() || count(self, turn)) Elements.leave(self, turn);
+  }
+
+  /// Counts an activity as completed, and ends its parts.
+  ///
+  /// @return whether all went well; else there is an incident
+  private static boolean count(ElementInstance self, Turn turn) {
+    if (!collect(self, turn)) {
+      if (turn.has(Feature.COUNTED_AFTER_LISTENERS)) resumeAtCount(self, turn);
+      return false;
+    }
+    Compensations.remember(self, turn);
+    Terminations.endParts(self.key(), turn);
+    return true;
+  }
+
+  private static boolean collect(ElementInstance self, Turn turn) {
+    if (MultiInstances.isIteration(self)) return MultiInstances.collect(self, turn);
+    return !AdHocSubProcesses.hasResult(self, turn) || AdHocSubProcesses.collect(self, turn);
+  }
+
+  /// Neither mappings nor listeners run again when the incident is resolved.
+  private static void resumeAtCount(ElementInstance self, Turn turn) {
+    if (!self.isUncounted()) turn.append(new CountDeferred(self.key()));
+    turn.append(new ListenerReached(self.key(), self.element().node().listeners().size()));
+  }
+
+  /// Repeats the step that an incident has stopped. What comes before the listeners has been done
+  /// if one of them was reached.
+  static void resume(ElementInstance self, Turn turn) {
+    if (!self.isUncounted() && !ExecutionListeners.haveHeardEnd(self)) {
+      finish(self, Turn.nothing(), turn);
+      return;
+    }
+    boolean areAllTold =
+        self.isUncounted() && self.listener() == self.element().node().listeners().size();
+    if (areAllTold || !ExecutionListeners.call(self, JobKind.END_LISTENER, 0, turn))
+      afterListeners(self, turn);
+  }
+
+  /// Whether an activity that has not left yet counts as completed in its scope.
+  public static boolean isCounted(ElementInstance self) {
+    return !self.isUncounted() && ExecutionListeners.haveHeardEnd(self);
+  }
+}

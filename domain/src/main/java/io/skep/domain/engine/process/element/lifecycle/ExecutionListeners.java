@@ -1,0 +1,119 @@
+package io.skep.domain.engine.process.element.lifecycle;
+
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.ElementEvent.ListenerReached;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.Listener;
+import io.skep.domain.engine.process.job.JobKind;
+import io.skep.domain.engine.process.job.Jobs;
+import io.skep.domain.engine.process.variable.Variables;
+import io.skep.domain.json.JsonObject;
+
+/// Runs the execution listeners of an element, one after the other, while the element waits.
+final class ExecutionListeners {
+  private ExecutionListeners() {}
+
+  /// Whether somebody listens to the beginning of an element.
+  static boolean hearStart(Element element) {
+    return hear(element, JobKind.START_LISTENER);
+  }
+
+  /// Whether somebody listens to the end of an element.
+  static boolean hearEnd(Element element) {
+    return hear(element, JobKind.END_LISTENER);
+  }
+
+  private static boolean hear(Element element, JobKind kind) {
+    var listeners = element.node().listeners();
+    for (int i = 0; i < listeners.size(); i++) if (listeners.get(i).kind() == kind) return true;
+    return false;
+  }
+
+  /// Whether an instance has come as far as those who listen to its end.
+  static boolean haveHeardEnd(ElementInstance self) {
+    var listeners = self.element().node().listeners();
+    int reached = self.listener();
+    // A migration may have left none of them.
+    return reached == listeners.size()
+        || (reached >= 0 && listeners.get(reached).kind() == JobKind.END_LISTENER);
+  }
+
+  /// Calls the first who is to know that an element begins.
+  ///
+  /// @return as from [#call]
+  static boolean begin(ElementInstance self, Turn turn) {
+    return call(self, self.element().firstListenerKind(), 0, turn);
+  }
+
+  /// Calls the next one.
+  ///
+  /// @param from the place in [Node#listeners] where to look for it
+  /// @return whether the element has to wait: for a worker, or for somebody to resolve an incident
+  static boolean call(ElementInstance self, JobKind kind, int from, Turn turn) {
+    var listeners = self.element().node().listeners();
+    for (int i = from; i < listeners.size(); i++) {
+      Listener listener = listeners.get(i);
+      if (listener.kind() != kind) continue;
+      turn.append(new ListenerReached(self.key(), i));
+      JsonObject headers = turn.has(Feature.LISTENER_HEADERS) ? listener.headers() : Turn.nothing();
+      Jobs.Offer offer = Jobs.offer(self, listener, headers, turn);
+      if (offer != null) Jobs.create(self, offer, turn);
+      return true;
+    }
+    return false;
+  }
+
+  /// A listener is done with an element: the next one follows, or what the element waits to do.
+  static void goOn(long key, JsonObject variables, Turn turn) {
+    ElementInstance self = turn.state().elements().get(key);
+    if (self == null || Elements.isDoomed(self, turn)) return;
+    int next = self.listener() + 1;
+    switch (self.state()) {
+      case ACTIVATING -> {
+        Variables.setLocal(key, self.processInstanceKey(), variables, turn);
+        if (call(self, self.element().firstListenerKind(), next, turn)) return;
+        // They are told once, also if the list cannot be read then.
+        if (isBeforeAll(self))
+          turn.append(new ListenerReached(key, self.element().node().listeners().size()));
+        Elements.arrive(turn.state().elements().get(key), turn);
+      }
+      case COMPLETING -> {
+        Completions.takeFromListener(self, variables, turn);
+        if (!call(self, JobKind.END_LISTENER, next, turn)) Completions.afterListeners(self, turn);
+      }
+      case TERMINATING -> {
+        if (!isCancelPending(self)) return;
+        Variables.merge(key, variables, turn);
+        if (!call(self, JobKind.CANCEL_LISTENER, next, turn))
+          Terminations.endTerminated(self, turn);
+      }
+      // What its listener has said comes too late.
+      case ACTIVATED -> {}
+    }
+  }
+
+  /// Whether all who are told before a multi-instance activity reads its list have been.
+  static boolean areAllTold(ElementInstance self) {
+    return isBeforeAll(self) && self.listener() == self.element().node().listeners().size();
+  }
+
+  private static boolean isBeforeAll(ElementInstance self) {
+    return self.element().firstListenerKind() == JobKind.BEFORE_ALL_LISTENER;
+  }
+
+  /// Calls those again, from the first on, who listen to the cancellation of a process instance.
+  static void resumeCancel(ElementInstance self, Turn turn) {
+    if (isCancelPending(self)) call(self, JobKind.CANCEL_LISTENER, 0, turn);
+  }
+
+  /// Whether a process instance that is terminated has come to its listeners, and waits for none of
+  /// them: what was said before it was terminated counts no longer.
+  private static boolean isCancelPending(ElementInstance self) {
+    if (self.scopeKey() != 0 || self.hasChildren() || self.partCount() > 0) return false;
+    var listeners = self.element().node().listeners();
+    int reached = self.listener();
+    return reached >= 0 && listeners.get(reached).kind() == JobKind.CANCEL_LISTENER;
+  }
+}

@@ -1,0 +1,120 @@
+package io.skep.domain.engine.process.element.lifecycle;
+
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.ElementCommand.EnterElement;
+import io.skep.domain.engine.process.element.ElementEvent.Cause;
+import io.skep.domain.engine.process.element.ElementEvent.ElementActivated;
+import io.skep.domain.engine.process.element.ElementEvent.ElementActivating;
+import io.skep.domain.engine.process.element.ElementEvent.TokenDropped;
+import io.skep.domain.engine.process.element.ElementEvent.TokensSpent;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.InstanceDetails;
+import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.element.event.Subscriptions;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.Flow;
+import io.skep.domain.engine.process.variable.Variables;
+import io.skep.domain.json.JsonObject;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+
+/// Enters elements where no flow leads to them, and makes the scopes for them.
+public final class Insertions {
+  private Insertions() {}
+
+  static void enter(EnterElement command, Turn turn) {
+    if (command.steps() > 0) {
+      turn.then(
+          new EnterElement(
+              command.scopeKey(), command.element(), command.variables(), command.steps() - 1));
+      return;
+    }
+    if (comesAfterTerminations(command, turn)) turn.then(command);
+    else enter(command.scopeKey(), command.element(), command.variables(), turn);
+  }
+
+  /// Zeebe's order of records: what a modification terminates comes before what it activates. A
+  /// listener is not waited for, since its worker may be what the modification is to get around.
+  private static boolean comesAfterTerminations(EnterElement command, Turn turn) {
+    if (command.steps() != EnterElement.AFTER_TERMINATIONS) return false;
+    ElementInstance scope = turn.state().elements().get(command.scopeKey());
+    return scope != null && Terminations.areQueuedIn(scope, turn);
+  }
+
+  private static void enter(long scopeKey, int index, JsonObject variables, Turn turn) {
+    ElementInstance scope = turn.state().elements().get(scopeKey);
+    if (scope == null || !scope.isActive()) return;
+    if (scope.isInterrupted()) {
+      Scopes.dropToken(scopeKey, turn);
+      return;
+    }
+    Element element = scope.definition().model().element(index);
+    if (element.isJoin() && turn.has(Feature.INSERTION_AT_JOINS)) {
+      // A token that waits has no room for variables.
+      if (variables.size() == 0 && waitAt(element, scope, turn)) return;
+      takeAlong(element, scope, turn);
+    }
+    Place place = Elements.placeIn(scope, element, turn);
+    turn.append(new ElementActivating(place, Cause.TOKEN, turn.startTimeMs()));
+    Variables.setLocal(place.key(), place.processInstanceKey(), variables, turn);
+    Elements.begin(turn.state().elements().get(place.key()), turn);
+  }
+
+  /// A token that is put on a join stands for those that cannot come any more, and waits for those
+  /// that can. If all can, somebody wants the join to go on without them.
+  ///
+  /// @return whether it waits
+  private static boolean waitAt(Element join, ElementInstance scope, Turn turn) {
+    BitSet reached = InclusiveJoin.stillReached(join, scope, turn);
+    List<Flow> incoming = join.node().incoming();
+    var deserted = new ArrayList<Flow>();
+    boolean isAnyAwaited = false;
+    for (int i = 0; i < incoming.size(); i++) {
+      if (scope.tokensOn(incoming.get(i)) > 0) continue;
+      if (reached.get(i)) isAnyAwaited = true;
+      else deserted.add(incoming.get(i));
+    }
+    if (!isAnyAwaited || deserted.isEmpty()) return false;
+    for (Flow flow : deserted) {
+      Element source = scope.definition().model().element(flow.source());
+      Elements.take(flow, Elements.placeIn(scope, source, turn), turn);
+    }
+    turn.append(new TokenDropped(scope.key()));
+    return true;
+  }
+
+  /// One token of each flow that waits at a join goes on with one that is put there.
+  private static void takeAlong(Element join, ElementInstance scope, Turn turn) {
+    List<Flow> arrived =
+        join.node().incoming().stream().filter(flow -> scope.tokensOn(flow) > 0).toList();
+    if (!arrived.isEmpty()) turn.append(new TokensSpent(scope.key(), arrived));
+  }
+
+  /// Makes an instance of a container for what is to live in it: it does not begin by itself, and
+  /// its inputs are not mapped.
+  ///
+  /// @return its key
+  public static long makeScope(long aroundKey, Element container, JsonObject variables, Turn turn) {
+    Place place = Elements.placeIn(turn.state().elements().get(aroundKey), container, turn);
+    turn.append(new ElementActivating(place, Cause.START, turn.startTimeMs()));
+    Variables.setLocal(place.key(), place.processInstanceKey(), variables, turn);
+    holdOpen(place, turn);
+    container.prepare(turn.state().elements().get(place.key()), turn);
+    return place.key();
+  }
+
+  /// Makes a process instance for what is to live in it. As above.
+  public static void makeProcess(Place place, InstanceDetails details, Turn turn) {
+    turn.append(new ElementActivating(place, Cause.START, turn.startTimeMs()));
+    Elements.give(place.key(), details, turn);
+    holdOpen(place, turn);
+  }
+
+  private static void holdOpen(Place place, Turn turn) {
+    ElementInstance self = turn.state().elements().get(place.key());
+    DeferredEvents.open(self, Subscriptions.awaitedEvents(self), turn);
+    turn.append(new ElementActivated(place));
+  }
+}

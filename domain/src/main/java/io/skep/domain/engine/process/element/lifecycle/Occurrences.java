@@ -1,0 +1,76 @@
+package io.skep.domain.engine.process.element.lifecycle;
+
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
+import io.skep.domain.engine.process.element.ElementEvent.*;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.element.adhoc.AdHocSubProcesses;
+import io.skep.domain.engine.process.element.container.EventSubProcess;
+import io.skep.domain.engine.process.element.event.BoundaryEvent;
+import io.skep.domain.engine.process.element.event.HandlerStartEvent;
+import io.skep.domain.engine.process.element.event.definition.ErrorDefinition;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.ElementType;
+import io.skep.domain.engine.process.variable.Variables;
+import io.skep.domain.json.JsonObject;
+
+/// Enters events that have occurred while something else waited for them, and what such an event
+/// starts: an event sub-process, or the activity that undoes another.
+final class Occurrences {
+  private Occurrences() {}
+
+  /// What an event brings stays with the event, and from there goes up when it is left.
+  static void enter(long scopeKey, int index, JsonObject variables, Turn turn) {
+    ElementInstance scope = turn.state().elements().get(scopeKey);
+    if (scope == null || !scope.isActive()) return;
+    if (scope.isInterrupted()) {
+      Scopes.dropToken(scopeKey, turn);
+      return;
+    }
+    Element event = scope.definition().model().element(index);
+    if (scope.element().wrapsActivity(event)) {
+      AdHocSubProcesses.start(scope, event, variables, turn);
+      return;
+    }
+    if (event instanceof EventSubProcess handler) {
+      Place place = Elements.placeIn(scope, handler, turn);
+      Scopes.enter(place, Cause.TOKEN, handler.startEvent(), variables, turn);
+      return;
+    }
+    if (!event.type().isEvent()) {
+      Elements.enter(Elements.placeIn(scope, event, turn), Cause.TOKEN, turn);
+      return;
+    }
+    Cause cause =
+        event.type() == ElementType.START_EVENT ? Scopes.causeOfFirst(scope) : Cause.TOKEN;
+    Place place = Elements.placeIn(scope, event, turn);
+    turn.append(new ElementActivating(place, cause, turn.startTimeMs()));
+    if (turn.has(Feature.START_LISTENERS_OF_EVENTS) && ExecutionListeners.hearStart(event)) {
+      turn.append(new OccurrenceKept(place.key(), variables));
+      Variables.setLocal(place.key(), place.processInstanceKey(), variables, turn);
+      Elements.begin(turn.state().elements().get(place.key()), turn);
+      return;
+    }
+    turn.append(new ElementActivated(place));
+    // What starts an event sub-process is for the scope around it from the beginning.
+    if (!(event instanceof HandlerStartEvent))
+      Variables.setLocal(place.key(), place.processInstanceKey(), variables, turn);
+    turn.then(new CompleteElement(place.key(), handedOn(event, variables)));
+  }
+
+  /// Those who listen to the beginning of an event that has occurred have been told.
+  static void goOn(ElementInstance self, JsonObject variables, Turn turn) {
+    turn.append(new ElementActivated(self.place()));
+    turn.then(new CompleteElement(self.key(), handedOn(self.element(), variables)));
+  }
+
+  /// Zeebe's rule, which clients can observe: what comes with an error stays with its boundary
+  /// event, whose output mappings say what is to be kept.
+  private static JsonObject handedOn(Element event, JsonObject variables) {
+    boolean ofError =
+        event instanceof BoundaryEvent boundary && boundary.event() instanceof ErrorDefinition;
+    return ofError ? Turn.nothing() : variables;
+  }
+}

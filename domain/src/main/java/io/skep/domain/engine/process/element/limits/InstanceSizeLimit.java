@@ -1,0 +1,173 @@
+package io.skep.domain.engine.process.element.limits;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.ElementEvent.StepsStopped;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.Part;
+import io.skep.domain.engine.process.element.PartKind;
+import io.skep.domain.engine.process.element.adhoc.AdHocCommand.ActivateActivities;
+import io.skep.domain.engine.process.element.adhoc.AdHocCommand.Activity;
+import io.skep.domain.engine.process.incident.IncidentType;
+import io.skep.domain.engine.process.incident.Incidents;
+import io.skep.domain.engine.process.instance.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.process.instance.ModificationCommand.ScopeVariables;
+import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.process.message.MessageCommand.ReopenSubscription;
+import io.skep.domain.engine.process.message.ProcessSubscription;
+import io.skep.domain.engine.process.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.engine.process.variable.VariableScope;
+import io.skep.domain.engine.process.variable.VariableTable;
+import io.skep.domain.json.JsonObject;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps requests, messages and signals from filling one process instance beyond
+/// [HeapLimits#instanceBytes]. An instance is loaded and stored in one piece: one that does not fit
+/// would end its broker at each start. What does not make it larger is always taken, so that it can
+/// be repaired and can end.
+///
+/// Each `refuses` method rejects the turn's command if the variables do not fit, and returns
+/// whether it has. A command names its method in its [io.skep.domain.engine.CommandRules].
+public final class InstanceSizeLimit {
+  private InstanceSizeLimit() {}
+
+  /// Checks the variables of a job's completion, and of the activities that it activates.
+  public static boolean refusesCompletion(CompleteJob complete, Turn turn) {
+    return refusesJob(complete.jobKey(), complete.variables(), false, turn)
+        || (complete.result() != null
+            && refusesNew(
+                PartKind.JOB.holderOf(complete.jobKey(), turn.state()),
+                ofActivities(complete.result().activities()),
+                turn));
+  }
+
+  /// Checks the variables of a user task's completion.
+  public static boolean refusesTask(CompleteUserTask complete, Turn turn) {
+    long scopeKey = PartKind.USER_TASK.holderOf(complete.userTaskKey(), turn.state());
+    return refuses(scopeKey, complete.variables(), false, turn);
+  }
+
+  /// Checks the variables of activities in an ad-hoc sub-process.
+  public static boolean refusesActivities(ActivateActivities activate, Turn turn) {
+    return refusesNew(activate.elementInstanceKey(), ofActivities(activate.activities()), turn);
+  }
+
+  /// Checks the variables of the elements that a modification activates.
+  public static boolean refusesModification(ModifyProcessInstance modify, Turn turn) {
+    return refusesNew(modify.processInstanceKey(), ofModification(modify), turn);
+  }
+
+  /// Raises an incident if the variables of a message or a signal do not fit.
+  ///
+  /// @param subscription by which the instance waits for it
+  /// @param isOnce whether it occurs only once. Else each one may get a scope of its own
+  /// @return whether the instance does not take it
+  public static boolean declines(
+      Part subscription, boolean isOnce, JsonObject variables, Turn turn) {
+    ElementInstance holder = turn.state().elements().get(subscription.elementInstanceKey());
+    if (surelyFits(holder, variables, turn)) return false;
+    long growth =
+        isOnce ? growth(holder, variables, false, turn) : VariableTable.bytesOf(variables);
+    String excess = excess(holder, growth, turn);
+    if (excess == null) return false;
+    boolean isMessage = subscription instanceof ProcessSubscription;
+    // A message that is kept can come again. To keep a signal would take the room that is lacking.
+    List<Command> retry =
+        isMessage ? List.of(new ReopenSubscription(subscription.key())) : List.of();
+    ElementInstance process = turn.state().elements().get(holder.processInstanceKey());
+    long incidentKey = process.stoppedBy();
+    if (incidentKey == 0 || turn.state().incidents().get(incidentKey) == null) {
+      String message =
+          "%s Then resolve the incident. The instance has not taken a %s."
+              .formatted(
+                  excess,
+                  isMessage
+                      ? "message, which it gets then if it is still kept"
+                      : "signal, which does not come again");
+      Incidents.raise(process, IncidentType.MESSAGE_SIZE_EXCEEDED, message, turn);
+      incidentKey = turn.lastKey();
+    } else if (retry.isEmpty()) {
+      return true;
+    }
+    turn.append(new StepsStopped(process.key(), incidentKey, retry));
+    return true;
+  }
+
+  /// Checks variables that are set at the element instance of a job.
+  public static boolean refusesJob(long key, JsonObject variables, boolean local, Turn turn) {
+    return variables.size() > 0
+        && refuses(PartKind.JOB.holderOf(key, turn.state()), variables, local, turn);
+  }
+
+  /// Checks variables that are set at an element instance.
+  public static boolean refuses(long scopeKey, JsonObject variables, boolean local, Turn turn) {
+    ElementInstance scope = turn.sender().visible(turn.state().elements().get(scopeKey));
+    if (scope == null || surelyFits(scope, variables, turn)) return false;
+    return rejects(excess(scope, growth(scope, variables, local, turn), turn), turn);
+  }
+
+  /// @param bytes of variables for scopes that are about to begin
+  private static boolean refusesNew(long scopeKey, long bytes, Turn turn) {
+    if (bytes == 0) return false;
+    ElementInstance scope = turn.sender().visible(turn.state().elements().get(scopeKey));
+    return scope != null && rejects(excess(scope, bytes, turn), turn);
+  }
+
+  private static boolean rejects(@Nullable String excess, Turn turn) {
+    if (excess != null) turn.reject(Reason.INVALID_STATE, excess);
+    return excess != null;
+  }
+
+  /// Without a look at any variable: the usual case.
+  private static boolean surelyFits(ElementInstance scope, JsonObject variables, Turn turn) {
+    long most = scope.owner().mostVariableBytes() + VariableTable.mostBytesOf(variables);
+    return most <= turn.limits().instanceBytes();
+  }
+
+  /// By how many bytes variables make an instance larger, less those whose place they take.
+  private static long growth(ElementInstance at, JsonObject variables, boolean local, Turn turn) {
+    long bytes = VariableTable.bytesOf(variables);
+    for (int i = 0; i < variables.size(); i++) {
+      String name = variables.name(i);
+      for (long key = at.key(); key != 0; key = turn.state().elements().get(key).scopeKey()) {
+        VariableScope scope = turn.state().variables().get(key);
+        int known = scope == null ? -1 : scope.indexOf(name);
+        if (scope != null && known >= 0) bytes -= VariableTable.bytesOf(name, scope.length(known));
+        if (known >= 0 || local) break;
+      }
+    }
+    return bytes;
+  }
+
+  /// @return `null` if there is none
+  private static @Nullable String excess(ElementInstance at, long growth, Turn turn) {
+    long limit = turn.limits().instanceBytes();
+    if (growth <= 0 || at.owner().mostVariableBytes() + growth <= limit) return null;
+    long bytes = turn.state().variables().measure(at.processInstanceKey()) + growth;
+    if (bytes <= limit) return null;
+    return "Expected at most %d bytes of variables in process instance '%d', but there would be %d. Set large ones to null, or give the brokers more SKEP_MEMORY."
+        .formatted(limit, at.processInstanceKey(), bytes);
+  }
+
+  private static long ofActivities(List<Activity> activities) {
+    long bytes = 0;
+    for (Activity activity : activities) bytes += VariableTable.bytesOf(activity.variables());
+    return bytes;
+  }
+
+  private static long ofModification(ModifyProcessInstance modify) {
+    long bytes = 0;
+    for (var activation : modify.activations()) bytes += ofScopes(activation.variables());
+    for (var move : modify.moves()) bytes += ofScopes(move.variables());
+    return bytes;
+  }
+
+  private static long ofScopes(List<ScopeVariables> scopes) {
+    long bytes = 0;
+    for (ScopeVariables scope : scopes) bytes += VariableTable.bytesOf(scope.variables());
+    return bytes;
+  }
+}

@@ -1,0 +1,34 @@
+package io.skep.domain.engine.process.element.limits;
+
+import org.jspecify.annotations.Nullable;
+
+/// The steps, keys and bytes that a process instance, with all that it has called, has used since
+/// it last waited.
+///
+/// @param steps how many they have taken
+/// @param keys how many were given out since it was last measured
+/// @param bytes of variables that were made since then
+/// @param first what it held when it was first measured, `null` if it has not been
+public record StepUsage(long steps, long keys, long bytes, @Nullable InstanceSize first) {
+  static final StepUsage NONE = new StepUsage(0, 0, 0, null);
+
+  StepUsage plus(long moreSteps, long moreKeys, long moreBytes) {
+    return new StepUsage(steps + moreSteps, keys + moreKeys, bytes + moreBytes, first);
+  }
+
+  StepUsage measured(InstanceSize extent) {
+    return new StepUsage(steps, 0, 0, first == null ? extent : first);
+  }
+
+  public long[] numbers() {
+    return first == null
+        ? new long[] {steps, keys, bytes}
+        : new long[] {steps, keys, bytes, first.elements(), first.bytes()};
+  }
+
+  /// Reads what [#numbers] has given.
+  public static StepUsage of(long[] stored) {
+    InstanceSize first = stored.length > 3 ? new InstanceSize(stored[3], stored[4]) : null;
+    return new StepUsage(stored[0], stored[1], stored[2], first);
+  }
+}

@@ -1,0 +1,122 @@
+package io.skep.domain.engine.process.element.model;
+
+import io.skep.domain.engine.process.element.event.BoundaryEvent;
+import io.skep.domain.engine.process.element.event.SubscribedStartEvent;
+import io.skep.domain.engine.process.element.event.definition.CompensationDefinition;
+import io.skep.domain.engine.process.element.lifecycle.InclusiveJoin;
+import io.skep.domain.engine.process.job.RetryPolicy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// An executable process as it was deployed. The first element is the process itself.
+///
+/// Places of elements and flows in their lists are part of the stored state: what makes a model of
+/// a file has to give the same places for ever.
+public final class ProcessModel {
+  private final String bpmnProcessId;
+  private final String versionTag;
+  private final List<Element> elements;
+  private final List<Flow> flows;
+  private final List<InclusiveJoin> inclusiveJoins;
+  private final List<ConnectorElement> connectors;
+  private final Map<String, RetryPolicy> retryPolicies;
+
+  /// A process without connectors.
+  public ProcessModel(
+      String bpmnProcessId, String versionTag, List<Element> elements, List<Flow> flows) {
+    this(bpmnProcessId, versionTag, elements, flows, List.of());
+  }
+
+  /// A process without retry policies.
+  public ProcessModel(
+      String bpmnProcessId,
+      String versionTag,
+      List<Element> elements,
+      List<Flow> flows,
+      List<ConnectorElement> connectors) {
+    this(bpmnProcessId, versionTag, elements, flows, connectors, Map.of());
+  }
+
+  /// @param versionTag empty if it has none
+  /// @param elements by index
+  /// @param flows by index
+  /// @param retryPolicies by the id of an element, or of the process
+  public ProcessModel(
+      String bpmnProcessId,
+      String versionTag,
+      List<Element> elements,
+      List<Flow> flows,
+      List<ConnectorElement> connectors,
+      Map<String, RetryPolicy> retryPolicies) {
+    this.retryPolicies = retryPolicies;
+    this.connectors = connectors;
+    this.bpmnProcessId = bpmnProcessId;
+    this.versionTag = versionTag;
+    this.elements = elements;
+    this.flows = flows;
+    this.inclusiveJoins = InclusiveJoin.allOf(elements);
+  }
+
+  public String bpmnProcessId() {
+    return bpmnProcessId;
+  }
+
+  public String versionTag() {
+    return versionTag;
+  }
+
+  public List<Element> elements() {
+    return elements;
+  }
+
+  public List<Flow> flows() {
+    return flows;
+  }
+
+  /// The elements that connectors are meant to serve, in document order.
+  public List<ConnectorElement> connectors() {
+    return connectors;
+  }
+
+  /// The policy for the jobs of an element: its own, or else that of the process; `null` if there
+  /// is neither.
+  public @Nullable RetryPolicy retryPolicy(String elementId) {
+    RetryPolicy own = retryPolicies.get(elementId);
+    return own != null ? own : retryPolicies.get(bpmnProcessId);
+  }
+
+  public Element element(int index) {
+    return elements.get(index);
+  }
+
+  /// All inclusive gateways that join, by index.
+  public List<InclusiveJoin> inclusiveJoins() {
+    return inclusiveJoins;
+  }
+
+  /// Indexes of the start events of the process itself that wait for something.
+  public List<Integer> triggeredStarts() {
+    var found = new ArrayList<Integer>();
+    for (Element element : elements) {
+      if (element instanceof SubscribedStartEvent && element.node().scope() == 0)
+        found.add(element.index());
+    }
+    return found;
+  }
+
+  /// The process as the outermost container.
+  public Container root() {
+    return (Container) elements.getFirst();
+  }
+
+  /// Whether the activity with this index is there to undo another. Looks at all elements.
+  public boolean isCompensationHandler(int activity) {
+    for (Element element : elements())
+      if (element instanceof BoundaryEvent boundary
+          && boundary.event() instanceof CompensationDefinition(int handler)
+          && handler == activity) return true;
+    return false;
+  }
+}

@@ -1,0 +1,65 @@
+package io.skep.domain.engine.process.element.task;
+
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.decision.DecisionResult;
+import io.skep.domain.engine.process.decision.Decisions;
+import io.skep.domain.engine.process.deployment.Binding;
+import io.skep.domain.engine.process.deployment.DecisionDefinition;
+import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.event.Subscriptions;
+import io.skep.domain.engine.process.element.lifecycle.Elements;
+import io.skep.domain.engine.process.element.lifecycle.Extraction;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.Node;
+import io.skep.domain.engine.process.incident.IncidentType;
+import io.skep.domain.engine.process.incident.Incidents;
+import io.skep.domain.engine.process.variable.VariableSizeLimit;
+import io.skep.domain.expression.Expression;
+import io.skep.domain.json.JsonObject;
+import java.util.List;
+
+/// A business rule task that calls a decision.
+///
+/// @param decisionId gives a string
+/// @param binding which version is called
+/// @param versionTag gives the tag of the binding, `null` if that has it
+/// @param resultVariable the name under which the result is known from then on
+public record DecisionTask(
+    Node node, Expression decisionId, Binding binding, Expression versionTag, String resultVariable)
+    implements Element {
+
+  @Override
+  public void enter(ElementInstance self, Turn turn) {
+    String id = Extraction.text(self, decisionId, turn);
+    if (id == null) return;
+    Binding bound = binding;
+    if (versionTag != null && turn.has(Feature.DECISION_VERSION_TAG_EXPRESSION)) {
+      String tag = Extraction.text(self, versionTag, turn);
+      if (tag == null) return;
+      bound = Binding.taggedWith(tag);
+    }
+    DecisionDefinition decision =
+        turn.state().resources().boundDecision(id, bound, self.definition());
+    if (decision == null) {
+      Incidents.raise(
+          self,
+          IncidentType.CALLED_DECISION_ERROR,
+          "Expected to evaluate decision '%s', but no decision found for id '%s'%s"
+              .formatted(id, id, bound.describe()),
+          turn);
+      return;
+    }
+    DecisionResult result = Decisions.evaluate(decision, self, turn);
+    if (result.isFailure()) {
+      Incidents.raise(self, IncidentType.DECISION_EVALUATION_ERROR, result.failureMessage(), turn);
+      return;
+    }
+    if (!VariableSizeLimit.fits(self, resultVariable, result.output(), turn)) return;
+    if (!Subscriptions.open(self, turn)) return;
+    Elements.activated(self, turn);
+    var variables = JsonObject.of(List.of(resultVariable), List.of(result.output()));
+    turn.then(new CompleteElement(self.key(), variables));
+  }
+}

@@ -1,0 +1,61 @@
+package io.skep.domain.engine.process.element.task;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.deployment.DeployedResource;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.lifecycle.Extraction;
+import io.skep.domain.engine.process.incident.IncidentType;
+import io.skep.domain.engine.process.incident.Incidents;
+import io.skep.domain.json.Json;
+import io.skep.domain.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Tells a worker by which keys it finds the files that it needs.
+final class LinkedFiles {
+  private static final String HEADER = "linkedResources";
+
+  private LinkedFiles() {}
+
+  /// The headers of a task with one more for its files: a list of objects, as text.
+  ///
+  /// @return `null` if a file is missing: there is an incident then
+  static JsonObject headers(ElementInstance self, JobTask task, Turn turn) {
+    var files = new ArrayList<String>();
+    for (LinkedFile linked : task.linked()) {
+      DeployedResource found = find(self, linked, turn);
+      if (found == null) return null;
+      var file = new JsonObject.Builder();
+      file.append("resourceKey", Json.quote(Long.toString(found.key())));
+      file.append("resourceType", Json.quote(linked.type()));
+      if (!linked.linkName().isEmpty()) file.append("linkName", Json.quote(linked.linkName()));
+      files.add(new String(file.build().text(), UTF_8));
+    }
+    var headers = new JsonObject.Builder();
+    JsonObject own = task.headers();
+    for (int i = 0; i < own.size(); i++)
+      if (!own.name(i).equals(HEADER)) headers.append(own.name(i), own, i);
+    return headers.append(HEADER, Json.quote(list(files))).build();
+  }
+
+  private static String list(List<String> files) {
+    return "[" + String.join(",", files) + "]";
+  }
+
+  private static DeployedResource find(ElementInstance self, LinkedFile linked, Turn turn) {
+    String id = Extraction.text(self, linked.id(), turn);
+    if (id == null) return null;
+    DeployedResource found =
+        turn.state().resources().bound(linked.kind(), id, linked.binding(), self.definition());
+    if (found == null)
+      Incidents.raise(
+          self,
+          IncidentType.RESOURCE_NOT_FOUND,
+          "Expected to find a resource with id '%s'%s, but there is none. Deploy it, and resolve the incident."
+              .formatted(id, linked.binding().describe()),
+          turn);
+    return found;
+  }
+}

@@ -1,0 +1,50 @@
+package io.skep.domain.engine.process.evaluation;
+
+import io.skep.domain.access.PermissionType;
+import io.skep.domain.access.Permit;
+import io.skep.domain.access.ResourceType;
+import io.skep.domain.cluster.Destination.Any;
+import io.skep.domain.cluster.Destination.Fixed;
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.admin.permission.CommandPermits;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
+
+/// Commands that evaluate an expression without a process.
+public sealed interface EvaluationCommand extends Command {
+
+  /// Evaluates an expression, and changes nothing.
+  ///
+  /// @param expression as it would stand in a model: without a leading `=` it is a text
+  /// @param tenantId whose cluster variables it sees
+  /// @param scopeKey a process instance or an element instance of that tenant, whose variables it
+  ///   sees unless `variables` hide them; 0 for none
+  record EvaluateExpression(String expression, JsonObject variables, String tenantId, long scopeKey)
+      implements EvaluationCommand {
+    private static final CommandKind KIND =
+        CommandKind.<EvaluateExpression>to(
+                null,
+                null,
+                c -> c.scopeKey() == 0 ? new Any() : new Fixed(Routing.ofKey(c.scopeKey())))
+            .permissionOnAll(
+                new Permit(ResourceType.EXPRESSION, PermissionType.EVALUATE),
+                (gate, c) -> gate.element(CommandPermits.READ_INSTANCE, c.scopeKey()))
+            .notAudited()
+            .runsWhileSuspended()
+            .size(c -> Footprint.of(c.variables()) + Footprint.ofExpression(c.expression()));
+    private static final CommandKind SCOPED = KIND.needing(Feature.SECRETS);
+
+    /// Without a scope.
+    public EvaluateExpression(String expression, JsonObject variables, String tenantId) {
+      this(expression, variables, tenantId, 0);
+    }
+
+    @Override
+    public CommandKind kind() {
+      return scopeKey == 0 ? KIND : SCOPED;
+    }
+  }
+}

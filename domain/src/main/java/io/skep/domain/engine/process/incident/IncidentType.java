@@ -1,0 +1,36 @@
+package io.skep.domain.engine.process.incident;
+
+import io.skep.domain.encoding.Numbered;
+
+/// What kind of help is needed, by the names in the record stream.
+public enum IncidentType implements Numbered {
+  IO_MAPPING_ERROR(1),
+  EXTRACT_VALUE_ERROR(2),
+  CONDITION_ERROR(3),
+  JOB_NO_RETRIES(4),
+  UNHANDLED_ERROR_EVENT(5),
+  MESSAGE_SIZE_EXCEEDED(6),
+  UNKNOWN(7),
+  CALLED_ELEMENT_ERROR(8),
+  CALLED_DECISION_ERROR(9),
+  DECISION_EVALUATION_ERROR(10),
+  EXECUTION_LISTENER_NO_RETRIES(11),
+  FORM_NOT_FOUND(12),
+  TASK_LISTENER_NO_RETRIES(13),
+  AD_HOC_SUB_PROCESS_NO_RETRIES(14),
+  RESOURCE_NOT_FOUND(15),
+  SECRET_RESOLUTION_ERROR(16);
+
+  public static final IncidentType[] ALL = values();
+
+  private final int number;
+
+  IncidentType(int number) {
+    this.number = number;
+  }
+
+  @Override
+  public int number() {
+    return number;
+  }
+}

@@ -1,0 +1,118 @@
+package io.skep.domain.engine.process.incident;
+
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.ElementCommand.ResumeElement;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
+import io.skep.domain.engine.process.incident.IncidentEvent.*;
+import io.skep.domain.engine.process.job.Job;
+import io.skep.domain.engine.process.job.Jobs;
+import io.skep.domain.expression.Evaluation;
+import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.ValueType;
+import java.util.List;
+
+/// Element instances that cannot go on without help, and how they go on.
+public final class Incidents {
+  private Incidents() {}
+
+  public static void process(IncidentCommand command, Turn turn) {
+    switch (command) {
+      case ResolveIncident(long key) -> resolve(key, turn);
+    }
+  }
+
+  private static void resolve(long key, Turn turn) {
+    Incident incident = turn.sender().visible(turn.state().incidents().get(key));
+    if (incident == null) {
+      turn.reject(
+          Reason.NOT_FOUND,
+          "Expected to resolve incident with key '%d', but no such incident was found"
+              .formatted(key));
+      return;
+    }
+    IncidentCreated created = incident.created();
+    if (created.jobKey() != 0) {
+      Job job = turn.state().jobs().get(created.jobKey());
+      if (created.type() == Jobs.noRetries(job.origin().kind()) && job.retries() <= 0) {
+        turn.reject(
+            Reason.NOT_FOUND,
+            "Expected job '%d' of incident '%d' to have retries, but it has %d: update its retries first"
+                .formatted(job.key(), key, job.retries()));
+        return;
+      }
+    }
+    end(key, turn);
+    if (created.jobKey() == 0) turn.then(new ResumeElement(created.elementInstanceKey()));
+    turn.answer(new Answer.Done(key));
+  }
+
+  /// Stops an element instance where it is.
+  public static void raise(ElementInstance self, IncidentType type, String message, Turn turn) {
+    turn.append(new IncidentCreated(turn.nextKey(), type, message, self.key(), 0, self.place()));
+  }
+
+  /// Stops a gateway none of whose flows can be taken.
+  public static void raiseNoFlow(ElementInstance self, Turn turn) {
+    String message =
+        turn.has(Feature.COMPATIBLE_INCIDENT_TEXTS)
+            ? "Expected at least one condition to evaluate to true, or to have a default flow"
+            : "Expected at least one condition to be true, or a default flow, but there is none";
+    raise(self, IncidentType.CONDITION_ERROR, message, turn);
+  }
+
+  /// Stops a job where it is.
+  public static void raise(Job job, IncidentType type, String message, Turn turn) {
+    long elementInstanceKey = job.origin().elementInstanceKey();
+    turn.append(
+        new IncidentCreated(
+            turn.nextKey(), type, message, elementInstanceKey, job.key(), job.origin().place()));
+  }
+
+  /// The incident is over, because it was resolved or because what it stopped has ended.
+  public static void end(long key, Turn turn) {
+    IncidentCreated of = turn.state().incidents().get(key).created();
+    turn.append(
+        new IncidentResolved(
+            key, of.type(), of.message(), of.elementInstanceKey(), of.jobKey(), of.place()));
+  }
+
+  /// Says why an expression did not give what was wanted.
+  public static String describe(Expression expression, Evaluation evaluation, ValueType expected) {
+    return describe(
+        evaluation,
+        "Expected result of the expression '%s' to be '%s', but was '%s'."
+            .formatted(expression.text(), expected, type(evaluation)));
+  }
+
+  /// As above, where several types will do.
+  public static String describe(
+      Expression expression, Evaluation evaluation, List<ValueType> expected) {
+    if (expected.size() == 1) return describe(expression, evaluation, expected.getFirst());
+    return describe(
+        evaluation,
+        "Expected result of the expression '%s' to be one of '%s', but was '%s'."
+            .formatted(expression.text(), expected, type(evaluation)));
+  }
+
+  /// @param problem with the value; if there is none, the failure says what is wrong
+  public static String describe(Evaluation evaluation, String problem) {
+    var text =
+        new StringBuilder(
+            evaluation instanceof Evaluation.Failure failure ? failure.message() : problem);
+    List<String> warnings = evaluation.warnings();
+    if (!warnings.isEmpty()) {
+      text.append(" The evaluation reported the following warnings:");
+      warnings.forEach(warning -> text.append('\n').append(warning));
+    }
+    return text.toString();
+  }
+
+  /// Of the value, `null` if there is none.
+  public static ValueType type(Evaluation evaluation) {
+    return evaluation instanceof Evaluation.Value value ? value.type() : null;
+  }
+}

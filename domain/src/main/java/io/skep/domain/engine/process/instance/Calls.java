@@ -1,0 +1,95 @@
+package io.skep.domain.engine.process.instance;
+
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.InstanceDetails;
+import io.skep.domain.engine.process.element.event.Subscriptions;
+import io.skep.domain.engine.process.element.lifecycle.Elements;
+import io.skep.domain.engine.process.element.lifecycle.Extraction;
+import io.skep.domain.engine.process.element.task.CallActivity;
+import io.skep.domain.engine.process.incident.IncidentType;
+import io.skep.domain.engine.process.incident.Incidents;
+import io.skep.domain.engine.process.variable.Variables;
+import io.skep.domain.json.JsonObject;
+import java.util.List;
+
+/// Process instances that call activities have made.
+public final class Calls {
+  /// How deep calls may lie in each other. A process that calls itself without an end would fill
+  /// the state.
+  static final int MAX_DEPTH = 1_000;
+
+  private Calls() {}
+
+  /// Makes an instance of the other process, on this partition.
+  public static void begin(ElementInstance self, CallActivity activity, Turn turn) {
+    String processId = Extraction.text(self, activity.processId(), turn);
+    if (processId == null) return;
+    ProcessDefinition called =
+        turn.state().processes().bound(processId, activity.binding(), self.definition());
+    String problem = problemOf(self, activity, processId, called, turn);
+    if (problem != null) {
+      Incidents.raise(self, IncidentType.CALLED_ELEMENT_ERROR, problem, turn);
+      return;
+    }
+    InstanceDetails details = details(self, activity, turn);
+    if (details == null || !Subscriptions.open(self, turn)) return;
+    Elements.activated(self, turn);
+    JsonObject variables =
+        activity.givesAll()
+            ? Variables.visible(self.key(), List.of(), turn)
+            : Variables.local(self.key(), List.of(), turn);
+    turn.made(variables.text().length);
+    Elements.call(self, called, variables, details, turn);
+  }
+
+  /// What the other process instance is given, `null` if that cannot be found out: there is an
+  /// incident then.
+  private static InstanceDetails details(ElementInstance self, CallActivity activity, Turn turn) {
+    InstanceDetails inherited =
+        turn.state().elements().detailed().of(self.processInstanceKey()).inherited();
+    if (activity.businessId() == null || !turn.has(Feature.CALLED_BUSINESS_ID)) return inherited;
+    String businessId = Extraction.text(self, activity.businessId(), turn);
+    if (businessId == null || businessId.length() <= InstanceDetails.MAX_BUSINESS_ID)
+      return businessId == null ? null : inherited.with(businessId);
+    Extraction.raise(
+        self,
+        "Expected a business id of at most %d characters, but '%s' gives one of %d"
+            .formatted(
+                InstanceDetails.MAX_BUSINESS_ID, activity.businessId().text(), businessId.length()),
+        turn);
+    return null;
+  }
+
+  /// @return `null` if there is none
+  private static String problemOf(
+      ElementInstance self,
+      CallActivity activity,
+      String processId,
+      ProcessDefinition called,
+      Turn turn) {
+    if (called == null) {
+      return "Expected process with BPMN process id '%s' to be deployed, but not found%s."
+          .formatted(processId, activity.binding().describe());
+    }
+    if (called.model().root().startEvent() < 0) {
+      return "Expected process with BPMN process id '%s' to have a none start event, but not found."
+          .formatted(processId);
+    }
+    if (turn.state().elements().get(self.processInstanceKey()).callDepth() >= MAX_DEPTH) {
+      return "Expected at most %d calls in each other, but process '%s' would be one more: does it call itself without an end?"
+          .formatted(MAX_DEPTH, processId);
+    }
+    return null;
+  }
+
+  /// What a process instance that completes gives to its call activity.
+  public static JsonObject result(ElementInstance child, Turn turn) {
+    ElementInstance caller = turn.state().elements().get(child.callerKey());
+    var activity = (CallActivity) caller.element();
+    boolean isWanted = activity.takesAll() || activity.node().outputs() != null;
+    return isWanted ? Variables.local(child.key(), List.of(), turn) : Turn.nothing();
+  }
+}

@@ -1,0 +1,179 @@
+package io.skep.domain.engine.process.instance;
+
+import io.skep.domain.cluster.Destination.Any;
+import io.skep.domain.encoding.Reshaped;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.admin.audit.Act;
+import io.skep.domain.engine.admin.audit.Subject;
+import io.skep.domain.engine.admin.audit.Verb;
+import io.skep.domain.engine.admin.permission.CommandPermits;
+import io.skep.domain.engine.admin.permission.PermissionGate;
+import io.skep.domain.engine.process.element.InstanceDetails;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
+import java.util.List;
+
+/// What can be done with process instances as a whole.
+public sealed interface InstanceCommand extends Command
+    permits InstanceCommand.CreateProcessInstance,
+        InstanceCommand.CancelProcessInstance,
+        InstanceCommand.AssignBusinessId,
+        ModificationCommand,
+        SuspensionCommand {
+
+  /// Creates an instance. The id counts before the key if both are given.
+  ///
+  /// @param bpmnProcessId empty if the definition is named by its key
+  /// @param version negative for the latest
+  /// @param processDefinitionKey counts if there is no id
+  /// @param variables of the root scope
+  /// @param result what to answer when the instance completes, or `null` to answer as soon as it is
+  ///   created
+  /// @param elementIds where it begins, maybe several times at one; empty for its start event
+  /// @param details `null` if it has none
+  record CreateProcessInstance(
+      String bpmnProcessId,
+      int version,
+      long processDefinitionKey,
+      JsonObject variables,
+      ResultRequest result,
+      String tenantId,
+      List<String> elementIds,
+      InstanceDetails details)
+      implements InstanceCommand, Reshaped {
+    private static final CommandKind KIND = named("CREATE");
+    private static final CommandKind WITH_RESULT = named("CREATE_WITH_AWAITING_RESULT");
+
+    private static CommandKind named(String intent) {
+      return CommandKind.<CreateProcessInstance>to(
+              "PROCESS_INSTANCE_CREATION", intent, _ -> new Any())
+          .permissionByIdOrKey(
+              CommandPermits.CREATE_INSTANCE,
+              CreateProcessInstance::bpmnProcessId,
+              PermissionGate::creation)
+          .audited(
+              c -> Act.on(Subject.PROCESS_INSTANCE, Verb.CREATE, 0).described(c.bpmnProcessId()))
+          .runsWhileSuspended()
+          .size(c -> Footprint.of(c.variables()) + Footprint.ofActivations(c.elementIds()))
+          .byPeople();
+    }
+
+    /// An instance without details that begins at its start event.
+    public CreateProcessInstance(
+        String bpmnProcessId,
+        int version,
+        long processDefinitionKey,
+        JsonObject variables,
+        ResultRequest result,
+        String tenantId) {
+      this(
+          bpmnProcessId,
+          version,
+          processDefinitionKey,
+          variables,
+          result,
+          tenantId,
+          List.of(),
+          null);
+    }
+
+    /// The same with these elements to begin at, and these details or `null`.
+    public CreateProcessInstance with(List<String> elementIds, InstanceDetails details) {
+      return new CreateProcessInstance(
+          bpmnProcessId,
+          version,
+          processDefinitionKey,
+          variables,
+          result,
+          tenantId,
+          elementIds,
+          details);
+    }
+
+    /// Whether it has neither elements to begin at nor details.
+    public boolean isPlain() {
+      return details == null && elementIds.isEmpty();
+    }
+
+    @Override
+    public CommandKind kind() {
+      return isPlain() && result != null ? WITH_RESULT : KIND;
+    }
+
+    @Override
+    public Object storedShape() {
+      if (isPlain()) return this;
+      CreateProcessInstance plain = with(List.of(), null);
+      return details == null
+          ? new CreateAtElements(plain, elementIds)
+          : new CreateWithDetails(plain, elementIds, details, false);
+    }
+
+    /// The stored shape with elements to begin at.
+    public record CreateAtElements(CreateProcessInstance create, List<String> elementIds)
+        implements Shape {
+      @Override
+      public Reshaped current() {
+        return create == null ? null : create.with(elementIds, null);
+      }
+    }
+
+    /// The stored shape with details.
+    ///
+    /// @param unique always `false`
+    public record CreateWithDetails(
+        CreateProcessInstance create,
+        List<String> elementIds,
+        InstanceDetails details,
+        boolean unique)
+        implements Shape {
+      @Override
+      public Reshaped current() {
+        return create == null ? null : create.with(elementIds, details);
+      }
+    }
+  }
+
+  /// @param fetchVariables names of the root variables to answer with; empty for all of them
+  record ResultRequest(List<String> fetchVariables) {}
+
+  /// Terminates an instance with all that lives in it.
+  record CancelProcessInstance(long processInstanceKey) implements InstanceCommand {
+    private static final CommandKind KIND =
+        CommandKind.toKey("PROCESS_INSTANCE", "CANCEL", CancelProcessInstance::processInstanceKey)
+            .permissionOnInstance(CommandPermits.CANCEL_INSTANCE)
+            .audited(Subject.PROCESS_INSTANCE, Verb.CANCEL)
+            .runsWhileSuspended()
+            .sizeNotCounted()
+            .endingWork()
+            .byPeople();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Gives a business id to a running root instance that has none.
+  record AssignBusinessId(long processInstanceKey, String businessId) implements InstanceCommand {
+    private static final CommandKind KIND =
+        CommandKind.toKey(
+                "PROCESS_INSTANCE_BUSINESS_ID", "ASSIGN", AssignBusinessId::processInstanceKey)
+            .permissionOnInstance(CommandPermits.UPDATE_INSTANCE)
+            .audited(
+                c ->
+                    Act.on(Subject.PROCESS_INSTANCE, Verb.UPDATE, c.processInstanceKey())
+                        .described("businessId"))
+            .refusedWhileSuspended()
+            .sizeNotCounted()
+            .byPeople()
+            .needing(Feature.BUSINESS_IDS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+}

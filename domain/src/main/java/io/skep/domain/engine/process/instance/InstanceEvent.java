@@ -1,0 +1,48 @@
+package io.skep.domain.engine.process.instance;
+
+import io.skep.domain.engine.Event;
+import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.element.InstanceDetails;
+import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.instance.ModificationCommand.MigrateProcessInstance;
+import io.skep.domain.engine.process.instance.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.json.JsonObject;
+import java.util.List;
+
+/// What has become of process instances beyond their elements.
+public sealed interface InstanceEvent extends Event {
+
+  /// @param processInstanceKey the instance it made
+  record InstanceCreated(
+      long key,
+      long processInstanceKey,
+      ProcessDefinition definition,
+      JsonObject variables,
+      InstanceDetails details)
+      implements InstanceEvent {}
+
+  /// Somebody waits for the instance to complete.
+  ///
+  /// @param key of the instance
+  /// @param request whom to answer
+  record ResultAwaited(long key, long request, List<String> fetchVariables)
+      implements InstanceEvent {}
+
+  /// The one who waited was answered.
+  ///
+  /// @param variables of the answer
+  record ResultGiven(long key, JsonObject variables) implements InstanceEvent {}
+
+  /// An instance was modified. Other events say what that changes.
+  ///
+  /// @param instructions with keys of element instances in place of moves and ids
+  record InstanceModified(long key, ModifyProcessInstance instructions) implements InstanceEvent {}
+
+  /// An instance was migrated. Other events say what that has changed.
+  record InstanceMigrated(long key, MigrateProcessInstance instructions) implements InstanceEvent {}
+
+  /// A running process instance was given a business id.
+  ///
+  /// @param key of the instance
+  record BusinessIdAssigned(long key, Place place, String businessId) implements InstanceEvent {}
+}

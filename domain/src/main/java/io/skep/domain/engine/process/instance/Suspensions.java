@@ -1,0 +1,102 @@
+package io.skep.domain.engine.process.instance;
+
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.ElementEvent.InstanceResumed;
+import io.skep.domain.engine.process.element.ElementEvent.InstanceSuspended;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.ElementState;
+import io.skep.domain.engine.process.element.PartKind;
+import io.skep.domain.engine.process.job.Jobs;
+import io.skep.domain.engine.process.message.ProcessSubscriptions;
+import io.skep.domain.engine.process.timer.Timers;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Suspends process instances and resumes them. What is kept from a suspended one is in
+/// [SuspensionGate].
+public final class Suspensions {
+  private Suspensions() {}
+
+  static void suspend(long key, Turn turn) {
+    ElementInstance root = find(key, "suspend", turn);
+    if (root == null) return;
+    if (root.isSuspended() || root.state() == ElementState.TERMINATING) {
+      turn.reject(
+          Reason.INVALID_STATE,
+          "Expected to suspend process instance with key '%d', but it is %s"
+              .formatted(key, root.isSuspended() ? "suspended already" : "being cancelled"));
+      return;
+    }
+    suspend(root, turn);
+    turn.answer(new Answer.Done(key));
+  }
+
+  /// Suspends a process instance that is neither suspended nor being canceled.
+  public static void suspend(ElementInstance root, Turn turn) {
+    turn.append(new InstanceSuspended(root.place()));
+    forEach(
+        root,
+        instance -> {
+          for (long job : instance.parts(PartKind.JOB)) Jobs.suspend(job, turn);
+          for (long timer : instance.parts(PartKind.TIMER)) Timers.suspend(timer, turn);
+          for (long subscription : instance.parts(PartKind.MESSAGE_SUBSCRIPTION))
+            ProcessSubscriptions.pause(subscription, turn);
+        },
+        turn);
+  }
+
+  static void resume(long key, Turn turn) {
+    ElementInstance root = find(key, "resume", turn);
+    if (root == null) return;
+    if (!root.isSuspended()) {
+      turn.reject(
+          Reason.INVALID_STATE,
+          "Expected to resume process instance with key '%d', but it is not suspended"
+              .formatted(key));
+      return;
+    }
+    end(root, turn).forEach(turn::then);
+    forEach(
+        root,
+        instance -> {
+          for (long subscription : instance.parts(PartKind.MESSAGE_SUBSCRIPTION))
+            ProcessSubscriptions.reopen(subscription, turn);
+        },
+        turn);
+    turn.answer(new Answer.Done(key));
+  }
+
+  /// Suspends an instance no longer.
+  ///
+  /// @return the steps that it was kept from
+  static List<Command> end(ElementInstance root, Turn turn) {
+    List<Command> steps = root.heldSteps();
+    turn.append(new InstanceResumed(root.place()));
+    forEach(
+        root,
+        instance -> {
+          for (long job : instance.parts(PartKind.JOB)) Jobs.resume(job, turn);
+          for (long timer : instance.parts(PartKind.TIMER)) Timers.resume(timer, turn);
+        },
+        turn);
+    return steps;
+  }
+
+  private static ElementInstance find(long key, String verb, Turn turn) {
+    ElementInstance root = turn.sender().visible(turn.state().elements().get(key));
+    if (root != null && root.scopeKey() == 0) return root;
+    turn.reject(
+        Reason.NOT_FOUND,
+        "Expected to %s process instance with key '%d', but there is none".formatted(verb, key));
+    return null;
+  }
+
+  /// Visits an element instance and all that live in it.
+  private static void forEach(ElementInstance at, Consumer<ElementInstance> visitor, Turn turn) {
+    visitor.accept(at);
+    for (ElementInstance child : Children.of(at, turn)) forEach(child, visitor, turn);
+  }
+}

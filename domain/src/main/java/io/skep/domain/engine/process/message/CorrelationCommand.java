@@ -1,0 +1,78 @@
+package io.skep.domain.engine.process.message;
+
+import io.skep.domain.cluster.Destination.OfCorrelationKey;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.admin.permission.CommandPermits;
+import io.skep.domain.engine.admin.permission.PermissionGate;
+import io.skep.domain.engine.process.trace.TraceContext;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
+
+/// Commands that correlate a message with existing subscriptions, and tell the sender the result.
+///
+/// The steps are those of [MessageCommand]. The sender's request travels with them, so that nothing
+/// of it has to be kept.
+public sealed interface CorrelationCommand extends Command {
+
+  /// From a client. The message is not kept: without anybody who waits it is refused.
+  ///
+  /// @param correlationKey empty for a message that is to start instances
+  /// @param businessId as in [MessageCommand.PublishMessage]
+  record CorrelateAtOnce(
+      String name, String correlationKey, JsonObject variables, String tenantId, String businessId)
+      implements CorrelationCommand {
+    private static final CommandKind KIND =
+        CommandKind.<CorrelateAtOnce>to(
+                "MESSAGE_CORRELATION",
+                "CORRELATE",
+                correlate -> new OfCorrelationKey(correlate.correlationKey()))
+            .permission(CommandPermits.START_OR_CONTINUE, PermissionGate::correlation)
+            .notAudited()
+            .runsWhileSuspended()
+            .size(c -> Footprint.of(c.variables()));
+    private static final CommandKind WITH_BUSINESS_ID = KIND.needing(Feature.BUSINESS_IDS);
+
+    /// A message without a business id.
+    public CorrelateAtOnce(
+        String name, String correlationKey, JsonObject variables, String tenantId) {
+      this(name, correlationKey, variables, tenantId, "");
+    }
+
+    @Override
+    public CommandKind kind() {
+      return businessId.isEmpty() ? KIND : WITH_BUSINESS_ID;
+    }
+  }
+
+  /// To the partition of the instance.
+  ///
+  /// @param request of the sender, on the partition that made the message's key
+  /// @param trace the sender's span, `null` if that is not known
+  record CorrelateAwaited(
+      long subscriptionKey, long messageKey, JsonObject variables, long request, TraceContext trace)
+      implements CorrelationCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers("PROCESS_MESSAGE_SUBSCRIPTION", "CORRELATE");
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// To the partition of the correlation key: what became of it.
+  ///
+  /// @param accepted whether the instance has the message; else it waited no longer
+  record AnswerAwaited(long subscriptionKey, long messageKey, long request, boolean accepted)
+      implements CorrelationCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers("MESSAGE_SUBSCRIPTION", "CORRELATE");
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+}

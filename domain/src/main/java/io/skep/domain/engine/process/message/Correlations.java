@@ -1,0 +1,110 @@
+package io.skep.domain.engine.process.message;
+
+import io.skep.domain.engine.Answer.MessageTaken;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.message.CorrelationCommand.AnswerAwaited;
+import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAtOnce;
+import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAwaited;
+import io.skep.domain.engine.process.message.MessageEvent.MessageExpired;
+import io.skep.domain.engine.process.message.MessageEvent.MessagePublished;
+import java.util.List;
+
+/// Correlates messages whose sender waits for the result. Instances of several processes may take
+/// one; the sender is told of the first.
+public final class Correlations {
+  private Correlations() {}
+
+  public static void process(CorrelationCommand command, Turn turn) {
+    switch (command) {
+      case CorrelateAtOnce correlate -> correlate(correlate, turn);
+      case CorrelateAwaited(long key, long messageKey, var variables, long request, var trace) ->
+          ProcessSubscriptions.correlate(key, messageKey, variables, trace, request, turn);
+      case AnswerAwaited answer -> answer(answer, turn);
+    }
+  }
+
+  /// The ids of the processes whose instances would take a message.
+  public static List<String> waiting(CorrelateAtOnce command, Turn turn) {
+    return turn
+        .state()
+        .messageSubscriptions()
+        .free(contentOf(command, turn).address(), command.businessId())
+        .stream()
+        .map(subscription -> subscription.waiting().bpmnProcessId())
+        .toList();
+  }
+
+  /// The ids of the processes that a message would start: those that have not taken it otherwise.
+  public static List<String> started(CorrelateAtOnce command, Turn turn) {
+    List<String> waiting = waiting(command, turn);
+    return Messages.started(contentOf(command, turn), turn).stream()
+        .filter(id -> !waiting.contains(id))
+        .toList();
+  }
+
+  private static MessageContent contentOf(CorrelateAtOnce command, Turn turn) {
+    return new MessageContent(
+        command.name(),
+        command.correlationKey(),
+        0,
+        turn.nowMs(),
+        "",
+        command.variables(),
+        command.tenantId(),
+        command.businessId(),
+        turn.traceParent());
+  }
+
+  private static void correlate(CorrelateAtOnce command, Turn turn) {
+    if (Messages.refusesBusinessId(command.businessId(), turn)) return;
+    MessageContent content = contentOf(command, turn);
+    List<MessageSubscription> waiting =
+        turn.state().messageSubscriptions().free(content.address(), content.businessId());
+    if (waiting.isEmpty() && Messages.started(content, turn).isEmpty()) {
+      turn.reject(Reason.NOT_FOUND, problemOf(content.address(), content.businessId()));
+      return;
+    }
+    long key = turn.nextKey();
+    turn.append(new MessagePublished(key, content));
+    if (!waiting.isEmpty()) turn.answerLater();
+    long request = turn.request();
+    for (MessageSubscription each : waiting) {
+      MessageSubscriptions.correlate(each, key, content, request, turn);
+      request = MessageSubscriptions.NOBODY;
+    }
+    long started = Messages.start(key, content, request, turn);
+    if (started == Messages.CLAIMING) turn.answerLater();
+    else if (waiting.isEmpty()) turn.answer(new MessageTaken(key, started, command.tenantId()));
+    turn.append(new MessageExpired(key, content));
+  }
+
+  static String problemOf(Address address, String businessId) {
+    if (!businessId.isEmpty())
+      return "Expected to find subscription for message with name '%s', correlation key '%s' and business id '%s', but none was found."
+          .formatted(address.messageName(), address.correlationKey(), businessId);
+    return "Expected to find subscription for message with name '%s' and correlation key '%s', but none was found."
+        .formatted(address.messageName(), address.correlationKey());
+  }
+
+  private static void answer(AnswerAwaited answer, Turn turn) {
+    long key = answer.subscriptionKey();
+    long messageKey = answer.messageKey();
+    MessageSubscription subscription = turn.state().messageSubscriptions().get(key);
+    if (subscription == null || subscription.messageKey() != messageKey) return;
+    Waiting waiting = subscription.waiting();
+    String businessId = subscription.isNarrowed ? waiting.businessId() : "";
+    if (answer.accepted()) {
+      MessageSubscriptions.accept(key, messageKey, turn);
+      turn.reply(
+          answer.request(),
+          new MessageTaken(messageKey, waiting.processInstanceKey(), waiting.address().tenantId()));
+    } else if (!MessageSubscriptions.reject(key, messageKey, answer.request(), turn)) {
+      // It ended just when the message was on its way.
+      turn.reply(
+          answer.request(),
+          new Rejection(Reason.NOT_FOUND, problemOf(waiting.address(), businessId)));
+    }
+  }
+}

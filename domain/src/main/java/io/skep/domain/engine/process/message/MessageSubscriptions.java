@@ -1,0 +1,146 @@
+package io.skep.domain.engine.process.message;
+
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.outbox.Mail;
+import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAwaited;
+import io.skep.domain.engine.process.message.MessageCommand.ConfirmSubscription;
+import io.skep.domain.engine.process.message.MessageCommand.CorrelateMessage;
+import io.skep.domain.engine.process.message.MessageEvent.*;
+import io.skep.domain.engine.process.trace.TraceContext;
+import io.skep.domain.json.JsonObject;
+
+/// Who gets which message, decided on the partition of the correlation key.
+///
+/// A message that is on its way to an instance counts as given to its process. The instance says
+/// what became of it, each time and once; if it no longer waited, the message goes to the next that
+/// does, or is there again for those to come.
+final class MessageSubscriptions {
+  /// In place of a request: nobody wants to know who has taken the message.
+  static final long NOBODY = 0;
+
+  private MessageSubscriptions() {}
+
+  /// Gives a new message to those who wait, to one instance of each process: the one that has
+  /// waited longest.
+  static void offer(long messageKey, MessageContent content, Turn turn) {
+    for (MessageSubscription free :
+        turn.state().messageSubscriptions().free(content.address(), content.businessId()))
+      correlate(free, messageKey, content, NOBODY, turn);
+  }
+
+  static void open(Waiting waiting, Turn turn) {
+    MessageSubscription known = turn.state().messageSubscriptions().get(waiting.subscriptionKey());
+    if (known != null) {
+      if (!known.isPaused()) return;
+      turn.append(new MessageEvent.SubscriptionPaused(known.key(), false));
+      takeNext(known.waiting(), turn);
+      return;
+    }
+    turn.append(new SubscriptionCreated(turn.nextKey(), waiting));
+    send(waiting, new ConfirmSubscription(waiting.subscriptionKey(), here(turn)), turn);
+    takeNext(waiting, turn);
+  }
+
+  /// A message that is on its way is refused by the instance, which ends the subscription here.
+  static void pause(long key, Turn turn) {
+    MessageSubscription subscription = turn.state().messageSubscriptions().get(key);
+    if (subscription == null || !subscription.isFree()) return;
+    // Within one partition the resumption may have overtaken this, if it was left for a later turn.
+    long instance = subscription.waiting().processInstanceKey();
+    if (Routing.ofKey(instance) != here(turn) || turn.state().elements().suspended().has(instance))
+      turn.append(new MessageEvent.SubscriptionPaused(subscription.key(), true));
+  }
+
+  /// Gives the oldest message that is kept to somebody who is free for it.
+  private static void takeNext(Waiting waiting, Turn turn) {
+    Message message = turn.state().messages().oldestFor(waiting, turn.nowMs());
+    if (message == null) return;
+    var subscription = turn.state().messageSubscriptions().get(waiting.subscriptionKey());
+    correlate(subscription, message.key(), message.content(), NOBODY, turn);
+  }
+
+  /// @param request of who wants to know whether it was taken, or [#NOBODY]
+  static void correlate(
+      MessageSubscription subscription,
+      long messageKey,
+      MessageContent content,
+      long request,
+      Turn turn) {
+    correlate(
+        subscription,
+        messageKey,
+        content.variables(),
+        !content.businessId().isEmpty(),
+        request,
+        turn);
+  }
+
+  private static void correlate(
+      MessageSubscription subscription,
+      long messageKey,
+      JsonObject variables,
+      boolean isNarrowed,
+      long request,
+      Turn turn) {
+    Waiting waiting = subscription.waiting();
+    turn.append(
+        new MessageCorrelating(subscription.key(), waiting, messageKey, variables, isNarrowed));
+    long key = waiting.subscriptionKey();
+    // One that has expired while another instance refused it has lost its trace.
+    Message kept = turn.state().messages().get(messageKey);
+    TraceContext trace = kept == null ? null : kept.content().trace();
+    send(
+        waiting,
+        request == NOBODY
+            ? new CorrelateMessage(key, messageKey, variables, trace)
+            : new CorrelateAwaited(key, messageKey, variables, request, trace),
+        turn);
+  }
+
+  static void accept(long key, long messageKey, Turn turn) {
+    MessageSubscription subscription = onItsWay(key, messageKey, turn);
+    if (subscription == null) return;
+    Waiting waiting = subscription.waiting();
+    turn.append(new MessageCorrelated(subscription.key(), waiting, messageKey));
+    if (turn.state().messageSubscriptions().get(key) != null) takeNext(waiting, turn);
+  }
+
+  /// @param request as in [#correlate]
+  /// @return whether another one that waits gets it
+  static boolean reject(long key, long messageKey, long request, Turn turn) {
+    MessageSubscription subscription = onItsWay(key, messageKey, turn);
+    if (subscription == null) return false;
+    Waiting waiting = subscription.waiting();
+    JsonObject variables = subscription.variables;
+    boolean isNarrowed = subscription.isNarrowed;
+    turn.append(new MessageRejected(subscription.key(), waiting, messageKey));
+    MessageSubscription other =
+        turn.state()
+            .messageSubscriptions()
+            .free(
+                waiting.address(), isNarrowed ? waiting.businessId() : "", waiting.bpmnProcessId());
+    if (other != null) correlate(other, messageKey, variables, isNarrowed, request, turn);
+    return other != null;
+  }
+
+  private static MessageSubscription onItsWay(long key, long messageKey, Turn turn) {
+    MessageSubscription subscription = turn.state().messageSubscriptions().get(key);
+    return subscription != null && subscription.messageKey() == messageKey ? subscription : null;
+  }
+
+  static void close(long key, Turn turn) {
+    MessageSubscription subscription = turn.state().messageSubscriptions().get(key);
+    if (subscription == null || subscription.closing) return;
+    turn.append(new SubscriptionDeleted(subscription.key(), subscription.waiting()));
+  }
+
+  private static void send(Waiting to, Command command, Turn turn) {
+    Mail.deliver(Routing.ofKey(to.subscriptionKey()), command, turn);
+  }
+
+  private static int here(Turn turn) {
+    return turn.state().partitionId();
+  }
+}

@@ -1,0 +1,244 @@
+package io.skep.domain.engine.process.message;
+
+import io.skep.domain.encoding.RecordForm;
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.kernel.store.Aggregate;
+import io.skep.domain.engine.kernel.store.Aggregate.Kind;
+import io.skep.domain.engine.kernel.store.Aggregates;
+import io.skep.domain.engine.kernel.store.FingerprintIndex;
+import io.skep.domain.engine.kernel.store.Fingerprints;
+import io.skep.domain.engine.kernel.store.Journal;
+import io.skep.domain.engine.kernel.store.Table;
+import io.skep.domain.engine.process.message.MessageEvent.*;
+import io.skep.domain.engine.process.timer.DueIndex;
+import io.skep.domain.engine.process.trace.TraceContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// Published messages that are kept, by key. Only [io.skep.domain.engine.State#apply] calls apply.
+public final class MessageTable {
+  private final Aggregates aggregates;
+  private final Table<Message> rows;
+
+  /// Those without a business id, by who has had them, in the order of their publishing.
+  private final AddressIndex<List<String>> byAddress;
+
+  /// Those with a business id, likewise.
+  private final AddressIndex<List<String>> narrowed;
+
+  /// Those again, by [Address#narrowedTo].
+  private final AddressIndex<List<String>> byBusinessId;
+
+  private final FingerprintIndex byId;
+  private final Fingerprints fingerprints;
+  private final DueIndex due;
+
+  public MessageTable(
+      Journal journal, Aggregates aggregates, Fingerprints fingerprints, DueIndex due) {
+    this.aggregates = aggregates;
+    rows = new Table<>(journal, aggregates);
+    byAddress = new AddressIndex<>(journal, fingerprints);
+    narrowed = new AddressIndex<>(journal, fingerprints);
+    byBusinessId = new AddressIndex<>(journal, fingerprints);
+    byId = new FingerprintIndex(journal);
+    this.fingerprints = fingerprints;
+    this.due = due;
+  }
+
+  /// The message, or `null` if it is not kept.
+  public Message get(long key) {
+    return rows.get(key);
+  }
+
+  /// How many are in memory.
+  public int size() {
+    return rows.size();
+  }
+
+  /// How many are kept.
+  public int count() {
+    return byAddress.size() + narrowed.size();
+  }
+
+  /// The oldest message at an address that instances of a process may have, `null` if there is
+  /// none.
+  ///
+  /// @param nowMs whatever is over by then is left out
+  /// @param afterKey 0 for the oldest of all
+  public Message oldest(Address address, String bpmnProcessId, long nowMs, long afterKey) {
+    for (long key = afterKey; (key = nextFor(bpmnProcessId, address, key)) != 0; ) {
+      Message message = rows.get(key);
+      if (message.isLive(nowMs)
+          && message.isFor(bpmnProcessId)
+          && message.content().address().equals(address)) return message;
+    }
+    return null;
+  }
+
+  /// The oldest message that a subscription may have, `null` if there is none.
+  ///
+  /// @param nowMs whatever is over by then is left out
+  Message oldestFor(Waiting waiting, long nowMs) {
+    Address address = waiting.address();
+    String businessId = waiting.businessId();
+    Predicate<List<String>> isUntaken = takers -> !takers.contains(waiting.bpmnProcessId());
+    for (long key = 0; ; ) {
+      long own =
+          businessId.isEmpty()
+              ? 0
+              : byBusinessId.after(address.narrowedTo(businessId), isUntaken, key);
+      key = lower(byAddress.after(address, isUntaken, key), own);
+      if (key == 0) return null;
+      Message message = rows.get(key);
+      MessageContent content = message.content();
+      if (message.isLive(nowMs)
+          && message.isFor(waiting.bpmnProcessId())
+          && content.address().equals(address)
+          && (content.businessId().isEmpty() || content.businessId().equals(businessId)))
+        return message;
+    }
+  }
+
+  /// Of two keys, of which 0 is none.
+  private static long lower(long one, long other) {
+    return one == 0 || (other != 0 && other < one) ? other : one;
+  }
+
+  /// Keys of the kept messages at an address that one process has had and another has not.
+  List<Long> givenToOnly(Address address, String bpmnProcessId, String otherId) {
+    var keys = new ArrayList<Long>();
+    for (long key = 0; (key = nextFor(otherId, address, key)) != 0; ) {
+      Message message = rows.get(key);
+      if (!message.isFor(bpmnProcessId)
+          && message.isFor(otherId)
+          && message.content().address().equals(address)) keys.add(key);
+    }
+    return keys;
+  }
+
+  private long nextFor(String bpmnProcessId, Address address, long above) {
+    Predicate<List<String>> isUntaken = takers -> !takers.contains(bpmnProcessId);
+    long plain = byAddress.after(address, isUntaken, above);
+    return narrowed.size() == 0 ? plain : lower(plain, narrowed.after(address, isUntaken, above));
+  }
+
+  /// Whether a message with this id is kept.
+  public boolean hasId(Address address, String messageId) {
+    long fingerprint = fingerprintOf(address, messageId);
+    for (long key = 0; (key = byId.after(fingerprint, key)) != 0; ) {
+      MessageContent content = rows.get(key).content();
+      if (content.messageId().equals(messageId) && content.address().equals(address)) return true;
+    }
+    return false;
+  }
+
+  private long fingerprintOf(Address address, String messageId) {
+    long fingerprint = fingerprints.of(messageId);
+    fingerprint = fingerprints.and(fingerprint, address.correlationKey());
+    fingerprint = fingerprints.and(fingerprint, address.messageName());
+    return fingerprints.and(fingerprint, address.tenantId());
+  }
+
+  public void apply(MessageEvent event) {
+    switch (event) {
+      case MessagePublished(long key, MessageContent content) -> {
+        rows.insert(key, aggregates.begin(Kind.MESSAGE, key), new Message(key, content));
+        index(key);
+      }
+      case MessageExpired(long key, MessageContent content) -> {
+        Message gone = rows.remove(key);
+        aggregates.end(gone.owner());
+        withdraw(gone);
+        if (!content.messageId().isEmpty())
+          byId.remove(fingerprintOf(content.address(), content.messageId()), key);
+        if (content.isKept()) due.remove(content.deadlineMs(), DueIndex.Kind.MESSAGE, key);
+      }
+      case MessageCorrelating(_, Waiting waiting, long messageKey, _, _) -> {
+        if (rows.has(messageKey))
+          changeTakers(messageKey, message -> message.take(waiting.bpmnProcessId()));
+      }
+      case MessageRejected(_, Waiting waiting, long messageKey) -> {
+        if (rows.has(messageKey))
+          changeTakers(messageKey, message -> message.giveBack(waiting.bpmnProcessId()));
+      }
+      case InstanceStarted started -> {
+        // It may have expired while its business id was claimed.
+        if (rows.has(started.messageKey()))
+          changeTakers(
+              started.messageKey(),
+              message -> message.take(started.subscription().bpmnProcessId()));
+      }
+      case MessageEvent.MessageMigrated(long key, String bpmnProcessId) ->
+          changeTakers(key, message -> message.take(bpmnProcessId));
+      case MessageEvent.SubscriptionMigrated _,
+          MessageEvent.SubscriptionPaused _,
+          MessageEvent.StartMigrated _ -> {}
+      case SubscriptionCreated _, MessageCorrelated _, SubscriptionDeleted _, StartReleased _ -> {}
+    }
+  }
+
+  private void changeTakers(long key, Consumer<Message> change) {
+    Message message = rows.edit(key);
+    withdraw(message);
+    change.accept(message);
+    offer(message);
+  }
+
+  private void offer(Message message) {
+    Address address = message.content().address();
+    String businessId = message.content().businessId();
+    (businessId.isEmpty() ? byAddress : narrowed).add(address, message.takers(), message.key());
+    if (!businessId.isEmpty())
+      byBusinessId.add(address.narrowedTo(businessId), message.takers(), message.key());
+  }
+
+  private void withdraw(Message message) {
+    Address address = message.content().address();
+    String businessId = message.content().businessId();
+    (businessId.isEmpty() ? byAddress : narrowed).remove(address, message.takers(), message.key());
+    if (!businessId.isEmpty())
+      byBusinessId.remove(address.narrowedTo(businessId), message.takers(), message.key());
+  }
+
+  /// Has one be found that was inserted or loaded.
+  public void index(long key) {
+    Message message = rows.get(key);
+    MessageContent content = message.content();
+    offer(message);
+    if (!content.messageId().isEmpty())
+      byId.add(fingerprintOf(content.address(), content.messageId()), key);
+    if (content.isKept()) due.add(content.deadlineMs(), DueIndex.Kind.MESSAGE, key);
+  }
+
+  public void forget(long key) {
+    rows.forget(key);
+  }
+
+  public void write(long key, StateWriter out) {
+    Message message = rows.get(key);
+    message.content().write(out);
+    out.writeInt(message.takers().size());
+    message.takers().forEach(out::writeText);
+    String businessId = message.content().businessId();
+    TraceContext trace = message.content().trace();
+    if (!businessId.isEmpty() || trace != null) out.writeText(businessId);
+    if (trace != null) RecordForm.of(TraceContext.class).write(trace, out);
+  }
+
+  public void load(Aggregate owner, StateReader in) {
+    MessageContent content = MessageContent.read(in);
+    var takers = new String[in.readCount()];
+    for (int i = 0; i < takers.length; i++) takers[i] = in.readText();
+    if (!in.atEnd()) {
+      String businessId = in.readText();
+      content =
+          content.with(businessId, in.atEnd() ? null : RecordForm.of(TraceContext.class).read(in));
+    }
+    var message = new Message(owner.key(), content);
+    for (String taker : takers) message.take(taker);
+    rows.load(owner.key(), owner, message);
+  }
+}

@@ -1,0 +1,77 @@
+package io.skep.domain.engine.process.message;
+
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.outbox.Mail;
+import io.skep.domain.engine.process.deployment.StartSubscription;
+import io.skep.domain.engine.process.element.event.SubscribedStartEvent.Trigger;
+import io.skep.domain.engine.process.message.MessageCommand.MigrateSubscription;
+import io.skep.domain.engine.process.message.MessageEvent.MessageMigrated;
+import io.skep.domain.engine.process.message.MessageEvent.StartMigrated;
+import io.skep.domain.engine.process.message.MessageEvent.SubscriptionMigrated;
+import io.skep.domain.engine.process.message.StartLockTable.Subject;
+
+/// Moves the message state of an instance that is migrated to a process with another id. Messages
+/// are given once to each process, so its subscriptions and its start lock count for the new one.
+public final class MigratedMessages {
+  private MigratedMessages() {}
+
+  /// Why an instance cannot become one of another process, `null` if it can.
+  public static String problemOf(long processInstanceKey, String bpmnProcessId, Turn turn) {
+    Subject held = turn.state().startLocks().heldBy(processInstanceKey);
+    if (held == null || held.bpmnProcessId().equals(bpmnProcessId)) return null;
+    if (!turn.state().startLocks().isHeld(of(bpmnProcessId, held))) return null;
+    return "a message with correlation key '%s' has started it, and process '%s' has a running instance that a message with the same key has started. Only one may run at a time."
+        .formatted(held.correlationKey(), bpmnProcessId);
+  }
+
+  /// If a message has started the instance, the former process may start the next one with that
+  /// correlation key, and the new process may not.
+  public static void moveStartLock(long processInstanceKey, String bpmnProcessId, Turn turn) {
+    Subject held = turn.state().startLocks().heldBy(processInstanceKey);
+    if (held == null || held.bpmnProcessId().equals(bpmnProcessId)) return;
+    Messages.release(processInstanceKey, turn);
+    turn.append(new StartMigrated(processInstanceKey, of(bpmnProcessId, held)));
+    for (StartSubscription start :
+        turn.state().startSubscriptions().of(bpmnProcessId, held.tenantId())) {
+      if (start.trigger() != Trigger.MESSAGE) continue;
+      var address = new Address(held.tenantId(), start.name(), held.correlationKey());
+      moveTaken(address, held.bpmnProcessId(), bpmnProcessId, turn);
+    }
+  }
+
+  private static Subject of(String bpmnProcessId, Subject held) {
+    return new Subject(held.tenantId(), bpmnProcessId, held.correlationKey());
+  }
+
+  /// Tells the partition of the correlation key that a subscription is of another process now.
+  public static void moveSubscription(long key, Turn turn) {
+    ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
+    var migrate = new MigrateSubscription(key, subscription.place().definition().bpmnProcessId());
+    Mail.deliver(ProcessSubscriptions.partitionOf(subscription.start(), turn), migrate, turn);
+  }
+
+  /// On the partition of the correlation key. The subscription keeps its age.
+  static void migrate(MigrateSubscription command, Turn turn) {
+    MessageSubscription subscription =
+        turn.state().messageSubscriptions().get(command.subscriptionKey());
+    if (subscription == null) return;
+    Waiting before = subscription.waiting();
+    String to = command.bpmnProcessId();
+    if (before.bpmnProcessId().equals(to)) return;
+    turn.append(new SubscriptionMigrated(subscription.key(), before.of(to)));
+    Message underWay =
+        subscription.messageKey() <= 0
+            ? null
+            : turn.state().messages().get(subscription.messageKey());
+    if (underWay != null && underWay.isFor(to))
+      turn.append(new MessageMigrated(underWay.key(), to));
+    if (!before.interrupting()) moveTaken(before.address(), before.bpmnProcessId(), to, turn);
+  }
+
+  /// Kept messages that the former process has had count as given to the new one. Otherwise the
+  /// instance would get them a second time, or they would start another instance when it ends.
+  private static void moveTaken(Address address, String from, String to, Turn turn) {
+    for (long key : turn.state().messages().givenToOnly(address, from, to))
+      turn.append(new MessageMigrated(key, to));
+  }
+}

@@ -1,0 +1,151 @@
+package io.skep.domain.engine.process.message;
+
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.outbox.Mail;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.event.Subscriptions;
+import io.skep.domain.engine.process.element.limits.InstanceSizeLimit;
+import io.skep.domain.engine.process.message.CorrelationCommand.AnswerAwaited;
+import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAwaited;
+import io.skep.domain.engine.process.message.MessageCommand.*;
+import io.skep.domain.engine.process.message.ProcessSubscription.Start;
+import io.skep.domain.engine.process.message.ProcessSubscriptionEvent.*;
+import io.skep.domain.engine.process.trace.Spans;
+import io.skep.domain.engine.process.trace.TraceContext;
+import io.skep.domain.json.JsonObject;
+
+/// The instance's side of waiting for a message.
+public final class ProcessSubscriptions {
+  private ProcessSubscriptions() {}
+
+  /// Begins to wait. The partition of the correlation key learns of it in its own time: a message
+  /// that is kept is not missed.
+  public static void open(ElementInstance self, Start start, Turn turn) {
+    long key = turn.nextKey();
+    turn.append(new SubscriptionOpening(key, self.key(), start, self.place()));
+    announce(key, self, start, turn);
+  }
+
+  private static void announce(long key, ElementInstance self, Start start, Turn turn) {
+    var waiting =
+        new Waiting(
+            key,
+            self.processInstanceKey(),
+            self.key(),
+            self.definition().bpmnProcessId(),
+            new Address(self.definition().tenantId(), start.messageName(), start.correlationKey()),
+            start.interrupting(),
+            turn.has(Feature.BUSINESS_IDS)
+                ? turn.state().elements().detailed().of(self.processInstanceKey()).businessIdOf(key)
+                : "");
+    Mail.deliver(partitionOf(start, turn), new OpenSubscription(waiting), turn);
+  }
+
+  /// Waits no longer. A message that is on its way is refused when it comes.
+  public static void close(long key, ElementInstance self, Turn turn) {
+    Start start = turn.state().processSubscriptions().get(key).start();
+    turn.append(new SubscriptionClosed(key, self.key(), start, self.place()));
+    Mail.deliver(partitionOf(start, turn), new CloseSubscription(key), turn);
+  }
+
+  /// Its process instance was suspended just now.
+  public static void pause(long key, Turn turn) {
+    if (!turn.has(Feature.PAUSED_SUBSCRIPTIONS)) return;
+    Start start = turn.state().processSubscriptions().get(key).start();
+    Mail.deliver(partitionOf(start, turn), new MessageCommand.PauseSubscription(key), turn);
+  }
+
+  /// Waits again once its process instance goes on. The partition of the correlation key has paused
+  /// the subscription, or has forgotten it when a message was refused, and may have kept messages.
+  public static void reopen(long key, Turn turn) {
+    ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
+    if (subscription == null) return;
+    ElementInstance self = turn.state().elements().get(subscription.elementInstanceKey());
+    Start start = subscription.start();
+    if (turn.has(Feature.PAUSED_SUBSCRIPTIONS)) {
+      announce(key, self, start, turn);
+      return;
+    }
+    close(key, self, turn);
+    open(self, start, turn);
+  }
+
+  static int partitionOf(Start start, Turn turn) {
+    return new Routing(turn.messagePartitionCount()).ofCorrelationKey(start.correlationKey());
+  }
+
+  static void confirm(long key, int partitionId, Turn turn) {
+    ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
+    if (subscription == null) {
+      // Within one partition the closing may have overtaken the opening, if that was left for a
+      // later turn. After a message that ended the waiting there is nothing left to close.
+      Mail.deliver(partitionId, new CloseSubscription(key), turn);
+      return;
+    }
+    ElementInstance holder = turn.state().elements().get(subscription.elementInstanceKey());
+    turn.append(new SubscriptionOpened(key, holder.key(), subscription.start(), holder.place()));
+  }
+
+  /// @param request as in [MessageSubscriptions#correlate]
+  static void correlate(
+      long key,
+      long messageKey,
+      JsonObject variables,
+      TraceContext trace,
+      long request,
+      Turn turn) {
+    ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
+    ElementInstance holder =
+        subscription == null
+            ? null
+            : turn.state().elements().get(subscription.elementInstanceKey());
+    if (holder == null || !Subscriptions.mayOccur(holder, subscription.start().event(), turn)) {
+      answer(key, messageKey, request, false, turn);
+      return;
+    }
+    Start start = subscription.start();
+    if (InstanceSizeLimit.declines(subscription, start.interrupting(), variables, turn)) {
+      answer(key, messageKey, request, false, turn);
+      return;
+    }
+    var taken =
+        new MessageCorrelated(key, holder.key(), start, holder.place(), messageKey, variables);
+    turn.append(taken);
+    if (turn.isTracing()) Spans.link(taken, trace, turn);
+    Subscriptions.occur(holder, start.event(), variables, turn);
+    answer(key, messageKey, request, true, turn);
+  }
+
+  /// A message met a fault in the engine. The instance gets no more of them, but others shall have
+  /// this one.
+  public static void refuse(CorrelateMessage refused, Turn turn) {
+    answer(
+        refused.subscriptionKey(),
+        refused.messageKey(),
+        MessageSubscriptions.NOBODY,
+        /* accepted */ false,
+        turn);
+  }
+
+  /// The same for a message whose sender wants to know who has taken it.
+  public static void refuse(CorrelateAwaited refused, Turn turn) {
+    answer(
+        refused.subscriptionKey(),
+        refused.messageKey(),
+        refused.request(),
+        /* accepted */ false,
+        turn);
+  }
+
+  private static void answer(long key, long messageKey, long request, boolean accepted, Turn turn) {
+    Command answer;
+    if (request != MessageSubscriptions.NOBODY)
+      answer = new AnswerAwaited(key, messageKey, request, accepted);
+    else
+      answer = accepted ? new AcceptMessage(key, messageKey) : new RejectMessage(key, messageKey);
+    Mail.deliver(Routing.ofKey(messageKey), answer, turn);
+  }
+}

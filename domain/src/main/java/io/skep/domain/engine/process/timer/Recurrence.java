@@ -1,0 +1,101 @@
+package io.skep.domain.engine.process.timer;
+
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.Period;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+
+/// The times at which a cycle is due.
+sealed interface Recurrence {
+
+  /// The first of them after a time.
+  ///
+  /// @throws DateTimeException if that is beyond what a date can be
+  Instant after(Instant time);
+
+  /// The same span again and again.
+  ///
+  /// @param start the first time. Each is counted from here, so that the last days of months and
+  ///   the hours that daylight saving leaves out shift no later ones
+  record Every(ZonedDateTime start, Span span) implements Recurrence {
+    @Override
+    public Instant after(Instant time) {
+      if (time.isBefore(start.toInstant())) return start.toInstant();
+      // A little too few at first: months and days are not all of one length, which evens out.
+      double passed = Duration.between(start.toInstant(), time).toMillis() - span.unevenMs();
+      long times = Math.max(0, (long) (passed / span.aboutMs()) - 2);
+      Instant next;
+      do next = span.addTo(start, ++times).toInstant();
+      while (!next.isAfter(time));
+      return next;
+    }
+  }
+
+  /// When a cron expression is due, on the clocks of a zone.
+  record ByCron(Cron cron, ZoneId zone) implements Recurrence {
+    @Override
+    public Instant after(Instant time) {
+      var local = time.atZone(zone).toLocalDateTime();
+      while (true) {
+        local = cron.after(local);
+        Instant next = local.atZone(zone).toInstant();
+        // Not in an hour that comes twice.
+        if (next.isAfter(time)) return next;
+      }
+    }
+  }
+
+  /// What ISO 8601 calls a duration: calendar days, months and years, and hours to fractions of a
+  /// second.
+  record Span(Period days, Duration time) {
+    private static final double DAY_MS = 86_400_000;
+
+    /// @param text `PT10S`, `P1DT2H`, `P1Y2M`; a sign in front negates it
+    /// @throws DateTimeException if it is not of that form
+    static Span of(String text) {
+      String stripped = text.strip();
+      boolean negative = stripped.startsWith("-");
+      String rest = negative || stripped.startsWith("+") ? stripped.substring(1) : stripped;
+      int t = rest.indexOf('T');
+      String date = t < 0 ? rest : rest.substring(0, t);
+      if (t < 0 && date.equals("P")) {
+        throw new DateTimeException(
+            "Expected a duration such as PT10S or P1D, but it is '%s'".formatted(text));
+      }
+      Duration time = t < 0 ? Duration.ZERO : Duration.parse("PT" + rest.substring(t + 1));
+      Period days = date.equals("P") ? Period.ZERO : Period.parse(date);
+      return negative ? new Span(days.negated(), time.negated()) : new Span(days, time);
+    }
+
+    ZonedDateTime addTo(ZonedDateTime start, long times) {
+      try {
+        ZonedDateTime day =
+            days.isZero() ? start : start.plus(days.multipliedBy(Math.toIntExact(times)));
+        return day.plus(time.multipliedBy(times));
+      } catch (ArithmeticException e) {
+        throw new DateTimeException("Expected a date, but it is beyond all dates", e);
+      }
+    }
+
+    /// Milliseconds, if months and years have their usual length.
+    @SuppressWarnings("JavaPeriodGetDays") // the months are added separately
+    double aboutMs() {
+      double length = days.toTotalMonths() * 30.436875 + days.getDays();
+      return length * DAY_MS + time.getSeconds() * 1e3 + time.getNano() / 1e6;
+    }
+
+    /// How far any number of them may be from as many times [#aboutMs].
+    double unevenMs() {
+      return days.isZero() ? 0 : 5 * DAY_MS;
+    }
+
+    /// Whether it is shorter than a timer can tell apart.
+    boolean isNothing() {
+      var start = ZonedDateTime.of(2001, 1, 31, 0, 0, 0, 0, ZoneOffset.UTC);
+      return aboutMs() < 1 || !addTo(start, 1).isAfter(start);
+    }
+  }
+}

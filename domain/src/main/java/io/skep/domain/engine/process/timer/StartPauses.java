@@ -1,0 +1,77 @@
+package io.skep.domain.engine.process.timer;
+
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.timer.StartTimerEvent.StartTimerCanceled;
+import io.skep.domain.engine.process.timer.StartTimerEvent.StartTimerPaused;
+import io.skep.domain.engine.process.timer.StartTimerEvent.StartTimerResumed;
+import io.skep.domain.engine.process.timer.TimerCommand.PauseStartTimers;
+import io.skep.domain.engine.process.timer.TimerCommand.ResumeStartTimers;
+
+/// Pauses and resumes start timers. A pause belongs to the process id, so it outlasts deployments
+/// and deletions of versions.
+final class StartPauses {
+  /// How many processes may be paused: each checkpoint writes them all.
+  static final int MOST = 10_000;
+
+  /// Of an id that is not deployed, in characters.
+  private static final int LONGEST_ID = 256;
+
+  private StartPauses() {}
+
+  static void pause(PauseStartTimers command, Turn turn) {
+    String id = command.bpmnProcessId();
+    String tenantId = command.tenantId();
+    StartTimerTable table = turn.state().startTimers();
+    boolean isDeployed = turn.state().processes().latest(id, tenantId) != null;
+    if (!isDeployed && (id.isBlank() || id.length() > LONGEST_ID || id.contains("\0"))) {
+      turn.reject(
+          Reason.INVALID_ARGUMENT,
+          "Expected a process id of 1 to %d characters, but it is none".formatted(LONGEST_ID));
+    } else if (table.isPaused(id, tenantId)) {
+      turn.reject(Reason.INVALID_STATE, refusal("pause", id, "they are paused already"));
+    } else if (!isDeployed && !command.evenIfNotDeployed()) {
+      turn.reject(Reason.NOT_FOUND, refusal("pause", id, "no such process is deployed"));
+    } else if (table.pausedCount() >= MOST) {
+      turn.reject(
+          Reason.INVALID_STATE,
+          refusal("pause", id, "those of %d processes are paused: resume some".formatted(MOST)));
+    } else {
+      turn.append(new StartPauseChanged(id, tenantId, true));
+      for (StartTimer timer : table.of(id, tenantId))
+        turn.append(new StartTimerPaused(paused(timer, true)));
+    }
+  }
+
+  static void resume(ResumeStartTimers command, Turn turn) {
+    String id = command.bpmnProcessId();
+    StartTimerTable table = turn.state().startTimers();
+    if (!table.isPaused(id, command.tenantId())) {
+      turn.reject(Reason.INVALID_STATE, refusal("resume", id, "they are not paused"));
+      return;
+    }
+    turn.append(new StartPauseChanged(id, command.tenantId(), false));
+    for (StartTimer timer : table.of(id, command.tenantId())) {
+      if (command.catchUp() || timer.start().dueAtMs() >= turn.nowMs())
+        turn.append(new StartTimerResumed(paused(timer, false)));
+      else skipMissed(timer, turn);
+    }
+  }
+
+  /// What a cycle has missed uses up none of its repetitions.
+  private static void skipMissed(StartTimer timer, Turn turn) {
+    turn.append(new StartTimerCanceled(timer));
+    Timer.Start start = timer.start();
+    if (start.interval().isEmpty()) return;
+    Timer.Start next = Timers.after(start, start.repetitions(), turn.nowMs());
+    if (next != null) StartTimers.create(timer.definition(), next, turn);
+  }
+
+  private static StartTimer paused(StartTimer timer, boolean isPaused) {
+    return new StartTimer(timer.key(), timer.definition(), timer.start(), isPaused);
+  }
+
+  private static String refusal(String verb, String id, String reason) {
+    return "Expected to %s the start timers of process '%s', but %s".formatted(verb, id, reason);
+  }
+}

@@ -1,0 +1,90 @@
+package io.skep.domain.engine.process.timer;
+
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.element.event.TimerStartEvent;
+import io.skep.domain.engine.process.element.event.definition.TimerDefinition;
+import io.skep.domain.engine.process.element.lifecycle.Elements;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.timer.StartTimerEvent.*;
+import io.skep.domain.expression.Evaluation;
+import io.skep.domain.json.Json;
+import java.time.DateTimeException;
+import java.util.List;
+
+/// Processes that start by themselves when a time has come: the newest version of each, on the
+/// partition where it was deployed and on no other.
+public final class StartTimers {
+  private StartTimers() {}
+
+  /// Another version has become the newest, or there is none any more.
+  ///
+  /// @param before the timers of the version that was the newest
+  /// @param latest `null` if there is none
+  /// @param again whether it was the newest before: then dates that are past are not made up for
+  public static void renew(
+      List<StartTimer> before, ProcessDefinition latest, boolean again, Turn turn) {
+    for (StartTimer timer : before) turn.append(new StartTimerCanceled(timer));
+    if (latest == null || Routing.ofKey(latest.key()) != turn.state().partitionId()) return;
+    for (Element element : latest.model().elements()) {
+      if (!(element instanceof TimerStartEvent event)) continue;
+      Timer.Start start = set(event, turn);
+      boolean isPast =
+          start != null && start.interval().isEmpty() && start.dueAtMs() < turn.nowMs();
+      if (start != null && !(again && isPast)) create(latest, start, turn);
+    }
+  }
+
+  /// The partition's time was set back. A cycle that has run ahead with it continues from now.
+  public static void timeWasReset(Turn turn) {
+    for (StartTimer timer : turn.state().startTimers().all()) {
+      Timer.Start old = timer.start();
+      // A date that an operator has set stays.
+      if (old.interval().isEmpty() || old.regularAtMs() != 0) continue;
+      var event = (TimerStartEvent) timer.definition().model().element(old.element());
+      Timer.Start next = set(event, turn);
+      if (next != null && next.dueAtMs() < turn.nowMs())
+        next = Timers.after(next, old.repetitions(), turn.nowMs());
+      if (next == null || next.dueAtMs() >= old.dueAtMs()) continue;
+      turn.append(new StartTimerCanceled(timer));
+      var start = new Timer.Start(old.element(), next.dueAtMs(), old.repetitions(), old.interval());
+      create(timer.definition(), start, turn);
+    }
+  }
+
+  /// A time that cannot be found out was refused when the model was read; what gives one then and
+  /// none now has no time.
+  private static Timer.Start set(TimerStartEvent event, Turn turn) {
+    TimerDefinition timer = event.timer();
+    if (!(turn.evaluate(timer.expression(), 0) instanceof Evaluation.Value value)) return null;
+    try {
+      return Timers.set(event.index(), timer.kind(), Json.unquote(value.json()), turn.nowMs());
+    } catch (DateTimeException e) {
+      return null;
+    }
+  }
+
+  /// Sets a start timer, paused if those of its process are, and returns its key.
+  static long create(ProcessDefinition definition, Timer.Start start, Turn turn) {
+    boolean isPaused =
+        turn.state().startTimers().isPaused(definition.bpmnProcessId(), definition.tenantId());
+    long key = turn.nextKey();
+    turn.append(new StartTimerCreated(new StartTimer(key, definition, start, isPaused)));
+    return key;
+  }
+
+  /// Fires a start timer. Returns the key of the instance that it has started, 0 if there is no
+  /// such timer
+  static long trigger(long key, Turn turn) {
+    StartTimer timer = turn.state().startTimers().get(key);
+    if (timer == null) return 0;
+    turn.append(new StartTimerTriggered(timer));
+    long instanceKey = turn.nextKey();
+    Elements.enterProcess(
+        instanceKey, timer.definition(), timer.start().element(), Turn.nothing(), turn);
+    Timer.Start next = Timers.next(timer.start(), turn.nowMs());
+    if (next != null) create(timer.definition(), next, turn);
+    return instanceKey;
+  }
+}

@@ -1,0 +1,76 @@
+package io.skep.domain.engine.process.timer;
+
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.engine.kernel.store.Aggregate;
+import io.skep.domain.engine.process.element.ElementInstanceTable;
+import io.skep.domain.engine.process.element.PartKind;
+import io.skep.domain.engine.process.element.PartTable;
+import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.element.SuspendedInstances;
+import io.skep.domain.engine.process.timer.DueIndex.Kind;
+import io.skep.domain.engine.process.timer.TimerEvent.*;
+
+/// All timers of the partition by key. Only [io.skep.domain.engine.State#apply] calls apply.
+public final class TimerTable {
+  private static final Timer.Start UNREAD = new Timer.Start(0, 0, 0, "");
+
+  private final PartTable<Timer> rows;
+  private final DueIndex due;
+  private final SuspendedInstances suspended;
+
+  public TimerTable(ElementInstanceTable elements, DueIndex due) {
+    rows =
+        new PartTable<>(
+            PartKind.TIMER,
+            elements,
+            (key, holder) -> new Timer(key, holder, UNREAD),
+            this::becomesDue);
+    this.due = due;
+    suspended = elements.suspended();
+  }
+
+  /// The timer, or `null` if there is none.
+  public Timer get(long key) {
+    return rows.get(key);
+  }
+
+  public int size() {
+    return rows.size();
+  }
+
+  public void apply(TimerEvent event) {
+    switch (event) {
+      case TimerCreated(long key, _, Timer.Start start, Place place) -> {
+        var timer = new Timer(key, place, start);
+        rows.begin(timer);
+        becomesDue(timer);
+      }
+      case TimerTriggered(long key, _, _, _) -> remove(key);
+      case TimerSuspended(long key, _, Timer.Start start, _) ->
+          due.remove(start.dueAtMs(), Kind.TIMER, key);
+      case TimerResumed(long key, _, _, _) -> becomesDue(rows.get(key));
+      case TimerCanceled(long key, _, _, _) -> remove(key);
+    }
+  }
+
+  private void becomesDue(Timer timer) {
+    if (isSuspended(timer)) return;
+    due.add(timer.start().dueAtMs(), Kind.TIMER, timer.key());
+  }
+
+  private void remove(long key) {
+    Timer timer = rows.end(key);
+    if (!isSuspended(timer)) due.remove(timer.start().dueAtMs(), Kind.TIMER, key);
+  }
+
+  private boolean isSuspended(Timer timer) {
+    return suspended.has(timer.place().processInstanceKey());
+  }
+
+  /// Reads what format 5 wrote.
+  public void loadFormat5(Place holder, Aggregate owner, StateReader in) {
+    long key = in.readLong();
+    var start = new Timer.Start(in.readInt(), in.readLong(), in.readInt(), in.readText());
+    rows.load(owner, new Timer(key, holder, start));
+  }
+}

@@ -1,0 +1,176 @@
+package io.skep.domain.engine.process.timer;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.operation.transfer.ImportCommand.ReviewReceipt;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.EndDistribution;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.event.AttachedEvent;
+import io.skep.domain.engine.process.element.event.Subscriptions;
+import io.skep.domain.engine.process.element.event.definition.TimerDefinition;
+import io.skep.domain.engine.process.element.lifecycle.Extraction;
+import io.skep.domain.engine.process.incident.Incidents;
+import io.skep.domain.engine.process.job.JobCommand.ReleaseJob;
+import io.skep.domain.engine.process.message.MessageCommand.ExpireMessage;
+import io.skep.domain.engine.process.timer.TimerCommand.*;
+import io.skep.domain.engine.process.timer.TimerEvent.*;
+import io.skep.domain.expression.Evaluation;
+import io.skep.domain.expression.ValueType;
+import io.skep.domain.json.Json;
+import java.time.DateTimeException;
+import java.util.List;
+import java.util.Locale;
+
+/// What happens when something is due.
+public final class Timers {
+  /// How long something that met a fault in the engine waits until it is tried again.
+  static final long POSTPONE_MS = 60_000;
+
+  private Timers() {}
+
+  /// What sees to a due thing.
+  public static Command commandFor(DueIndex.Due due) {
+    return switch (due.kind()) {
+      case TIMER -> new TriggerTimer(due.key());
+      case JOB -> new ReleaseJob(due.key());
+      case DEPLOYMENT -> new EndDistribution(due.key());
+      case MESSAGE -> new ExpireMessage(due.key());
+      case START -> new TriggerStart(due.key());
+      case RECEIPT -> new ReviewReceipt(due.key());
+    };
+  }
+
+  public static void process(TimerCommand command, Turn turn) {
+    switch (command) {
+      case TriggerTimer(long key) -> trigger(key, turn);
+      case TriggerStart(long key) -> StartTimers.trigger(key, turn);
+      case FireTimer(long key) -> TimerControls.fire(key, turn);
+      case RescheduleTimer(long key, var change) -> TimerControls.reschedule(key, change, turn);
+      case PauseStartTimers pause -> StartPauses.pause(pause, turn);
+      case ResumeStartTimers resume -> StartPauses.resume(resume, turn);
+      case PostponeDue(DueIndex.Due due) -> postpone(due, turn);
+      // The engine itself turns it into one command for each due thing.
+      case TriggerDue _ -> {}
+    }
+  }
+
+  /// What a timer is to be set to.
+  ///
+  /// @param event index of the event it belongs to
+  /// @return `null` if that cannot be found out: there is an incident then
+  public static Timer.Start start(
+      ElementInstance self, int event, TimerDefinition timer, Turn turn) {
+    return start(self, event, timer, turn.nowMs(), turn);
+  }
+
+  /// The same for a timer that counts from another time than now, epoch milliseconds.
+  public static Timer.Start start(
+      ElementInstance self, int event, TimerDefinition timer, long fromMs, Turn turn) {
+    Evaluation evaluation = turn.evaluate(timer.expression(), self.key());
+    if (!(evaluation instanceof Evaluation.Value value && isText(value.type()))) {
+      ValueType former =
+          timer.kind() == TimerDefinition.Kind.DATE ? ValueType.DATE_TIME : ValueType.DURATION;
+      List<ValueType> expected =
+          turn.has(Feature.COMPATIBLE_INCIDENT_TEXTS) ? timer.kind().types() : List.of(former);
+      String problem = Incidents.describe(timer.expression(), evaluation, expected);
+      Extraction.raise(self, problem, turn);
+      return null;
+    }
+    String text = Json.unquote(value.json());
+    try {
+      return set(event, timer.kind(), text, fromMs);
+    } catch (DateTimeException e) {
+      String expression = timer.expression().text();
+      String problem =
+          turn.has(Feature.COMPATIBLE_INCIDENT_TEXTS)
+              ? timer.kind().wrongFormat(text, expression, e.getMessage())
+              : "Expected the timer's expression '%s' to give a %s, but: %s"
+                  .formatted(
+                      expression, timer.kind().name().toLowerCase(Locale.ROOT), e.getMessage());
+      Extraction.raise(self, problem, turn);
+      return null;
+    }
+  }
+
+  /// @throws DateTimeException if the text is no such time
+  static Timer.Start set(int event, TimerDefinition.Kind kind, String text, long nowMs) {
+    return switch (kind) {
+      case DURATION -> new Timer.Start(event, TimerSchedule.after(nowMs, text), 1, "");
+      case DATE -> new Timer.Start(event, TimerSchedule.at(text), 1, "");
+      case CYCLE -> {
+        var cycle = TimerSchedule.cycle(nowMs, text);
+        yield new Timer.Start(event, cycle.firstAtMs(), cycle.repetitions(), cycle.interval());
+      }
+    };
+  }
+
+  private static boolean isText(ValueType type) {
+    return switch (type) {
+      case STRING, DURATION, PERIOD, DATE_TIME, DATE -> true;
+      case NULL, BOOLEAN, NUMBER, TIME, ARRAY, OBJECT, OTHER -> false;
+    };
+  }
+
+  /// It is waited for no longer.
+  public static void cancel(long key, ElementInstance holder, Turn turn) {
+    Timer.Start start = turn.state().timers().get(key).start();
+    turn.append(new TimerCanceled(key, holder.key(), start, holder.place()));
+  }
+
+  /// Its process instance was suspended just now.
+  public static void suspend(long key, Turn turn) {
+    Timer timer = turn.state().timers().get(key);
+    turn.append(new TimerSuspended(key, timer.elementInstanceKey(), timer.start(), timer.place()));
+  }
+
+  /// Its process instance was resumed just now.
+  public static void resume(long key, Turn turn) {
+    Timer timer = turn.state().timers().get(key);
+    turn.append(new TimerResumed(key, timer.elementInstanceKey(), timer.start(), timer.place()));
+  }
+
+  static void trigger(long key, Turn turn) {
+    Timer timer = turn.state().timers().get(key);
+    if (timer == null) return;
+    ElementInstance holder = turn.state().elements().get(timer.elementInstanceKey());
+    turn.append(new TimerTriggered(key, holder.key(), timer.start(), holder.place()));
+    if (!Subscriptions.mayOccur(holder, timer.start().element(), turn)) return;
+    Subscriptions.occur(holder, timer.start().element(), Turn.nothing(), turn);
+    Timer.Start next = next(timer.start(), turn.nowMs());
+    if (next != null
+        && holder.definition().model().element(next.element()) instanceof AttachedEvent event
+        && !event.interrupting()) {
+      turn.append(new TimerCreated(turn.nextKey(), holder.key(), next, holder.place()));
+    }
+  }
+
+  /// The next time of a cycle counts from when the last was due, not from when it was seen to, so
+  /// that it does not drift. Times that nobody could see to are left out.
+  public static Timer.Start next(Timer.Start start, long nowMs) {
+    // R0 repeats nothing, as R1 does: it fires once.
+    boolean last = start.repetitions() == 0 || start.repetitions() == 1;
+    if (start.interval().isEmpty() || last) return null;
+    int left = start.repetitions() < 0 ? -1 : start.repetitions() - 1;
+    // Fired by hand before its time, which stays.
+    if (nowMs < start.dueAtMs())
+      return new Timer.Start(
+          start.element(), start.dueAtMs(), left, start.interval(), start.regularAtMs());
+    return after(start, left, nowMs);
+  }
+
+  /// A cycle at its first regular time after now, `null` if there is none.
+  static Timer.Start after(Timer.Start start, int repetitions, long nowMs) {
+    try {
+      long dueAtMs = TimerSchedule.next(start.rhythmAtMs(), start.interval(), nowMs);
+      return new Timer.Start(start.element(), dueAtMs, repetitions, start.interval());
+    } catch (DateTimeException e) {
+      // There is no later time.
+      return null;
+    }
+  }
+
+  private static void postpone(DueIndex.Due due, Turn turn) {
+    turn.append(new DueEvent.DuePostponed(-1, due, turn.after(POSTPONE_MS)));
+  }
+}

@@ -1,0 +1,31 @@
+package io.skep.domain.engine.process.trace;
+
+import io.skep.domain.engine.process.element.Place;
+import java.util.List;
+
+/// The span of an element instance that has ended, or of an incident, in a sampled instance.
+///
+/// @param parentSpanId 0 for the root of a trace
+/// @param isParentRemote whether the parent is a span of another service
+/// @param place of the element instance; of an incident, the one that it stops
+/// @param startMs epoch milliseconds by the leaders' clocks, as is the end
+/// @param notes as in [OpenSpan]; an incident has the one of its creation
+public record EndedSpan(
+    TraceContext context,
+    long parentSpanId,
+    boolean isParentRemote,
+    Place place,
+    Ending ending,
+    long startMs,
+    long endMs,
+    List<SpanNote> notes,
+    int droppedNotes) {
+
+  /// Why the span is sent.
+  public enum Ending {
+    COMPLETED,
+    TERMINATED,
+    /// It has no duration, and shows at once what the element's span shows only at its end.
+    INCIDENT
+  }
+}

@@ -1,0 +1,69 @@
+package io.skep.domain.engine.process.trace;
+
+import static io.skep.domain.engine.process.trace.TraceContext.PARENT_HEADER;
+import static io.skep.domain.engine.process.trace.TraceContext.STATE_HEADER;
+
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.ElementEvent.TraceGiven;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.json.Json;
+import io.skep.domain.json.JsonObject;
+import org.jspecify.annotations.Nullable;
+
+/// Gives process instances their traces, and passes these on. Asked only while [Turn#isTracing].
+public final class Traces {
+  private Traces() {}
+
+  /// Gives its trace to a process instance that was made just now: that of its call activity, of
+  /// [Turn#traceParent], or a new one. One that an instance without a trace has called gets none.
+  public static void begin(long key, Turn turn) {
+    Sampling sampling = turn.state().sampling();
+    if (sampling == null) return;
+    long callerKey = turn.state().elements().get(key).callerKey();
+    if (callerKey == 0) {
+      var trace =
+          InstanceTrace.begin(turn.traceParent(), sampling, turn.seed(), key, turn.machineMs());
+      turn.append(new TraceGiven(key, trace));
+      return;
+    }
+    InstanceTrace around = traceOf(turn.state().elements().get(callerKey).place(), turn);
+    if (around != null) turn.append(new TraceGiven(key, around.call(callerKey, key)));
+  }
+
+  /// The span of an element instance, `null` if its process instance has no trace.
+  public static @Nullable TraceContext contextOf(Place place, Turn turn) {
+    InstanceTrace trace = traceOf(place, turn);
+    return trace == null ? null : contextOf(place, trace);
+  }
+
+  static TraceContext contextOf(Place place, InstanceTrace trace) {
+    return place.scopeKey() == 0
+        ? trace.context()
+        : trace.context().withSpan(trace.spanOf(place.key()));
+  }
+
+  static @Nullable InstanceTrace traceOf(Place place, Turn turn) {
+    ElementInstance root = turn.state().elements().get(place.processInstanceKey());
+    return root == null ? null : root.trace();
+  }
+
+  /// A job's headers with the span of its element instance, also one that is not sampled: so the
+  /// worker makes the same decision. Headers that the model has stay as they are.
+  public static JsonObject headers(JsonObject own, Place place, Turn turn) {
+    TraceContext context = contextOf(place, turn);
+    if (context == null || has(own, PARENT_HEADER)) return own;
+    var all = new JsonObject.Builder();
+    for (int i = 0; i < own.size(); i++) all.append(own.name(i), own, i);
+    all.append(PARENT_HEADER, Json.quote(context.traceparent()));
+    if (!context.state().isEmpty() && !has(own, STATE_HEADER))
+      all.append(STATE_HEADER, Json.quote(context.state()));
+    return all.build();
+  }
+
+  private static boolean has(JsonObject headers, String name) {
+    for (int i = 0; i < headers.size(); i++)
+      if (headers.name(i).equalsIgnoreCase(name)) return true;
+    return false;
+  }
+}

@@ -1,0 +1,204 @@
+package io.skep.domain.engine.process.usertask;
+
+import static io.skep.domain.engine.Rejection.Reason.INVALID_ARGUMENT;
+import static io.skep.domain.engine.Rejection.Reason.INVALID_STATE;
+import static io.skep.domain.engine.Rejection.Reason.NOT_FOUND;
+
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.PartKind;
+import io.skep.domain.engine.process.element.task.NativeUserTask;
+import io.skep.domain.engine.process.element.task.UserJobTask;
+import io.skep.domain.engine.process.job.Job;
+import io.skep.domain.engine.process.job.JobEvent.JobAssigned;
+import io.skep.domain.engine.process.job.JobKind;
+import io.skep.domain.engine.process.job.JobResult;
+import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
+import io.skep.domain.engine.process.usertask.UserTaskCommand.*;
+import io.skep.domain.engine.process.usertask.UserTaskCommand.SaveTaskDraft;
+import io.skep.domain.json.JsonObject;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Handles the commands of user tasks.
+public final class UserTasks {
+  private UserTasks() {}
+
+  public static void process(UserTaskCommand command, Turn turn) {
+    UserTask task = turn.sender().visible(turn.state().userTasks().get(command.userTaskKey()));
+    Job job = task == null ? jobOf(command, turn) : null;
+    if (job != null) {
+      changeJob(job, command, turn);
+      return;
+    }
+    if (task == null) {
+      turn.reject(
+          NOT_FOUND,
+          "Expected a user task with key '%d', but no such user task was found"
+              .formatted(command.userTaskKey()));
+      return;
+    }
+    if (refusesWhileWaiting(task, turn)) return;
+    boolean isDone =
+        switch (command) {
+          case AssignUserTask assign -> assign(task, assign, turn);
+          case UpdateUserTask update -> update(task, update, turn);
+          case CompleteUserTask complete -> complete(task, complete, turn);
+          case SaveTaskDraft save -> TaskDrafts.save(task, save.variables(), turn);
+        };
+    if (isDone) turn.answer(new Answer.Done(task.key()));
+  }
+
+  /// The job of a user task that a command is about; `null` if it is about none, or is nothing that
+  /// such a job takes.
+  public static @Nullable Job jobOf(UserTaskCommand command, Turn turn) {
+    if (!(command instanceof AssignUserTask || command instanceof SaveTaskDraft)
+        || !turn.has(Feature.TASK_DRAFTS_AND_JOB_ASSIGNEES)) return null;
+    Job job = turn.sender().visible(turn.state().jobs().get(command.userTaskKey()));
+    return job != null && job.type().equals(UserJobTask.JOB_TYPE) ? job : null;
+  }
+
+  private static void changeJob(Job job, UserTaskCommand command, Turn turn) {
+    boolean isDone =
+        command instanceof SaveTaskDraft save
+            ? TaskDrafts.save(job, save.variables(), turn)
+            : assign(job, (AssignUserTask) command, turn);
+    if (isDone) turn.answer(new Answer.Done(job.key()));
+  }
+
+  /// The assignee is a header of the job, where workers, searches and permissions read it.
+  private static boolean assign(Job job, AssignUserTask command, Turn turn) {
+    JsonObject headers = job.origin().headers();
+    if (refusesClaim(command, UserJobTask.peopleOf(headers).assignee(), turn)) return false;
+    JsonObject assigned = UserJobTask.withAssignee(headers, command.assignee());
+    turn.append(new JobAssigned(job.origin().withHeaders(assigned)));
+    return true;
+  }
+
+  private static boolean refusesWhileWaiting(UserTask task, Turn turn) {
+    if (task.waiting() == null) return false;
+    turn.reject(
+        INVALID_STATE,
+        "Expected to change user task with key '%d', but it waits for a listener of type '%s'"
+            .formatted(task.key(), task.waiting().event()));
+    return true;
+  }
+
+  /// Somebody sets variables on the element instance of a task.
+  ///
+  /// @return whether that is seen to here, because somebody listens to updates of the task
+  public static boolean setVariables(
+      ElementInstance self, JsonObject variables, boolean local, Turn turn) {
+    if (!(self.element() instanceof NativeUserTask heard)
+        || !self.isActive()
+        || !isHeard(heard, JobKind.UPDATING_LISTENER, turn)) return false;
+    UserTask task = turn.state().userTasks().get(self.part(PartKind.USER_TASK));
+    if (task == null) return false;
+    if (refusesWhileWaiting(task, turn)) return true;
+    var step =
+        new UserTaskTransition(
+            JobKind.UPDATING_LISTENER,
+            "update",
+            task.details(),
+            "",
+            variables,
+            0,
+            true,
+            turn.request(),
+            local ? VariableScoping.LOCAL : VariableScoping.MERGED,
+            List.of());
+    TaskListeners.begin(task, step, turn);
+    turn.answerLater();
+    return true;
+  }
+
+  public static void process(TaskListenerCommand command, Turn turn) {
+    switch (command) {
+      case ContinueTask(long elementInstanceKey, JobResult result) ->
+          TaskListeners.goOn(elementInstanceKey, result, turn);
+    }
+  }
+
+  public static void create(ElementInstance self, UserTaskDetails details, Turn turn) {
+    long atMs = turn.has(Feature.TASK_CREATION_TIME) ? turn.nowMs() : 0;
+    var created = new UserTask(turn.nextKey(), self.place(), details.withAssignee(""), atMs);
+    UserTaskTransition step = step(JobKind.CREATING_LISTENER, created.details());
+    TaskListeners.begin(created, step.toBeGivenTo(details.assignee()), turn);
+  }
+
+  /// A step that nobody waits for.
+  static UserTaskTransition step(JobKind event, UserTaskDetails to) {
+    return new UserTaskTransition(event, "", to, "", Turn.nothing(), 0, false, 0, null, List.of());
+  }
+
+  private static boolean refusesClaim(AssignUserTask command, String before, Turn turn) {
+    if (!command.allowOverride() && !before.isEmpty()) {
+      turn.reject(
+          INVALID_STATE,
+          "Expected to claim user task with key '%d', but it has already been assigned to '%s'"
+              .formatted(command.userTaskKey(), before));
+      return true;
+    }
+    if (!command.allowOverride() && command.assignee().isEmpty()) {
+      turn.reject(
+          INVALID_STATE,
+          "Expected to claim user task with key '%d', but there is nobody to claim it for: an assignee is needed"
+              .formatted(command.userTaskKey()));
+      return true;
+    }
+    return false;
+  }
+
+  private static boolean assign(UserTask task, AssignUserTask command, Turn turn) {
+    if (refusesClaim(command, task.details().assignee(), turn)) return false;
+    UserTaskDetails details = task.details().withAssignee(command.assignee());
+    String action = orUsual(command.action(), command.allowOverride() ? "assign" : "claim");
+    return take(task, JobKind.ASSIGNING_LISTENER, action, details, Turn.nothing(), turn);
+  }
+
+  private static String orUsual(String action, String usual) {
+    return action.isEmpty() ? usual : action;
+  }
+
+  private static boolean update(UserTask task, UpdateUserTask command, Turn turn) {
+    var update = new UserTaskUpdate(task.details(), command.changes());
+    if (update.problem() != null) {
+      turn.reject(
+          INVALID_ARGUMENT,
+          "Expected to update user task with key '%d', but %s"
+              .formatted(task.key(), update.problem()));
+      return false;
+    }
+    String action = orUsual(command.action(), "update");
+    return take(task, JobKind.UPDATING_LISTENER, action, update.result(), Turn.nothing(), turn);
+  }
+
+  private static boolean complete(UserTask task, CompleteUserTask command, Turn turn) {
+    String action = orUsual(command.action(), "complete");
+    return take(
+        task, JobKind.COMPLETING_LISTENER, action, task.details(), command.variables(), turn);
+  }
+
+  private static boolean isHeard(NativeUserTask task, JobKind event, Turn turn) {
+    return task.isHeard(event) || !turn.state().globalListeners().hearing(event).isEmpty();
+  }
+
+  /// @return whether the step is taken; else the answer comes when it is
+  private static boolean take(
+      UserTask task,
+      JobKind event,
+      String action,
+      UserTaskDetails to,
+      JsonObject variables,
+      Turn turn) {
+    boolean asks = isHeard((NativeUserTask) task.place().element(), event, turn);
+    var step =
+        new UserTaskTransition(
+            event, action, to, "", variables, 0, asks, asks ? turn.request() : 0, null, List.of());
+    if (TaskListeners.begin(task, step, turn)) return true;
+    turn.answerLater();
+    return false;
+  }
+}

@@ -1,0 +1,30 @@
+package io.skep.domain.engine.process.variable;
+
+import io.skep.domain.json.JsonObject;
+import java.lang.ref.WeakReference;
+import java.util.HashMap;
+import java.util.Map;
+
+/// Has called instances share large values in memory: each of 10,000 that a multi-instance activity
+/// calls gets the list of all items. No part of the state, and nobody can tell from outside.
+public final class SharedValues {
+  /// Smaller values are not worth it.
+  public static final int MIN_BYTES = 1_024;
+
+  private static final int MAX_NAMES = 1_024;
+
+  private final Map<String, WeakReference<byte[]>> lastByName = new HashMap<>();
+
+  SharedValues() {}
+
+  /// The value of a member. Not to be written to.
+  byte[] of(JsonObject document, int member) {
+    WeakReference<byte[]> reference = lastByName.get(document.name(member));
+    byte[] last = reference == null ? null : reference.get();
+    if (last != null && document.hasValue(member, last)) return last;
+    if (lastByName.size() >= MAX_NAMES) lastByName.clear();
+    byte[] value = document.value(member);
+    lastByName.put(document.name(member), new WeakReference<>(value));
+    return value;
+  }
+}

@@ -1,0 +1,55 @@
+package io.skep.domain.engine.process.variable;
+
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.incident.IncidentType;
+import io.skep.domain.engine.process.incident.Incidents;
+import io.skep.domain.json.ChunkedArray;
+import io.skep.domain.json.JsonObject;
+
+/// The size limit for the variables that a step creates. Each method tells whether they fit; if
+/// not, there is an incident.
+public final class VariableSizeLimit {
+  /// As much as a message has room for by default: no worker could be given more. Not a setting,
+  /// for all replicas have to agree.
+  public static final int MAX_VALUE_BYTES = 4 << 20;
+
+  private VariableSizeLimit() {}
+
+  /// Whether a variable is within the size limit.
+  ///
+  /// @param value as JSON
+  public static boolean fits(ElementInstance self, String name, byte[] value, Turn turn) {
+    turn.made(value.length);
+    return fits(self, name, value.length, turn);
+  }
+
+  /// Whether a list is within the size limit with one more item.
+  ///
+  /// @param item all that is new in the list, as JSON
+  public static boolean fits(
+      ElementInstance self, String name, ChunkedArray list, byte[] item, Turn turn) {
+    turn.made(item.length);
+    return fits(self, name, list.length(), turn);
+  }
+
+  public static boolean fit(ElementInstance self, JsonObject variables, Turn turn) {
+    turn.made(variables.text().length);
+    if (variables.text().length <= MAX_VALUE_BYTES) return true;
+    for (int i = 0; i < variables.size(); i++)
+      if (!fits(self, variables.name(i), variables.length(i), turn)) return false;
+    return true;
+  }
+
+  private static boolean fits(ElementInstance self, String name, int bytes, Turn turn) {
+    if (bytes <= MAX_VALUE_BYTES || !turn.has(Feature.RUNAWAY_LIMITS)) return true;
+    Incidents.raise(
+        self,
+        IncidentType.MESSAGE_SIZE_EXCEEDED,
+        "Expected variable '%s' to have %d bytes at most, but it would have %d. Make what it comes from smaller, and resolve the incident."
+            .formatted(name, MAX_VALUE_BYTES, bytes),
+        turn);
+    return false;
+  }
+}

@@ -1,5 +1,0 @@
-/// Deletion of all data of a partition.
-@NullMarked
-package io.skep.domain.engine.purge;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Adding partitions to a running cluster.
-@NullMarked
-package io.skep.domain.engine.scale;
-
-import org.jspecify.annotations.NullMarked;

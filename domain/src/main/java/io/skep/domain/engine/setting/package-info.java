@@ -1,5 +1,0 @@
-/// Cluster settings: values that are declared once and kept by every partition.
-@NullMarked
-package io.skep.domain.engine.setting;
-
-import org.jspecify.annotations.NullMarked;

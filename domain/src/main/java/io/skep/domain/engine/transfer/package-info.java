@@ -1,5 +1,0 @@
-/// Export and import of running process instances, in the format of `docs/instance-format.md`.
-@NullMarked
-package io.skep.domain.engine.transfer;
-
-import org.jspecify.annotations.NullMarked;
