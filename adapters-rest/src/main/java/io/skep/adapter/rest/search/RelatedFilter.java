@@ -50,7 +50,7 @@ record RelatedFilter(String name, Relation relation, Field theirs) {
   private static final Relation BATCH_ITEM =
       Relation.ofInstance(Entity.BATCH_OPERATION_ITEM, Condition.ALWAYS);
 
-  private static final List<RelatedFilter> OF_PROCESS_INSTANCES =
+  static final List<RelatedFilter> OF_PROCESS_INSTANCES =
       List.of(
           new RelatedFilter("elementId", ELEMENT, ElementInstanceFields.ELEMENT_ID),
           new RelatedFilter("elementInstanceState", ELEMENT, ElementInstanceFields.STATE),
