@@ -31,6 +31,7 @@
     <module>adapters-backup</module>
     <module>adapters-documents</module>
     <module>adapters-secrets</module>
+    <module>adapters-config</module>
     <module>adapters-raft</module>
     <module>adapters-http</module>
     <module>adapters-bpmn</module>
@@ -275,6 +276,11 @@
       <dependency>
         <groupId>io.skep</groupId>
         <artifactId>adapters-secrets</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>adapters-config</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bootstrap</artifactId>
   <name>Skep :: bootstrap</name>
-  <description>main, configuration, wiring, the executable jar</description>
+  <description>main, wiring, the executable jar</description>
 
   <properties>
     <skipTraining>false</skipTraining>
@@ -106,8 +106,8 @@
       <artifactId>load-generator</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-config</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -135,12 +135,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>

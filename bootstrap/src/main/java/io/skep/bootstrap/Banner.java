@@ -1,11 +1,11 @@
 package io.skep.bootstrap;
 
+import io.skep.adapter.config.BrokerConfig;
+import io.skep.adapter.config.GatewayConfig;
+import io.skep.adapter.config.Version;
 import io.skep.adapter.grpc.GatewayApiSettings;
 import io.skep.adapter.http.MonitoringSettings;
 import io.skep.adapter.rest.RestSettings;
-import io.skep.bootstrap.config.BrokerConfig;
-import io.skep.bootstrap.config.GatewayConfig;
-import io.skep.bootstrap.config.Version;
 import io.skep.bootstrap.system.BrokerMemory;
 import java.util.ArrayList;
 import java.util.List;

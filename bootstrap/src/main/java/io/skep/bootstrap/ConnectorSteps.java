@@ -1,5 +1,7 @@
 package io.skep.bootstrap;
 
+import io.skep.adapter.config.BrokerConfig;
+import io.skep.adapter.config.GatewayConfig;
 import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.Cluster;
@@ -12,8 +14,6 @@ import io.skep.adapter.connector.job.ConnectorWorker;
 import io.skep.adapter.connector.message.SendMessage;
 import io.skep.adapter.connector.rest.RestConnector;
 import io.skep.adapter.connector.webhook.WebhookConnector;
-import io.skep.bootstrap.config.BrokerConfig;
-import io.skep.bootstrap.config.GatewayConfig;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Broker;
 import java.time.Duration;

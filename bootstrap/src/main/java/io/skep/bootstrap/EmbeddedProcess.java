@@ -1,6 +1,6 @@
 package io.skep.bootstrap;
 
-import io.skep.bootstrap.config.BrokerConfig;
+import io.skep.adapter.config.BrokerConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,12 @@
 package io.skep.bootstrap;
 
+import io.skep.adapter.config.BrokerConfig;
+import io.skep.adapter.config.Configuration;
+import io.skep.adapter.config.ConfigurationException;
+import io.skep.adapter.config.GatewayConfig;
+import io.skep.adapter.config.Inputs;
+import io.skep.adapter.config.Role;
+import io.skep.adapter.config.Version;
 import io.skep.bootstrap.command.CommandLine;
 import io.skep.bootstrap.command.CommandLine.Task;
 import io.skep.bootstrap.command.CommandLine.UsageException;
@@ -8,13 +15,6 @@ import io.skep.bootstrap.command.ExitCodes;
 import io.skep.bootstrap.command.OfflineDeployment;
 import io.skep.bootstrap.command.RestoreCommand;
 import io.skep.bootstrap.command.UserCommand;
-import io.skep.bootstrap.config.BrokerConfig;
-import io.skep.bootstrap.config.Configuration;
-import io.skep.bootstrap.config.ConfigurationException;
-import io.skep.bootstrap.config.GatewayConfig;
-import io.skep.bootstrap.config.Inputs;
-import io.skep.bootstrap.config.Role;
-import io.skep.bootstrap.config.Version;
 import io.skep.bootstrap.security.OpenPortWarnings;
 import io.skep.bootstrap.system.BackgroundThreads;
 import io.skep.bootstrap.system.BrokerMemory;

@@ -1,10 +1,10 @@
 package io.skep.bootstrap;
 
+import io.skep.adapter.config.BrokerConfig;
+import io.skep.adapter.config.GatewayConfig;
 import io.skep.adapter.grpc.GatewayApiServer;
 import io.skep.adapter.http.MonitoringSettings;
 import io.skep.adapter.rest.RestServer;
-import io.skep.bootstrap.config.BrokerConfig;
-import io.skep.bootstrap.config.GatewayConfig;
 import io.skep.bootstrap.security.CertificateWatch;
 import io.skep.bootstrap.system.LoggedOperatorLog;
 import io.skep.bootstrap.training.WarmUp;

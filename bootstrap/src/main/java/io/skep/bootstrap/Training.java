@@ -2,10 +2,10 @@ package io.skep.bootstrap;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.bootstrap.config.BrokerConfig;
-import io.skep.bootstrap.config.Configuration;
-import io.skep.bootstrap.config.Inputs;
-import io.skep.bootstrap.config.Role;
+import io.skep.adapter.config.BrokerConfig;
+import io.skep.adapter.config.Configuration;
+import io.skep.adapter.config.Inputs;
+import io.skep.adapter.config.Role;
 import io.skep.bootstrap.security.OpenPortWarnings;
 import io.skep.bootstrap.system.BrokerMemory;
 import io.skep.bootstrap.training.SmallModel;

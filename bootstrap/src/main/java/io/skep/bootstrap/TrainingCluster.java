@@ -1,11 +1,11 @@
 package io.skep.bootstrap;
 
-import io.skep.bootstrap.config.BrokerConfig;
-import io.skep.bootstrap.config.Configuration;
-import io.skep.bootstrap.config.FreePorts;
-import io.skep.bootstrap.config.GatewayConfig;
-import io.skep.bootstrap.config.Inputs;
-import io.skep.bootstrap.config.Role;
+import io.skep.adapter.config.BrokerConfig;
+import io.skep.adapter.config.Configuration;
+import io.skep.adapter.config.FreePorts;
+import io.skep.adapter.config.GatewayConfig;
+import io.skep.adapter.config.Inputs;
+import io.skep.adapter.config.Role;
 import io.skep.port.in.CommandGateway;
 import java.nio.file.Path;
 import java.util.ArrayList;

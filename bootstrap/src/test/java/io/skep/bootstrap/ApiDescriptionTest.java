@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import io.skep.adapter.config.BrokerConfig;
+import io.skep.adapter.config.Configuration;
+import io.skep.adapter.config.Inputs;
+import io.skep.adapter.config.Role;
 import io.skep.adapter.rest.ApiDescription;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.http.RouteTable.Route;
-import io.skep.bootstrap.config.BrokerConfig;
-import io.skep.bootstrap.config.Configuration;
-import io.skep.bootstrap.config.Inputs;
-import io.skep.bootstrap.config.Role;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -3,10 +3,10 @@ package io.skep.bootstrap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.bootstrap.config.BrokerConfig;
-import io.skep.bootstrap.config.Configuration;
-import io.skep.bootstrap.config.Inputs;
-import io.skep.bootstrap.config.Role;
+import io.skep.adapter.config.BrokerConfig;
+import io.skep.adapter.config.Configuration;
+import io.skep.adapter.config.Inputs;
+import io.skep.adapter.config.Role;
 import io.skep.domain.cluster.Routing;
 import io.skep.mover.Move;
 import io.skep.mover.MoveOptions;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.adapter.config.BrokerConfig;
+import io.skep.adapter.config.Configuration;
+import io.skep.adapter.config.Inputs;
+import io.skep.adapter.config.Role;
 import io.skep.adapter.rest.http.RouteTable;
-import io.skep.bootstrap.config.BrokerConfig;
-import io.skep.bootstrap.config.Configuration;
-import io.skep.bootstrap.config.Inputs;
-import io.skep.bootstrap.config.Role;
 import io.skep.bootstrap.permission.Client;
 import io.skep.bootstrap.permission.Client.Answer;
 import io.skep.bootstrap.permission.Groups;

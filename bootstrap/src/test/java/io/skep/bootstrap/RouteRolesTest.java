@@ -3,10 +3,10 @@ package io.skep.bootstrap;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.skep.bootstrap.config.BrokerConfig;
-import io.skep.bootstrap.config.Configuration;
-import io.skep.bootstrap.config.Inputs;
-import io.skep.bootstrap.config.Role;
+import io.skep.adapter.config.BrokerConfig;
+import io.skep.adapter.config.Configuration;
+import io.skep.adapter.config.Inputs;
+import io.skep.adapter.config.Role;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.skep.adapter.export.host.JsonLinesExporter;
+import io.skep.adapter.export.host.ExporterSettings;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent.MessageReceived;
 import io.skep.domain.engine.kernel.record.Record;
@@ -36,7 +36,9 @@ class JsonLinesTest {
   @TempDir Path directory;
 
   private LedPartitions partitions(Path file) {
-    return new LedPartitions(directory.resolve("data"), JsonLinesExporter.to(file)).start().lead();
+    return new LedPartitions(directory.resolve("data"), ExporterSettings.jsonLines(file))
+        .start()
+        .lead();
   }
 
   private List<String> linesOf(Object... contents) {
@@ -208,7 +210,7 @@ class JsonLinesTest {
     // given: nobody takes anything yet
     Path file = directory.resolve("records.jsonl");
     var partitions =
-        new LedPartitions(directory.resolve("data"), JsonLinesExporter.to(file)).start();
+        new LedPartitions(directory.resolve("data"), ExporterSettings.jsonLines(file)).start();
     for (int i = 0; i < 30_000; i++) partitions.bring(variable("a", "1"));
 
     // when

@@ -1,8 +1,8 @@
 package io.skep.bootstrap.command;
 
-import io.skep.bootstrap.config.Distance;
-import io.skep.bootstrap.config.Role;
-import io.skep.bootstrap.config.value.FilePaths;
+import io.skep.adapter.config.Distance;
+import io.skep.adapter.config.Role;
+import io.skep.adapter.config.value.FilePaths;
 import io.skep.cli.CommandNames;
 import java.nio.file.Path;
 import java.util.ArrayList;

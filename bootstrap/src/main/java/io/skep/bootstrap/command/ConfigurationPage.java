@@ -1,7 +1,7 @@
 package io.skep.bootstrap.command;
 
-import io.skep.bootstrap.config.Configuration;
-import io.skep.bootstrap.config.Configuration.Line;
+import io.skep.adapter.config.Configuration;
+import io.skep.adapter.config.Configuration.Line;
 import java.nio.file.Path;
 
 /// What `skep config` prints: each value and where it comes from, as YAML that can be read again.

@@ -1,9 +1,9 @@
 package io.skep.bootstrap.command;
 
 import io.skep.adapter.backup.StoredBackups;
+import io.skep.adapter.config.BrokerConfig;
 import io.skep.adapter.raft.RestoredData;
 import io.skep.bootstrap.command.CommandLine.UsageException;
-import io.skep.bootstrap.config.BrokerConfig;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import java.io.PrintStream;
 import java.nio.file.Path;

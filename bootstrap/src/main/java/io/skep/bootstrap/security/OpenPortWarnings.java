@@ -1,10 +1,10 @@
 package io.skep.bootstrap.security;
 
 import io.skep.adapter.access.AccessSettings;
+import io.skep.adapter.config.BrokerConfig;
+import io.skep.adapter.config.GatewayConfig;
 import io.skep.adapter.grpc.GatewayApiSettings;
 import io.skep.adapter.rest.RestSettings;
-import io.skep.bootstrap.config.BrokerConfig;
-import io.skep.bootstrap.config.GatewayConfig;
 import io.skep.domain.cluster.Address;
 import io.skep.port.out.member.MemberSecrets;
 import java.net.InetAddress;

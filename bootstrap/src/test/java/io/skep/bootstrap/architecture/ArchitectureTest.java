@@ -99,6 +99,7 @@ class ArchitectureTest {
     "domainIsLayered, domain.view.KnowsSearches",
     "domainIsLayered, domain.cluster.KnowsCommands",
     "adaptersDoNotKnowEachOther, adapter.raft.CallsHttp",
+    "adaptersDoNotKnowEachOther, adapter.config.StartsAServer",
     "onlyBootstrapKnowsAdapters, port.in.CallsAnAdapter",
     "httpServerKnowsNoPorts, http.KnowsAPort",
     "adaptersDoNotKnowBootstrap, adapter.raft.ReadsConfiguration",

@@ -60,7 +60,7 @@ record Rules(String root) {
     LIBRARIES.put("io.modelcontextprotocol..", new String[] {"adapter.rest.mcp.."});
     LIBRARIES.put("reactor..", new String[] {"adapter.rest.mcp.."});
     LIBRARIES.put("io.opentelemetry..", new String[] {"adapter.tracing.."});
-    LIBRARIES.put("org.snakeyaml..", new String[] {"bootstrap.."});
+    LIBRARIES.put("org.snakeyaml..", new String[] {"adapter.config.."});
   }
 
   private String in(String packages) {
@@ -113,8 +113,15 @@ record Rules(String root) {
         .callConstructor(java.util.SplittableRandom.class);
   }
 
+  /// The configuration builds the settings of the other adapters, so it may use their values.
   ArchRule adaptersDoNotKnowEachOther() {
-    return slices().matching(in("adapter.(*)..")).should().notDependOnEachOther();
+    return slices()
+        .matching(in("adapter.(*).."))
+        .should()
+        .notDependOnEachOther()
+        .ignoreDependency(
+            resideInAnyPackage(in("adapter.config..")),
+            JavaClass.Predicates.RECORDS.or(JavaClass.Predicates.ENUMS));
   }
 
   ArchRule onlyBootstrapKnowsAdapters() {

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.skep.adapter.config.Role;
 import io.skep.bootstrap.command.CommandLine.Task;
 import io.skep.bootstrap.command.CommandLine.UsageException;
-import io.skep.bootstrap.config.Role;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -28,4 +28,13 @@ public record ExporterSettings(
   public ExporterSettings masking(MaskedVariables masked) {
     return new ExporterSettings(id, className, jar, arguments, masked);
   }
+
+  /// Returns the settings of the built-in exporter that writes records to a file as JSON lines.
+  public static ExporterSettings jsonLines(Path file) {
+    return new ExporterSettings(
+        JsonLinesExporter.ID,
+        JsonLinesExporter.class.getName(),
+        null,
+        Map.of(JsonLinesExporter.FILE, file.toString()));
+  }
 }

@@ -31,9 +31,9 @@ public final class JsonLinesExporter implements Exporter {
   private static final Logger LOG = LoggerFactory.getLogger(JsonLinesExporter.class);
 
   /// How metrics and logs name it.
-  private static final String ID = "recordLog";
+  static final String ID = "recordLog";
 
-  private static final String FILE = "file";
+  static final String FILE = "file";
 
   private static final Map<Path, Object> LOCKS = new ConcurrentHashMap<>();
 
@@ -87,12 +87,6 @@ public final class JsonLinesExporter implements Exporter {
   @SuppressWarnings("NullAway.Init") // `configure` and `open` set the rest.
   JsonLinesExporter(Sync sync) {
     this.sync = sync;
-  }
-
-  /// What brings records into this file.
-  public static ExporterSettings to(Path file) {
-    return new ExporterSettings(
-        ID, JsonLinesExporter.class.getName(), null, Map.of(FILE, file.toString()));
   }
 
   @Override

@@ -1,0 +1,159 @@
+package io.skep.adapter.config.keys;
+
+import static io.skep.adapter.config.value.ValueType.bool;
+import static io.skep.adapter.config.value.ValueType.choice;
+import static io.skep.adapter.config.value.ValueType.text;
+import static io.skep.adapter.config.value.ValueType.texts;
+
+import io.skep.adapter.config.Configuration;
+import io.skep.adapter.config.Key;
+import io.skep.adapter.config.KeyGroup;
+import io.skep.adapter.config.Lists;
+import io.skep.adapter.config.value.ValueType;
+import java.time.Duration;
+import java.util.List;
+
+/// Camunda's keys for who has to say who they are, and how.
+public final class AuthenticationKeys {
+  private static final String PREFIX = "camunda.security.authentication.";
+  public static final String OIDC = PREFIX + "oidc.";
+
+  /// Is set for whatever else asks for a protected API, once the configuration is read.
+  public static final Key<Boolean> UNPROTECTED =
+      Key.optional(
+          PREFIX + "unprotected-api",
+          bool(),
+          "`false` with a method, a provider, authorizations, initial users or tenants, or a profile such as `identity-auth`, else `true`",
+          "If `false`, callers have to say who they are. If `true`, the other keys of this section have no effect; it does not turn"
+              + " `skep.access.*` off");
+
+  public static final Key<String> METHOD =
+      Key.optional(
+          PREFIX + "method",
+          choice("basic", "oidc", "none"),
+          "`basic`, unless `skep.access.oidc.issuer` is set and there are no initial users",
+          "How callers of a protected API say who they are: by the password of a user, or by a token");
+  public static final Key<Boolean> AUTHORIZATIONS =
+      Key.optional(
+          "camunda.security.authorizations.enabled",
+          bool(),
+          "`true` with a protected API",
+          "If `false`, whoever is known may do everything, [but for callers who have Skep's roles](security.md#authorizations-off)");
+  public static final Key<Boolean> TENANT_API =
+      Key.of(
+          "camunda.security.multi-tenancy.api-enabled",
+          bool(),
+          "true",
+          "If `false`, the calls below `/v2/tenants` are refused");
+  public static final Key<String> ID_PATTERN =
+      Key.optional(
+          "camunda.security.id-validation-pattern",
+          text(),
+          "`[a-zA-Z0-9_~@.+-]+`",
+          "Regular expression that the ids of new users, roles and mapping rules have to match");
+
+  public static final Key<String> ISSUER =
+      Key.optional(
+          OIDC + "issuer-uri",
+          text(),
+          "none",
+          "Identity provider whose tokens are taken, as its tokens name it");
+  public static final Key<String> KEYS =
+      Key.optional(
+          OIDC + "jwk-set-uri",
+          text(),
+          "the issuer is asked",
+          "Where the provider's keys are. Without `issuer-uri` a token that they have signed may name any issuer");
+  public static final Key<List<String>> MORE_KEYS =
+      Key.optional(
+          OIDC + "additional-jwk-set-uris",
+          texts(),
+          "none",
+          "More places with keys of the provider");
+  public static final Key<List<String>> AUDIENCES =
+      Key.optional(
+          OIDC + "audiences",
+          texts(),
+          "any; `zeebe-api` for [tokens with Skep's roles](security.md#authorizations-off)",
+          "A token has to be made out for one of these");
+  public static final Key<String> NAME_CLAIM =
+      Key.optional(
+          OIDC + "username-claim",
+          text(),
+          "`sub`",
+          "[Where](security.md#tokens) a token names its user");
+  public static final Key<String> CLIENT_CLAIM =
+      Key.optional(
+          OIDC + "client-id-claim",
+          text(),
+          "no token is a client's",
+          "Where a token names its client");
+  public static final Key<Boolean> PREFER_NAME =
+      Key.of(
+          OIDC + "prefer-username-claim",
+          bool(),
+          "false",
+          "Whether a token that names both a user and a client is the user's");
+  public static final Key<String> GROUPS_CLAIM =
+      Key.optional(
+          OIDC + "groups-claim",
+          text(),
+          "groups have the members that were assigned",
+          "Where a token names the ids of its groups, in place of those to which its caller is assigned");
+  public static final Key<Duration> CLOCK_SKEW =
+      Key.of(
+          OIDC + "clock-skew",
+          ValueType.duration(Duration.ZERO),
+          "1m",
+          "For so long a token counts before its beginning and after its end");
+
+  public static final List<Key<?>> OF_PROVIDER =
+      List.of(
+          ISSUER,
+          KEYS,
+          MORE_KEYS,
+          AUDIENCES,
+          NAME_CLAIM,
+          CLIENT_CLAIM,
+          PREFER_NAME,
+          GROUPS_CLAIM,
+          CLOCK_SKEW);
+
+  public static final List<Key<?>> ALL =
+      Lists.concat(
+          List.of(UNPROTECTED, METHOD, AUTHORIZATIONS, TENANT_API, ID_PATTERN), OF_PROVIDER);
+
+  /// Without its fields, which [#providers] adds.
+  public static final KeyGroup PROVIDERS =
+      new KeyGroup(
+          PREFIX + "providers.oidc",
+          false,
+          List.of(),
+          "Further identity providers, each with the keys that are below `camunda.security.authentication.oidc`");
+
+  private AuthenticationKeys() {}
+
+  /// The group of further providers, with a field for each of the keys that is the plain
+  /// provider's.
+  public static KeyGroup providers(List<Key<?>> keys) {
+    List<Key<?>> fields =
+        keys.stream()
+            .filter(key -> key.name().startsWith(OIDC))
+            .<Key<?>>map(AuthenticationKeys::asField)
+            .toList();
+    return new KeyGroup(PROVIDERS.name(), false, fields, PROVIDERS.description());
+  }
+
+  static <T> Key<T> asField(Key<T> key) {
+    return key.named(key.name().substring(OIDC.length()));
+  }
+
+  /// Whether Camunda's keys have callers say who they are.
+  public static boolean isProtected(Configuration configuration) {
+    return !configuration.of(UNPROTECTED, true);
+  }
+
+  static boolean asksForTokens(Configuration configuration) {
+    return isProtected(configuration) && configuration.of(METHOD, "").equals("oidc");
+  }
+}

@@ -1,0 +1,200 @@
+package io.skep.adapter.config.keys;
+
+import io.skep.adapter.backup.BackupSettings;
+import io.skep.adapter.backup.BackupSettings.Kind;
+import io.skep.adapter.config.Configuration;
+import io.skep.adapter.config.Key;
+import io.skep.adapter.config.Version;
+import io.skep.adapter.config.value.ValueType;
+import io.skep.port.in.backup.BackupPlan;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/// Keys for the store and the schedule of backups.
+public final class BackupKeys {
+  private static final String PREFIX = "zeebe.broker.data.backup.";
+  private static final String S3 = PREFIX + "s3.";
+
+  /// What these are called since 8.8.
+  private static final String CAMUNDA = "camunda.data.primary-storage.backup.";
+
+  public static final Key<String> STORE =
+      Key.of(
+              PREFIX + "store",
+              ValueType.choice("NONE", "FILESYSTEM", "S3"),
+              "NONE",
+              "Where [backups](run.md#back-up-and-restore) are kept: in a directory, or in a bucket of a"
+                  + " service that speaks S3. The same on all brokers")
+          .alias(CAMUNDA + "store", "");
+
+  public static final Key<Path> DIRECTORY =
+      Key.optional(
+              PREFIX + "filesystem.basePath",
+              ValueType.path(),
+              "none; needed with store FILESYSTEM",
+              "With store FILESYSTEM, the directory: on a volume that all brokers mount, and not on a"
+                  + " broker's own disk")
+          .alias(CAMUNDA + "filesystem.base-path", "");
+
+  static final Key<String> BUCKET =
+      Key.optional(
+              S3 + "bucketName",
+              ValueType.name(),
+              "none; needed with store S3",
+              "With store S3, the bucket, which has to be there")
+          .alias(CAMUNDA + "s3.bucket-name", "");
+  static final Key<String> BASE_PATH =
+      Key.optional(
+              S3 + "basePath",
+              ValueType.name(),
+              "the root of the bucket",
+              "Where in the bucket backups are; each cluster needs a place of its own")
+          .alias(CAMUNDA + "s3.base-path", "");
+  static final Key<String> ENDPOINT =
+      Key.optional(
+              S3 + "endpoint",
+              ValueType.name(),
+              "that of AWS",
+              "Address of the service, with `https://`")
+          .alias(CAMUNDA + "s3.endpoint", "");
+  static final Key<String> REGION =
+      Key.optional(
+              S3 + "region", ValueType.name(), "what the environment says", "Region of the bucket")
+          .alias(CAMUNDA + "s3.region", "");
+  static final Key<String> ACCESS_KEY =
+      Key.optional(
+              S3 + "accessKey",
+              ValueType.name(),
+              "what the environment has, as with the tools of AWS",
+              "Name of the key by which the broker proves itself; with `secretKey`")
+          .alias(CAMUNDA + "s3.access-key", "");
+  static final Key<String> SECRET_KEY =
+      Key.optional(S3 + "secretKey", ValueType.name(), "what the environment has", "The key itself")
+          .alias(CAMUNDA + "s3.secret-key", "");
+  static final Key<Duration> CALL_TIMEOUT =
+      Key.of(
+              S3 + "apiCallTimeout",
+              ValueType.duration(Duration.ofSeconds(1)),
+              "3m",
+              "How long one request may take, with all its repetitions: that for a file, too")
+          .alias(CAMUNDA + "s3.api-call-timeout", "");
+  static final Key<Boolean> PATH_STYLE =
+      Key.of(
+              S3 + "forcePathStyleAccess",
+              ValueType.bool(),
+              "false",
+              "Whether the bucket's name stands in the path and not in the host's name, which most services"
+                  + " but AWS need")
+          .alias(CAMUNDA + "s3.force-path-style-access", "");
+
+  public static final Key<String> SCHEDULE =
+      Key.of(
+              PREFIX + "schedule",
+              BackupSchedules.type(),
+              "none",
+              "When [backups](run.md#backups-by-the-clock) are taken without being asked for")
+          .alias(CAMUNDA + "schedule", "");
+  static final Key<Duration> WINDOW =
+      Key.optional(
+              PREFIX + "retention.window",
+              ValueType.duration(Duration.ofMinutes(1)),
+              "they stay",
+              "After so long backups are deleted, but never the last one that can be restored")
+          .alias(CAMUNDA + "retention.window", "");
+  static final Key<Integer> KEEP =
+      Key.of(
+          "skep.broker.backup.keep",
+          ValueType.number(0, Integer.MAX_VALUE),
+          "0",
+          "So many backups that can be restored are kept, and older ones deleted; 0 for all");
+
+  public static final List<Key<?>> ALL =
+      List.of(
+          STORE,
+          DIRECTORY,
+          BUCKET,
+          BASE_PATH,
+          ENDPOINT,
+          REGION,
+          ACCESS_KEY,
+          SECRET_KEY,
+          CALL_TIMEOUT,
+          PATH_STYLE,
+          SCHEDULE,
+          WINDOW,
+          KEEP);
+
+  private BackupKeys() {}
+
+  public static BackupSettings settings(Configuration configuration) {
+    Kind kind = kind(configuration);
+    return new BackupSettings(
+        kind,
+        kind == Kind.FILESYSTEM ? configuration.file(DIRECTORY) : null,
+        kind == Kind.S3 ? s3(configuration) : null,
+        configuration.of(BrokerKeys.NODE_ID),
+        Version.text());
+  }
+
+  public static BackupPlan plan(Configuration configuration) {
+    return new BackupPlan(
+        configuration.of(BrokerKeys.NODE_ID),
+        BackupSchedules.cycle(configuration.of(SCHEDULE)),
+        configuration.of(KEEP),
+        configuration.of(WINDOW, null));
+  }
+
+  private static Kind kind(Configuration configuration) {
+    return Kind.valueOf(configuration.of(STORE));
+  }
+
+  private static BackupSettings.S3 s3(Configuration configuration) {
+    return new BackupSettings.S3(
+        configuration.of(BUCKET),
+        configuration.of(ENDPOINT),
+        configuration.of(REGION),
+        configuration.of(ACCESS_KEY),
+        configuration.of(SECRET_KEY),
+        configuration.of(PATH_STYLE),
+        configuration.of(BASE_PATH, ""),
+        configuration.of(CALL_TIMEOUT));
+  }
+
+  /// What is missing, empty if nothing is.
+  public static List<String> problems(Configuration configuration) {
+    if (kind(configuration) == Kind.NONE && !plan(configuration).cycle().isEmpty())
+      return List.of(
+          "Expected %s to be set, as backups are to be taken by %s (%s)"
+              .formatted(STORE.name(), SCHEDULE.name(), configuration.source(SCHEDULE)));
+    String endpoint = configuration.of(ENDPOINT);
+    if (kind(configuration) == Kind.S3 && endpoint != null && !isHttpAddress(endpoint))
+      return List.of(
+          "Expected %s to be an address such as https://minio:9000, but it is '%s' (%s)"
+              .formatted(ENDPOINT.name(), endpoint, configuration.source(ENDPOINT)));
+    Key<?> needed =
+        switch (kind(configuration)) {
+          case NONE -> null;
+          case FILESYSTEM -> DIRECTORY;
+          case S3 -> BUCKET;
+        };
+    if (needed == null || configuration.of(needed) != null) return List.of();
+    return List.of(
+        "Expected %s to be set, as %s is %s (%s)"
+            .formatted(
+                needed.name(), STORE.name(), configuration.of(STORE), configuration.source(STORE)));
+  }
+
+  private static boolean isHttpAddress(String text) {
+    try {
+      var address = new URI(text);
+      return address.getRawAuthority() != null
+          && ("http".equalsIgnoreCase(address.getScheme())
+              || "https".equalsIgnoreCase(address.getScheme()));
+    } catch (URISyntaxException _) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,194 @@
+package io.skep.adapter.config.keys;
+
+import static io.skep.adapter.config.value.ValueType.bool;
+import static io.skep.adapter.config.value.ValueType.choice;
+import static io.skep.adapter.config.value.ValueType.duration;
+import static io.skep.adapter.config.value.ValueType.name;
+import static io.skep.adapter.config.value.ValueType.number;
+import static io.skep.adapter.config.value.ValueType.size;
+import static io.skep.adapter.config.value.ValueType.text;
+import static io.skep.adapter.config.value.ValueType.texts;
+
+import io.skep.adapter.config.Configuration;
+import io.skep.adapter.config.Key;
+import io.skep.adapter.config.Lists;
+import io.skep.adapter.config.value.ValueType;
+import io.skep.adapter.connector.ConnectorSettings;
+import io.skep.adapter.connector.http.AllowedHost;
+import io.skep.adapter.connector.http.HttpSettings;
+import io.skep.adapter.connector.webhook.WebhookSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Keys for the connectors in a gateway, under `skep.connectors`.
+public final class ConnectorKeys {
+  private static final String PREFIX = "skep.connectors.";
+  private static final List<String> TYPES =
+      List.of(ConnectorSettings.REST, ConnectorSettings.SEND_MESSAGE, ConnectorSettings.WEBHOOK);
+
+  public static final Key<Boolean> ENABLED =
+      Key.of(
+          PREFIX + "enabled",
+          bool(),
+          "false",
+          "Whether this gateway runs the connectors REST, send message and webhook");
+  static final Key<List<String>> DISABLED_TYPES =
+      Key.optional(
+          PREFIX + "disabledTypes",
+          checked("types separated by commas, of " + String.join(", ", TYPES), ConnectorKeys::type),
+          "none",
+          "Connectors that are left to another runtime, such as `io.camunda:http-json:1`");
+  static final Key<Integer> MAX_CALLS =
+      Key.of(
+          PREFIX + "maxCalls",
+          number(1, 1_000),
+          "32",
+          "How many jobs of each connector this gateway works on at once");
+  static final Key<List<String>> ALLOWED_HOSTS =
+      Key.optional(
+          HttpSettings.ALLOWED_HOSTS_KEY,
+          checked(
+              "hosts separated by commas, such as shop.example.com, *.example.com, *, localhost:8000,"
+                  + " 10.1.0.0/16 or [fd00::1]:443",
+              ConnectorKeys::host),
+          "none",
+          "The hosts that connectors may call, also for tokens and keys");
+  static final Key<Integer> MAX_BODY =
+      Key.of(
+          HttpSettings.MAX_BODY_KEY,
+          size(1 << 10, 64 << 20),
+          "4MB",
+          "The largest body of a call or its response, but for documents that are streamed");
+  static final Key<Duration> MAX_DURATION =
+      Key.of(
+          HttpSettings.MAX_DURATION_KEY,
+          duration(Duration.ofSeconds(1)),
+          "10m",
+          "How long a call may take with its redirects, whatever time-outs the model sets");
+  private static final ProxyKeys HTTP_PROXY = ProxyKeys.of("http");
+  private static final ProxyKeys HTTPS_PROXY = ProxyKeys.of("https");
+  static final Key<List<String>> NON_PROXY_HOSTS =
+      Key.optional(
+              PREFIX + "http.nonProxyHosts",
+              texts(),
+              "none",
+              "Hosts that are called without a proxy; `*` stands for any characters")
+          .alias("connector.http.non.proxy.hosts", "");
+
+  static final Key<Integer> WEBHOOK_BODY =
+      Key.of(
+          WebhookSettings.MAX_BODY_KEY,
+          size(1 << 10, 64 << 20),
+          "4MB",
+          "The largest body of a request to a [webhook](webhooks.md); a larger one gets 413");
+  static final Key<Integer> WEBHOOK_RATE =
+      Key.of(
+          WebhookSettings.MAX_RATE_KEY,
+          number(1, 1_000_000),
+          "1000",
+          "How many requests a second this gateway takes for one webhook's context; more get 429");
+  static final Key<Duration> MESSAGE_TTL =
+      Key.of(
+          "camunda.connector.inbound.message.ttl",
+          duration(Duration.ZERO),
+          "1h",
+          "How long a webhook's message is kept if its element has no `messageTtl`");
+
+  public static final List<Key<?>> ALL =
+      Lists.concat(
+          List.of(ENABLED, DISABLED_TYPES, MAX_CALLS, ALLOWED_HOSTS, MAX_BODY, MAX_DURATION),
+          HTTP_PROXY.all(),
+          HTTPS_PROXY.all(),
+          List.of(NON_PROXY_HOSTS, WEBHOOK_BODY, WEBHOOK_RATE, MESSAGE_TTL));
+
+  private ConnectorKeys() {}
+
+  private record ProxyKeys(
+      Key<String> host,
+      Key<Integer> port,
+      Key<String> scheme,
+      Key<String> user,
+      Key<String> password) {
+
+    static ProxyKeys of(String scheme) {
+      String prefix = PREFIX + scheme + ".proxy.";
+      return new ProxyKeys(
+          aliased(
+              Key.optional(
+                  prefix + "host", name(), "none", "The proxy for `" + scheme + ":` addresses")),
+          aliased(Key.of(prefix + "port", number(1, 65_535), "3128", "Its port")),
+          aliased(Key.of(prefix + "scheme", choice("http", "https"), "http", "How it is reached")),
+          aliased(Key.optional(prefix + "user", name(), "none", "The user, if it asks for one")),
+          aliased(Key.optional(prefix + "password", text(), "none", "That user's password")));
+    }
+
+    /// Also by the name of its variable in Camunda's runtime, such as CONNECTOR_HTTP_PROXY_HOST.
+    private static <T> Key<T> aliased(Key<T> key) {
+      return key.alias(key.name().replace(PREFIX, "connector."), "");
+    }
+
+    List<Key<?>> all() {
+      return List.of(host, port, scheme, user, password);
+    }
+
+    HttpSettings.@Nullable Proxy proxy(Configuration configuration) {
+      if (configuration.of(host) == null) return null;
+      return new HttpSettings.Proxy(
+          configuration.of(scheme),
+          configuration.of(host),
+          configuration.of(port),
+          configuration.of(user, ""),
+          configuration.of(password, ""));
+    }
+  }
+
+  private static ValueType<List<String>> checked(String accepts, Consumer<String> check) {
+    ValueType<List<String>> texts = texts();
+    return new ValueType<>(
+        texts.kind(),
+        accepts,
+        text -> {
+          List<String> items = texts.parser().apply(text);
+          items.forEach(check);
+          return items;
+        },
+        texts.show());
+  }
+
+  private static void type(String type) {
+    if (!TYPES.contains(type)) throw new IllegalArgumentException();
+  }
+
+  private static void host(String host) {
+    var _ = AllowedHost.parse(host);
+  }
+
+  /// `null` if connectors are off; none of their classes is loaded then.
+  ///
+  /// @param maxMessageBytes of the largest command
+  public static @Nullable ConnectorSettings settings(
+      Configuration configuration, int maxMessageBytes) {
+    if (!configuration.of(ENABLED)) return null;
+    return new ConnectorSettings(
+        configuration.of(DISABLED_TYPES, List.of()),
+        configuration.of(MAX_CALLS),
+        maxMessageBytes,
+        new HttpSettings(
+            configuration.of(ALLOWED_HOSTS, List.of()).stream().map(AllowedHost::parse).toList(),
+            configuration.of(MAX_BODY),
+            configuration.of(MAX_DURATION),
+            HTTP_PROXY.proxy(configuration),
+            HTTPS_PROXY.proxy(configuration),
+            configuration.of(NON_PROXY_HOSTS, List.of()).stream()
+                // Java's own setting and Camunda's have bars between them.
+                .flatMap(hosts -> List.of(hosts.split("\\|", -1)).stream())
+                .map(String::strip)
+                .toList()),
+        new WebhookSettings(
+            configuration.of(WEBHOOK_BODY),
+            configuration.of(WEBHOOK_RATE),
+            configuration.of(MESSAGE_TTL)));
+  }
+}

@@ -1,0 +1,128 @@
+package io.skep.adapter.config.keys;
+
+import static io.skep.adapter.config.value.ValueType.bool;
+import static io.skep.adapter.config.value.ValueType.resource;
+import static io.skep.adapter.config.value.ValueType.text;
+
+import io.skep.adapter.config.Configuration;
+import io.skep.adapter.config.Key;
+import io.skep.adapter.config.Lists;
+import io.skep.adapter.config.value.CredentialFiles;
+import io.skep.port.out.security.Credentials;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// TLS for an HTTP port, by Spring Boot's keys.
+public final class HttpTlsKeys {
+  static final HttpTlsKeys REST =
+      new HttpTlsKeys(
+          "server.ssl.",
+          "the REST API",
+          "`true` with a certificate or key store of these keys, else as for the Gateway API",
+          "that of the Gateway API");
+  public static final HttpTlsKeys MONITORING =
+      new HttpTlsKeys(
+          "management.server.ssl.",
+          "the Monitoring API",
+          "`true` with a certificate or key store of these keys, else `false`",
+          "that of the REST API");
+
+  public static final List<Key<?>> ALL = Lists.concat(REST.all(), MONITORING.all());
+
+  private final Key<Boolean> enabled;
+  private final Key<Path> certificate;
+  private final Key<Path> privateKey;
+  private final Key<Path> keyStore;
+  private final Key<String> storePassword;
+  private final Key<String> alias;
+  private final Key<String> keyPassword;
+
+  private HttpTlsKeys(String prefix, String what, String whether, String otherCertificate) {
+    enabled = Key.optional(prefix + "enabled", bool(), whether, "Whether " + what + " has TLS");
+    certificate =
+        Key.optional(
+            prefix + "certificate",
+            resource(),
+            otherCertificate,
+            "File with the certificate of %s in PEM, and those that vouch for it after it"
+                .formatted(what));
+    privateKey =
+        Key.optional(
+            prefix + "certificate-private-key",
+            resource(),
+            "none",
+            "File with the certificate's private key in PEM");
+    keyStore =
+        Key.optional(
+            prefix + "key-store",
+            resource(),
+            "none",
+            "PKCS #12 or JKS file with certificates and private key, instead of the two files");
+    storePassword =
+        Key.optional(prefix + "key-store-password", text(), "none", "Password of the key store");
+    alias =
+        Key.optional(prefix + "key-alias", text(), "the first", "Which key of the store is taken");
+    keyPassword =
+        Key.optional(prefix + "key-password", text(), "that of the store", "Password of that key");
+  }
+
+  /// Spring Boot gives its management port the TLS of `server.ssl`; here that has to be asked for,
+  /// since probes and the command line call in plain text.
+  public static Optional<String> warning(Configuration configuration) {
+    if (!REST.isAskedFor(configuration)
+        || MONITORING.isAskedFor(configuration)
+        || configuration.isSet(MONITORING.enabled)) return Optional.empty();
+    return Optional.of(
+        "server.ssl.* is for the REST API alone, and the Monitoring API has no TLS. Set %s to true or false"
+            .formatted(MONITORING.enabled.name()));
+  }
+
+  private boolean isAskedFor(Configuration configuration) {
+    return configuration.of(
+        enabled, configuration.isSet(certificate) || configuration.isSet(keyStore));
+  }
+
+  private List<Key<?>> all() {
+    return List.of(enabled, certificate, privateKey, keyStore, storePassword, alias, keyPassword);
+  }
+
+  /// The certificate and key of the port.
+  ///
+  /// @param other is taken if these keys name no files
+  /// @param isOnByDefault whether `other` is taken without being asked for
+  /// @return `null` without TLS
+  /// @throws IllegalArgumentException if TLS is asked for and cannot be had; the message names the
+  ///   keys or the file
+  public @Nullable Credentials credentials(
+      Configuration configuration, @Nullable Credentials other, boolean isOnByDefault) {
+    Boolean asked = configuration.of(enabled);
+    if (Boolean.FALSE.equals(asked)) return null;
+    Path chain = configuration.file(certificate);
+    Path key = configuration.file(privateKey);
+    Path store = configuration.file(keyStore);
+    if (chain == null && key == null && store == null) {
+      if (asked == null) return isOnByDefault ? other : null;
+      if (other != null) return other;
+    }
+    if (store == null && chain != null && key != null) {
+      return new Credentials(() -> CredentialFiles.pem(chain, key));
+    }
+    if (store != null && chain == null && key == null) {
+      String password = configuration.of(storePassword, "");
+      String name = configuration.of(alias, "");
+      String ofKey = configuration.of(keyPassword, "");
+      return new Credentials(
+          () ->
+              CredentialFiles.keyStore(store, password, name, ofKey.isEmpty() ? password : ofKey));
+    }
+    throw new IllegalArgumentException(
+        "Expected %s and %s, or instead of both %s, for TLS, but %s"
+            .formatted(
+                certificate.name(),
+                privateKey.name(),
+                keyStore.name(),
+                store != null ? "there is something of both" : "there is not all of it"));
+  }
+}

@@ -1,0 +1,149 @@
+package io.skep.adapter.config.keys;
+
+import static io.skep.adapter.config.value.ValueType.bool;
+import static io.skep.adapter.config.value.ValueType.port;
+
+import io.skep.adapter.config.Configuration;
+import io.skep.adapter.config.Key;
+import io.skep.adapter.config.Version;
+import io.skep.adapter.config.value.Blanks;
+import io.skep.adapter.config.value.Origins;
+import io.skep.adapter.config.value.ValueType;
+import io.skep.adapter.grpc.GatewayApiSettings;
+import io.skep.adapter.rest.RestSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+
+/// Keys for where clients reach the REST API and browsers the console.
+public final class RestKeys {
+  private static final int DEFAULT_PORT = 8080;
+
+  static final Key<Integer> PORT =
+      Key.optional(
+          RestSettings.PORT_KEY,
+          port(),
+          "8080, moved by `zeebe.broker.network.portOffset`; if another program has that port, there is"
+              + " a warning and no REST API",
+          "Port of the REST API and the console");
+  static final Key<Boolean> ENABLED =
+      Key.of(
+          "camunda.rest.enabled",
+          bool(),
+          "true",
+          "Whether there is a REST API, and with it the console");
+
+  static final Key<String> CONTEXT_PATH =
+      Key.optional(
+          "server.servlet.context-path",
+          prefix(),
+          "none",
+          "A path below which the REST API and the console are served as well, for a [proxy](proxy.md)");
+  static final Key<String> MONITORING_PATH =
+      Key.optional(
+          "management.server.base-path",
+          prefix(),
+          "none",
+          "A path below which the Monitoring API is served as well");
+  static final Key<List<String>> ALLOWED_HOSTS =
+      Key.optional(
+          RestSettings.HOSTS_KEY,
+          ValueType.names(),
+          "any name, but straight to loopback only the machine's own",
+          "The [names](proxy.md#names-that-browsers-may-use) by which browsers may reach the REST API and the console, besides the machine's own");
+  static final Key<Duration> IDLE_TIMEOUT =
+      Key.of(
+          "server.tomcat.keep-alive-timeout",
+          ValueType.duration(Duration.ofSeconds(1)),
+          "2m",
+          "How long a connection to the REST API may be without a request. Clients and load balancers must give theirs up sooner");
+
+  static final Key<List<String>> FORM_HOSTS =
+      Key.optional(
+          "skep.gateway.formHosts",
+          Origins.type(),
+          "none",
+          "The hosts from which [forms](console.md#forms) in the console may show images and frames. Such a host learns who opens a form, and what the form puts into the address");
+
+  static final Key<Boolean> MCP_ENABLED =
+      Key.of(
+          RestSettings.MCP_KEY,
+          bool(),
+          "false",
+          "Whether AI agents can use the [MCP servers](mcp.md) on the port of the REST API");
+
+  static final Key<String> HOST =
+      Key.optional(
+          "server.address",
+          ValueType.name(),
+          "that of the Gateway API",
+          "Address that the REST API binds");
+
+  public static final List<Key<?>> ALL =
+      List.of(
+          HOST,
+          PORT,
+          ENABLED,
+          CONTEXT_PATH,
+          MONITORING_PATH,
+          ALLOWED_HOSTS,
+          IDLE_TIMEOUT,
+          FORM_HOSTS,
+          MCP_ENABLED);
+
+  private RestKeys() {}
+
+  private static ValueType<String> prefix() {
+    return new ValueType<>(
+        "path prefix",
+        "a path such as /skep, of letters, digits and . _ ~ -",
+        text -> {
+          String path = Blanks.strip(text);
+          if (!path.matches("[A-Za-z0-9._~/-]*")) throw new IllegalArgumentException();
+          return path;
+        },
+        Function.identity());
+  }
+
+  /// Empty if there is none.
+  public static String monitoringPath(Configuration configuration) {
+    return Objects.requireNonNullElse(configuration.of(MONITORING_PATH), "");
+  }
+
+  /// It takes as much as the Gateway API, and by default has its address and certificates.
+  ///
+  /// @param anyPort that nobody uses
+  /// @param offset is added to the default port
+  public static RestSettings settings(
+      Configuration configuration, GatewayApiSettings gatewayApi, IntSupplier anyPort, int offset) {
+    Integer chosen = configuration.of(PORT);
+    int port = chosen == null ? DEFAULT_PORT + offset : chosen;
+    return new RestSettings(
+        configuration.of(ENABLED),
+        configuration.of(HOST, gatewayApi.host()),
+        port == 0 ? anyPort.getAsInt() : port,
+        chosen != null,
+        gatewayApi.maxMessageBytes(),
+        gatewayApi.limits().calls(),
+        bodyBytes(gatewayApi),
+        gatewayApi.stopGrace(),
+        Version.PROTOCOL,
+        HttpTlsKeys.REST.credentials(configuration, gatewayApi.credentials(), true),
+        Objects.requireNonNullElse(configuration.of(CONTEXT_PATH), ""),
+        Objects.requireNonNullElse(configuration.of(ALLOWED_HOSTS), List.of()),
+        configuration.of(IDLE_TIMEOUT),
+        Objects.requireNonNullElse(configuration.of(FORM_HOSTS), List.of()),
+        configuration.of(MCP_ENABLED),
+        configuration.of(TracingKeys.LINK, ""));
+  }
+
+  /// Bodies lie on the heap, where those of gRPC wait outside of it. So a small heap has room for
+  /// one of the largest and a little more, not for two.
+  private static long bodyBytes(GatewayApiSettings gatewayApi) {
+    long least = gatewayApi.maxMessageBytes() * 9L / 8;
+    long share = Math.max(Runtime.getRuntime().maxMemory() / 16, least);
+    return Math.min(gatewayApi.limits().bytes(), share);
+  }
+}

@@ -1,2 +1,0 @@
-/// The keys of the configuration by subject, and the settings that are made of them.
-package io.skep.bootstrap.config.keys;

@@ -1,2 +1,0 @@
-/// Where settings come from: files, the environment, system properties and arguments.
-package io.skep.bootstrap.config.source;

@@ -1,2 +1,0 @@
-/// The types of values, and how each is read from text.
-package io.skep.bootstrap.config.value;
