@@ -38,7 +38,7 @@ class CommandSwitchesTest {
               "CommandCodec DeploymentCodec ElementCodec IncidentCodec InstanceCodec JobCodec",
               "MessageCodec OutboxCodec SignalCodec TimerCodec VariableCodec CommandVocabulary",
               // The default is the ordinary path, and the cases are special treatment.
-              "Engine Intake ServerSession JobRequests UndeliveredFiles",
+              "Engine Capacity ServerSession JobRequests UndeliveredFiles",
               // Only a few commands can occur.
               "JobRun UndeliveredOutcomes JobRecordMapper DirectoryRecordMapper DryRun",
               // They are about steps, which clients cannot send.

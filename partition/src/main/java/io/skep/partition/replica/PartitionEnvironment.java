@@ -25,8 +25,8 @@ import jakarta.inject.Provider;
 import java.util.Optional;
 import java.util.Set;
 
-/// What all partitions of a broker share. For wiring only: the constructors of the broker and of a
-/// replica hand each part the ports that it uses.
+/// What all partitions of a broker share. For wiring only: the broker's constructor and a replica's
+/// assemblies hand each part the ports that it uses.
 ///
 /// @param history to be searched, if one is kept
 /// @param documents this broker's copies, if it can keep some

@@ -1,0 +1,83 @@
+package io.skep.partition.replica;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.operation.transfer.ImportCommand.ImportInstance;
+import io.skep.domain.engine.process.condition.ConditionCommand.EvaluateConditional;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.process.message.MessageCommand.ImportMessage;
+import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
+import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
+import io.skep.domain.limit.Footprint;
+import io.skep.partition.leader.DeferredRequests;
+import io.skep.partition.leader.MailSender;
+import io.skep.partition.resources.DiskWatch;
+import io.skep.partition.resources.HeapRoom;
+import io.skep.partition.state.ResidentBytes;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether a partition has the disk space, memory and queue space for a command.
+record Capacity(
+    int partitionId,
+    DiskWatch disk,
+    HeapRoom heap,
+    ResidentBytes large,
+    DeferredRequests deferred,
+    MailSender mail) {
+
+  /// Why no command can be written to the disk, or `null` if there is enough space.
+  @Nullable String diskShortage() {
+    if (disk.isEnoughToProcess()) return null;
+    return "%s: partition %d takes no commands until there is"
+        .formatted(disk.shortage(), partitionId);
+  }
+
+  /// An estimate of the heap that a command takes, in bytes.
+  long footprintOf(Command command) {
+    return command instanceof ActivateJobs activate
+        ? large.loadedBy(activate.maxJobs())
+        : Footprint.of(command);
+  }
+
+  /// Why a command of `footprint` bytes has to be retried later, or `null` if it fits now.
+  @Nullable String shortage(Command command, long footprint) {
+    if (footprint >= Footprint.ORDINARY_BYTES && large.isFull(footprint))
+      return "Expected room in memory for a large command, but partition %d has yet to evict what earlier ones have brought: try again later"
+          .formatted(partitionId);
+    String reason = tooMuch(command);
+    return reason != null ? reason : heap.state().refusal(footprint);
+  }
+
+  private @Nullable String tooMuch(Command command) {
+    int full = mail.fullFor();
+    return switch (command.itself()) {
+      case CreateProcessInstance create when create.result() != null && deferred.isFull() ->
+          "Expected at most %d requests on partition %d to wait for the result of an instance, but there are as many: try again later"
+              .formatted(DeferredRequests.FULL, partitionId);
+      case CreateProcessInstance _,
+          EvaluateConditional _,
+          ImportInstance _,
+          PublishMessage _,
+          ImportMessage _,
+          BroadcastSignal _
+          when full > 0 ->
+          "Expected fewer than %d messages to wait on partition %d for partition %d, but there are as many: try again later"
+              .formatted(MailSender.FULL, partitionId, full);
+      case CreateProcessInstance _, EvaluateConditional _, ImportInstance _
+          when !heap.instances().isEnough() ->
+          "%s: partition %d creates no instances until there is room"
+              .formatted(heap.instances().shortage(), partitionId);
+      case PublishMessage _, ImportMessage _, BroadcastSignal _ when !heap.messages().isEnough() ->
+          "%s: partition %d takes no messages and signals until there is room"
+              .formatted(heap.messages().shortage(), partitionId);
+      case DeployResources _ when !heap.instances().isEnough() ->
+          "%s: partition %d takes no deployments until there is room"
+              .formatted(heap.instances().shortage(), partitionId);
+      case DeployResources _ when large.isFullOfUndeliveredFiles() ->
+          "Expected all partitions to have received earlier deployments, but too many files still wait on partition %d: check that each partition has a leader, and try again"
+              .formatted(partitionId);
+      default -> null;
+    };
+  }
+}

@@ -1,0 +1,197 @@
+package io.skep.partition.replica;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.Outcome;
+import io.skep.domain.engine.kernel.record.Record;
+import io.skep.partition.log.Effect;
+import io.skep.partition.log.Pending;
+import io.skep.partition.log.Sequencer;
+import io.skep.partition.log.Withheld;
+import io.skep.partition.state.EngineTurns;
+import io.skep.port.out.Clock;
+import io.skep.port.out.LogCodec;
+import io.skep.port.out.OperatorLog;
+import io.skep.port.out.PartitionLog;
+import io.skep.port.out.PartitionMetrics;
+import io.skep.port.out.PartitionMetrics.Work;
+import io.skep.port.out.RecordSink;
+import io.skep.port.out.Replica;
+import java.util.List;
+
+/// Runs the commands of a log entry in the engine, and passes each outcome to the replica's parts.
+final class EntryApplier {
+  private final int partitionId;
+  private final LogCodec codec;
+  private final Clock clock;
+  private final PartitionMetrics metrics;
+  private final RecordSink recordSink;
+  private final OperatorLog operatorLog;
+  private final ReplicaAssembly parts;
+  private final LogAssembly log;
+  private final HistoryAssembly history;
+  private final LeaderAssembly leader;
+  private final ReplicaProgress progress;
+  private final Sequencer sequencer;
+  private final EngineTurns turns;
+  private final Withheld withheld;
+
+  EntryApplier(int partitionId, PartitionEnvironment environment, ReplicaAssembly parts) {
+    this.partitionId = partitionId;
+    this.parts = parts;
+    codec = environment.codec();
+    clock = environment.clock();
+    metrics = environment.metrics();
+    recordSink = environment.records();
+    operatorLog = environment.log();
+    log = parts.log;
+    history = parts.history;
+    leader = parts.leader;
+    progress = log.progress;
+    sequencer = log.sequencer;
+    turns = parts.turns;
+    withheld = log.withheld;
+  }
+
+  /// See [Replica#apply].
+  void apply(long index, byte[] content, PartitionLog.Proposal own) {
+    long startNanos = clock.nanoTime();
+    boolean done = false;
+    try {
+      turns.inTurn(() -> applyInTurn(index, content, own));
+      done = true;
+    } finally {
+      if (!done) withheld.undone();
+    }
+    long nanos = clock.nanoTime() - startNanos;
+    metrics.busy(partitionId, Work.ENTRY, nanos);
+  }
+
+  private void applyInTurn(long index, byte[] content, PartitionLog.Proposal own) {
+    long startNanos = clock.nanoTime();
+    long before = turns.engine().position();
+    turns.engine().enter(index);
+    history.publisher.entry(content.length);
+    int count;
+    if (own instanceof Sequencer.Batch batch) {
+      count = batch.commands.size();
+      runOwn(batch);
+      progress.outcomes.applied(index);
+      if (progress.log.isWrittenAfterApplying())
+        codec.stampOutcomes(content, progress.outcomes.ofLast());
+    } else {
+      LogCodec.Entry entry = codec.decodeEntry(content);
+      checkLogicVersion(entry.batch(), index);
+      count = entry.commands().size();
+      for (int i = 0; i < count; i++)
+        leader.answers.conclude(null, 0, run(entry.commands().get(i), entry.batch(), i));
+      progress.outcomes.applied(index);
+      log.outcomeGuard.check(entry.batch().outcomes(), progress.outcomes);
+    }
+    progress.position = turns.engine().position();
+    log.logic.acted(turns.engine().state().logicVersion());
+    turns.applied();
+    if (parts.documents != null) parts.documents.applied(turns.engine().state(), withheld);
+    parts.erasure.follow(turns.engine().state(), progress.position);
+    lookForBackup(index);
+    if (sequencer.isLeading()) leader.dueTrigger.arm(turns.engine().nextDueAtMs());
+    long nanos = clock.nanoTime() - startNanos;
+    // After a restore positions leap, over no records.
+    int records =
+        progress.position - before > Integer.MAX_VALUE ? count : (int) (progress.position - before);
+    metrics.applied(partitionId, count, records, progress.position, nanos);
+    leader.answers.prompt();
+    if (sequencer.isLeading()) leader.leadership.continueWork(turns.engine(), withheld::add);
+    if (own instanceof Sequencer.Batch batch) {
+      sequencer.applied();
+      withheld.add(new EndOfBatch(batch));
+    }
+    withheld.applied(index);
+  }
+
+  private void lookForBackup(long index) {
+    long backupId = turns.engine().state().backupMark().backupId();
+    if (!leader.backups.notice(backupId) || !sequencer.isLeading()) return;
+    long last = progress.position;
+    boolean isRetired = turns.engine().state().scale().get().isRetired();
+    withheld.add(() -> leader.backups.take(backupId, index, last, isRetired, progress.log));
+  }
+
+  private void runOwn(Sequencer.Batch batch) {
+    int i = 0;
+    try {
+      for (; i < batch.commands.size(); i++) {
+        Pending pending = batch.commands.get(i);
+        Outcome outcome = run(pending.command(), batch.stamp, i);
+        leader.spans.publish(outcome);
+        leader.answers.conclude(pending, batch.stamp.firstRequest() + i, outcome);
+      }
+    } finally {
+      batch.ran(i);
+    }
+  }
+
+  /// The last effect of an entry that this broker has proposed.
+  private final class EndOfBatch implements Effect {
+    private final Sequencer.Batch batch;
+
+    EndOfBatch(Sequencer.Batch batch) {
+      this.batch = batch;
+    }
+
+    @Override
+    public void release() {
+      sequencer.answered(batch);
+      metrics.inFlight(partitionId, sequencer.inFlight(), log.limit.current());
+    }
+
+    @Override
+    public void withdraw() {
+      sequencer.withdrawn(batch);
+    }
+  }
+
+  private void checkLogicVersion(LogCodec.Batch batch, long index) {
+    if (batch.logicVersion() > Engine.LOGIC_VERSION) {
+      throw new IllegalStateException(
+          "Expected log entry %d of partition %d to need logic version %d at most, but it needs %d: start a newer version of this program"
+              .formatted(index, partitionId, Engine.LOGIC_VERSION, batch.logicVersion()));
+    }
+  }
+
+  private Outcome run(Command command, LogCodec.Batch stamp, int i) {
+    turns.engine().limitTo(stamp.heapMegabytes());
+    Outcome outcome =
+        turns
+            .engine()
+            .process(
+                command,
+                stamp.logicVersion(),
+                stamp.timeMs(),
+                stamp.seedOf(i),
+                stamp.firstRequest() + i);
+    progress.outcomes.add(outcome.events(), turns.engine().position());
+    if (recordSink.isOpen()) {
+      // The list is the engine's and is used again.
+      List<Record> records = List.copyOf(outcome.records());
+      withheld.add(() -> recordSink.accept(partitionId, records));
+    }
+    history.publisher.turn(outcome);
+    turns.large().turn(command, outcome.events());
+    history.changes.turn(outcome);
+    leader.directory.ran(turns.engine().state().directory(), withheld);
+    leader.inbound.ran(turns.engine().state(), withheld);
+    // Sums over all brokers are what happened, not that times the replicas.
+    if (sequencer.isLeading()) {
+      leader.observer.observe(outcome);
+      if (outcome.hasMail()) leader.mail.wake();
+    }
+    if (outcome.fault() != null) {
+      operatorLog.error(
+          "Partition %d undid a step of a %s that met a fault in the engine"
+              .formatted(partitionId, command.itself().getClass().getSimpleName()),
+          outcome.fault());
+    }
+    return outcome;
+  }
+}

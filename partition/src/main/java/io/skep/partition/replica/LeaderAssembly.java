@@ -1,0 +1,100 @@
+package io.skep.partition.replica;
+
+import io.skep.partition.backup.BackupWriter;
+import io.skep.partition.directory.DirectoryServer;
+import io.skep.partition.inbound.InboundServer;
+import io.skep.partition.jobs.JobNews;
+import io.skep.partition.jobs.JobRequests;
+import io.skep.partition.jobs.JobStreams;
+import io.skep.partition.jobs.JobWaiters;
+import io.skep.partition.leader.DeferredRequests;
+import io.skep.partition.leader.DueTrigger;
+import io.skep.partition.leader.Leadership;
+import io.skep.partition.leader.LogPadding;
+import io.skep.partition.leader.MailSender;
+import io.skep.partition.leader.ScaleWatcher;
+import io.skep.partition.leader.SpanPublisher;
+import io.skep.partition.state.EngineObserver;
+import io.skep.partition.state.EngineTurns;
+import io.skep.partition.state.PartitionOrigin;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Builds the parts of a replica that work while it leads, and lists them in their start order.
+final class LeaderAssembly {
+  final DueTrigger dueTrigger;
+  final MailSender mail;
+  final EngineObserver observer;
+  final DeferredRequests deferred;
+  final BackupWriter backups;
+  final JobRequests jobs;
+  final LogPadding padding;
+  final SpanPublisher spans;
+  final Leadership leadership;
+  final DirectoryServer directory;
+  final InboundServer inbound;
+  final Answers answers;
+
+  LeaderAssembly(
+      PartitionOrigin origin,
+      PartitionEnvironment env,
+      LogAssembly log,
+      EngineTurns turns,
+      HistoryAssembly history) {
+    int id = origin.partitionId();
+    var clock = env.clock();
+    var scheduler = env.scheduler();
+    var sequencer = log.sequencer;
+    DueTrigger.Proposer proposer = log.commands::propose;
+    var waiters = new JobWaiters(id, env.log());
+    Consumer<String> skipped = type -> env.metrics().job(id, JobRequests.SKIPPED, type);
+    var streams =
+        new JobStreams(
+            env.codec(), clock, scheduler, sequencer::submit, waiters::jobsAvailable, skipped);
+    dueTrigger = new DueTrigger(log.clock, scheduler, log.time.delaying(proposer));
+    mail =
+        new MailSender(
+            id, env.codec(), scheduler, env.membership(), env.leaders(), env.log(), proposer);
+    observer = new EngineObserver(id, env.metrics());
+    deferred = new DeferredRequests(id, clock, scheduler, sequencer::leader);
+    backups =
+        new BackupWriter(
+            origin,
+            scheduler,
+            env.records(),
+            env.feed(),
+            env.log(),
+            env.backups(),
+            env.backupAdditions(),
+            history.publisher::copy);
+    var scale = new ScaleWatcher(env.membership(), mail);
+    jobs = new JobRequests(id, clock, env.metrics(), sequencer, waiters, streams);
+    padding = new LogPadding(scheduler, proposer, () -> log.progress.log);
+    spans = new SpanPublisher(env.spans().orElse(null), log.commands, log.withheld);
+    var duties =
+        List.of(
+            log.time,
+            spans,
+            backups,
+            padding,
+            dueTrigger,
+            history.expiries,
+            deferred,
+            jobs,
+            history.changes);
+    leadership =
+        new Leadership(
+            origin.restoredId(),
+            sequencer,
+            log.clock,
+            log.logic,
+            log.commands,
+            scale,
+            mail,
+            duties);
+    directory = new DirectoryServer(sequencer);
+    inbound = new InboundServer(id, sequencer, turns);
+    var news = new JobNews(turns, observer, waiters, streams);
+    answers = new Answers(id, clock, env.metrics(), sequencer, deferred, news, log.withheld);
+  }
+}

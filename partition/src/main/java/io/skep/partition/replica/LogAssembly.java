@@ -1,0 +1,40 @@
+package io.skep.partition.replica;
+
+import io.skep.partition.leader.LeaderCommands;
+import io.skep.partition.log.ClusterLogicVersion;
+import io.skep.partition.log.InFlightLimit;
+import io.skep.partition.log.OutcomeGuard;
+import io.skep.partition.log.PartitionClock;
+import io.skep.partition.log.Sequencer;
+import io.skep.partition.log.Withheld;
+import io.skep.partition.time.PartitionTimeGuard;
+import java.util.function.BooleanSupplier;
+
+/// Builds the parts of a replica that turn commands into log entries.
+final class LogAssembly {
+  final ReplicaProgress progress = new ReplicaProgress();
+  final Withheld withheld = new Withheld();
+  final InFlightLimit limit;
+  final PartitionClock clock;
+  final PartitionTimeGuard time;
+  final ClusterLogicVersion logic;
+  final Sequencer sequencer;
+  final LeaderCommands commands;
+  final OutcomeGuard outcomeGuard;
+
+  LogAssembly(int id, PartitionEnvironment env, BooleanSupplier hasTestClock) {
+    limit = new InFlightLimit(env.settings().limit());
+    clock = new PartitionClock(env.clock());
+    time = new PartitionTimeGuard(env.clock(), clock, env.scheduler(), hasTestClock);
+    logic = new ClusterLogicVersion(env.membership(), env.codec());
+    BooleanSupplier hasRoom = () -> env.disk().isEnoughToProcess() && time.allowsEntries();
+    long heap = env.heap().partitionBytes();
+    sequencer =
+        new Sequencer(
+            id, env.codec(), clock, limit, hasRoom, () -> progress.outcomes.take(), logic, heap);
+    commands =
+        new LeaderCommands(
+            id, env.settings(), env.codec(), env.clock(), env.scheduler(), sequencer, logic);
+    outcomeGuard = new OutcomeGuard(id, env.settings(), env.log());
+  }
+}

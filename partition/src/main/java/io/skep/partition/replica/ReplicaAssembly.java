@@ -1,0 +1,110 @@
+package io.skep.partition.replica;
+
+import io.skep.domain.engine.process.document.Document;
+import io.skep.domain.protocol.ManageBackups;
+import io.skep.domain.protocol.PartitionQuery.AwaitChanges;
+import io.skep.domain.protocol.PartitionQuery.ExportInstance;
+import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
+import io.skep.domain.protocol.PartitionQuery.FetchInbound;
+import io.skep.domain.protocol.PartitionQuery.FindJobTenants;
+import io.skep.domain.protocol.PartitionQuery.FindRunning;
+import io.skep.domain.protocol.PartitionQuery.QueryHistory;
+import io.skep.domain.protocol.PartitionQuery.ReadDefinition;
+import io.skep.domain.protocol.PartitionQuery.ReadHistoryStatus;
+import io.skep.domain.protocol.PartitionQuery.ReadJobTypes;
+import io.skep.domain.protocol.PartitionQuery.ReadLayout;
+import io.skep.domain.protocol.PartitionQuery.ReportPollers;
+import io.skep.domain.protocol.PeerCall.CopyHistory;
+import io.skep.domain.protocol.PeerCall.ReadRecords;
+import io.skep.partition.backup.BackupRequests;
+import io.skep.partition.document.ReplicaDocuments;
+import io.skep.partition.jobs.WorkerQueries;
+import io.skep.partition.state.EngineTurns;
+import io.skep.partition.state.PartitionOrigin;
+import org.jspecify.annotations.Nullable;
+
+/// Builds one replica from the assemblies of its parts. Nothing is started here.
+final class ReplicaAssembly {
+  final LogAssembly log;
+  final EngineTurns turns;
+  final HistoryAssembly history;
+
+  /// `null` on a partition without documents.
+  final @Nullable ReplicaDocuments documents;
+
+  final LeaderAssembly leader;
+  final ReplicaErasure erasure;
+  final RequestHandlers handlers;
+  final Intake intake;
+
+  /// Builds all parts.
+  ///
+  /// @param replay replaces the replica with one that starts from the last checkpoint; `null` if
+  ///   the log cannot be run again
+  ReplicaAssembly(PartitionOrigin origin, PartitionEnvironment env, @Nullable Runnable replay) {
+    int id = origin.partitionId();
+    var clock = env.clock();
+    log = new LogAssembly(id, env, this::hasTestClock);
+    turns =
+        new EngineTurns(
+            origin, env.settings(), env.reader(), clock, env.metrics(), env.records(), env.heap());
+    history = new HistoryAssembly(origin, env, log, turns, replay);
+    documents = id == Document.PARTITION && env.documents().isPresent() ? documents(env) : null;
+    leader = new LeaderAssembly(origin, env, log, turns, history);
+    erasure = new ReplicaErasure(id, clock, env.records(), env.feed(), leader.padding);
+    handlers = handlers(id, env);
+    var capacity =
+        new Capacity(id, env.disk(), env.heap(), turns.large(), leader.deferred, leader.mail);
+    intake =
+        new Intake(
+            id,
+            env.codec(),
+            clock,
+            env.metrics(),
+            env.log(),
+            log.sequencer,
+            leader.jobs,
+            capacity,
+            handlers);
+  }
+
+  private boolean hasTestClock() {
+    return turns.read(engine -> engine.state().clock().isMoved());
+  }
+
+  private ReplicaDocuments documents(PartitionEnvironment env) {
+    return new ReplicaDocuments(
+            env.documents().orElseThrow(),
+            env.settings().nodeId(),
+            env.clock(),
+            env.scheduler(),
+            env.membership(),
+            env.brokers(),
+            env.log(),
+            turns,
+            log.sequencer,
+            log.commands)
+        .register();
+  }
+
+  private RequestHandlers handlers(int id, PartitionEnvironment env) {
+    return new RequestHandlers(id, log.sequencer, turns)
+        .on(ManageBackups.class, new BackupRequests(env.backupCalls())::answer)
+        .on(CopyHistory.class, history.copies::give)
+        .on(ReadHistoryStatus.class, history.copies::tell)
+        .on(QueryHistory.class, history.queries::answer)
+        .onLeader(AwaitChanges.class, history.changes::answer)
+        .on(ReadRecords.class, new RecordReads(id, env.records(), log.sequencer)::answer)
+        .on(FetchDirectory.class, leader.directory::answer)
+        .on(FetchInbound.class, leader.inbound::answer)
+        .on(FindRunning.class, leader.inbound::answer)
+        .on(ExportInstance.class, new InstanceExports(log.sequencer, turns)::answer)
+        .fromState(ReadDefinition.class, WorkerQueries::answer)
+        .fromState(FindJobTenants.class, WorkerQueries::answer)
+        .fromState(
+            ReadJobTypes.class, (_, state) -> WorkerQueries.jobTypes(state, env.clock().nowMs()))
+        // The broker answers these itself if it leads the partition.
+        .on(ReadLayout.class, (_, listener) -> listener.onReply(log.sequencer.notLeader()))
+        .on(ReportPollers.class, (_, listener) -> listener.onReply(log.sequencer.notLeader()));
+  }
+}
