@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.bootstrap.BrokerWithCallers.Api;
 import io.skep.domain.access.Grants;
 import io.skep.domain.access.MaskedVariables;
-import io.skep.domain.engine.admin.permission.CommandPermits;
+import io.skep.domain.engine.process.permission.CommandPermits;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Role;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.skep.partition;
 
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.protocol.PeerCall.ReadRecords;
 import io.skep.port.out.RecordSink;
 import java.io.IOException;

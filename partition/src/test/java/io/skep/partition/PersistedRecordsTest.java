@@ -4,7 +4,7 @@ import static io.skep.partition.replica.SimulatedPartition.oneTask;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.partition.replica.BrokerWorld;
 import io.skep.partition.replica.SimulatedPartition;
 import io.skep.port.out.RecordSink;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.disk.Disk;
 import io.skep.disk.OwnerOnly;
-import io.skep.domain.engine.process.document.Document;
+import io.skep.domain.engine.admin.document.Document;
 import io.skep.port.in.document.DocumentSettings;
 import io.skep.port.out.document.DamagedContentException;
 import io.skep.port.out.document.DocumentDirectory;

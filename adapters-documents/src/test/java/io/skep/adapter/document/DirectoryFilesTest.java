@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.process.document.Content;
-import io.skep.domain.engine.process.document.Document;
-import io.skep.domain.engine.process.document.DocumentLimits;
-import io.skep.domain.engine.process.document.DocumentMetadata;
+import io.skep.domain.engine.admin.document.Content;
+import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.admin.document.DocumentLimits;
+import io.skep.domain.engine.admin.document.DocumentMetadata;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.in.document.DocumentSettings;
 import io.skep.port.out.document.DamagedContentException;

@@ -7,15 +7,16 @@ import io.skep.domain.engine.admin.backup.BackupEvent;
 import io.skep.domain.engine.admin.clock.ClockEvent;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableEvent;
 import io.skep.domain.engine.admin.directory.DirectoryEvent;
+import io.skep.domain.engine.admin.document.DocumentEvent;
 import io.skep.domain.engine.admin.erasure.ScrubChanged;
 import io.skep.domain.engine.admin.history.HistoryEvent;
 import io.skep.domain.engine.admin.purge.PurgeEvent;
-import io.skep.domain.engine.admin.quota.QuotaEvent;
+import io.skep.domain.engine.admin.record.RecordContext;
 import io.skep.domain.engine.admin.scale.ScaleEvent;
-import io.skep.domain.engine.admin.setting.SettingChanged;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent;
-import io.skep.domain.engine.kernel.record.RecordContext;
+import io.skep.domain.engine.kernel.setting.SettingChanged;
 import io.skep.domain.engine.operation.batch.BatchEvent;
+import io.skep.domain.engine.operation.modification.ModificationEvent;
 import io.skep.domain.engine.operation.transfer.ReceiptChanged;
 import io.skep.domain.engine.process.businessid.BusinessIdEvent;
 import io.skep.domain.engine.process.compensation.CompensationEvent;
@@ -23,7 +24,6 @@ import io.skep.domain.engine.process.condition.ConditionEvent;
 import io.skep.domain.engine.process.decision.DecisionEvent;
 import io.skep.domain.engine.process.deployment.DeploymentEvent;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
-import io.skep.domain.engine.process.document.DocumentEvent;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.model.Element;
@@ -33,6 +33,7 @@ import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.jobtype.JobTypeEvent;
 import io.skep.domain.engine.process.message.MessageEvent;
 import io.skep.domain.engine.process.message.ProcessSubscriptionEvent;
+import io.skep.domain.engine.process.quota.QuotaEvent;
 import io.skep.domain.engine.process.signal.SignalEvent;
 import io.skep.domain.engine.process.timer.DueEvent;
 import io.skep.domain.engine.process.timer.StartPauseChanged;
@@ -74,6 +75,7 @@ final class EventVocabulary {
               isPaused ? "SUSPENDED" : "RESUMED",
               to -> to.text("bpmnProcessId", id).text("tenantId", tenantId));
       case InstanceEvent e -> instance(e, context);
+      case ModificationEvent e -> modification(e, context);
       case DeploymentEvent e -> DeploymentRecordMapper.of(e);
       case DecisionEvent e -> DecisionRecordMapper.of(e, context);
       case DirectoryEvent e -> DirectoryRecordMapper.of(e);
@@ -269,24 +271,6 @@ final class EventVocabulary {
                 if (context != null) definition(context.place().definition(), to);
                 InstanceRecordMapper.details(context, to);
               });
-      case InstanceEvent.InstanceModified(_, var instructions) ->
-          new Vocabulary(
-              "PROCESS_INSTANCE_MODIFICATION",
-              "MODIFIED",
-              to -> {
-                InstructionRecordMapper.modification(instructions, to);
-                if (context != null) definition(context.place().definition(), to);
-                InstanceRecordMapper.root(context, to);
-              });
-      case InstanceEvent.InstanceMigrated(_, var instructions) ->
-          new Vocabulary(
-              "PROCESS_INSTANCE_MIGRATION",
-              "MIGRATED",
-              to -> {
-                InstructionRecordMapper.migration(instructions, to);
-                if (context != null) definition(context.place().definition(), to);
-                InstanceRecordMapper.root(context, to);
-              });
       case InstanceEvent.BusinessIdAssigned(long key, Place place, String businessId) ->
           new Vocabulary(
               "PROCESS_INSTANCE_BUSINESS_ID",
@@ -298,6 +282,29 @@ final class EventVocabulary {
                 definition(place.definition(), to);
               });
       case InstanceEvent.ResultAwaited _ -> null;
+    };
+  }
+
+  private static Vocabulary modification(ModificationEvent event, RecordContext context) {
+    return switch (event) {
+      case ModificationEvent.InstanceModified(_, var instructions) ->
+          new Vocabulary(
+              "PROCESS_INSTANCE_MODIFICATION",
+              "MODIFIED",
+              to -> {
+                InstructionRecordMapper.modification(instructions, to);
+                if (context != null) definition(context.place().definition(), to);
+                InstanceRecordMapper.root(context, to);
+              });
+      case ModificationEvent.InstanceMigrated(_, var instructions) ->
+          new Vocabulary(
+              "PROCESS_INSTANCE_MIGRATION",
+              "MIGRATED",
+              to -> {
+                InstructionRecordMapper.migration(instructions, to);
+                if (context != null) definition(context.place().definition(), to);
+                InstanceRecordMapper.root(context, to);
+              });
     };
   }
 }

@@ -1,10 +1,10 @@
 package io.skep.adapter.export;
 
-import io.skep.domain.engine.process.instance.ModificationCommand.Activation;
-import io.skep.domain.engine.process.instance.ModificationCommand.MigrateProcessInstance;
-import io.skep.domain.engine.process.instance.ModificationCommand.ModifyProcessInstance;
-import io.skep.domain.engine.process.instance.ModificationCommand.Move;
-import io.skep.domain.engine.process.instance.ModificationCommand.ScopeVariables;
+import io.skep.domain.engine.operation.modification.ModificationCommand.Activation;
+import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
+import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.operation.modification.ModificationCommand.Move;
+import io.skep.domain.engine.operation.modification.ModificationCommand.ScopeVariables;
 import java.util.List;
 
 /// The instructions by which process instances are created, modified and migrated, in the words of

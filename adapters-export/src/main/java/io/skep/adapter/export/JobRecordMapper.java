@@ -1,8 +1,8 @@
 package io.skep.adapter.export;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.kernel.record.RecordContext;
-import io.skep.domain.engine.kernel.record.RecordContext.Activation;
+import io.skep.domain.engine.admin.record.RecordContext;
+import io.skep.domain.engine.admin.record.RecordContext.Activation;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.job.JobChanges;

@@ -1,6 +1,6 @@
 package io.skep.adapter.export;
 
-import io.skep.domain.engine.kernel.record.RecordContext;
+import io.skep.domain.engine.admin.record.RecordContext;
 import io.skep.domain.engine.process.deployment.StartSubscription;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.message.MessageContent;

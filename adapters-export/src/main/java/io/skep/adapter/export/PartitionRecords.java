@@ -9,7 +9,7 @@ import io.skep.domain.engine.admin.clock.ClockEvent.ClockMoved;
 import io.skep.domain.engine.admin.erasure.ErasureCommand.ScrubFiles;
 import io.skep.domain.engine.admin.export.ExportCommand;
 import io.skep.domain.engine.admin.purge.PurgeEvent.PartitionPurged;
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.limit.Footprint;
 import io.skep.domain.protocol.PeerCall.ReadRecords;
 import java.io.IOException;

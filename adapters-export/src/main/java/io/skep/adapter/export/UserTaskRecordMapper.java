@@ -2,7 +2,7 @@ package io.skep.adapter.export;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.domain.engine.kernel.record.RecordContext;
+import io.skep.domain.engine.admin.record.RecordContext;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.task.NativeUserTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.UpdateUserTask;

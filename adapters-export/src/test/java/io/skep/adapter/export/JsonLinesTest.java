@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.skep.adapter.export.host.ExporterSettings;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.admin.record.Record;
+import io.skep.domain.engine.admin.record.RecordOrigin;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent.MessageReceived;
-import io.skep.domain.engine.kernel.record.Record;
-import io.skep.domain.engine.kernel.record.RecordOrigin;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;

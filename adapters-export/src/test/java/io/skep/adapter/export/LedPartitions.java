@@ -9,7 +9,7 @@ import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.admin.export.ExportPhase;
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.out.BrokerClient;
 import io.skep.port.out.Membership;

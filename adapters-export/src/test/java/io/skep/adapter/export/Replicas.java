@@ -10,7 +10,7 @@ import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.export.ExportCommand;
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.PeerCall.ReadRecords;
 import io.skep.domain.protocol.QueryResult;

@@ -5,11 +5,11 @@ import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ModifyProcessInstance
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ModifyProcessInstanceRequest.MoveInstruction;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ModifyProcessInstanceRequest.TerminateInstruction;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ModifyProcessInstanceRequest.VariableInstruction;
-import io.skep.domain.engine.process.instance.Ancestry;
-import io.skep.domain.engine.process.instance.ModificationCommand.Activation;
-import io.skep.domain.engine.process.instance.ModificationCommand.ModifyProcessInstance;
-import io.skep.domain.engine.process.instance.ModificationCommand.Move;
-import io.skep.domain.engine.process.instance.ModificationCommand.ScopeVariables;
+import io.skep.domain.engine.operation.modification.Ancestry;
+import io.skep.domain.engine.operation.modification.ModificationCommand.Activation;
+import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.operation.modification.ModificationCommand.Move;
+import io.skep.domain.engine.operation.modification.ModificationCommand.ScopeVariables;
 import java.util.List;
 import java.util.stream.Stream;
 

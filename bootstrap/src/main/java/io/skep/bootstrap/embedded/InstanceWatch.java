@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.admin.purge.PurgeEvent;
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.engine.process.condition.ConditionEvent;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.element.ElementEvent.ElementActivated;

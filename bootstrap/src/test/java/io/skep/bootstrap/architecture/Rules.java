@@ -13,6 +13,8 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
@@ -20,6 +22,7 @@ import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -341,23 +344,59 @@ record Rules(String root) {
         .bePackagePrivate();
   }
 
-  /// A concept never calls another's decisions: it says `turn.then(command)`.
+  /// A concept never calls another's decisions: it says `turn.then(command)`. Only the engine calls
+  /// a decider's `process`. Any other method that runs a command stays within its concept.
   ArchRule onlyTheEngineCallsDeciders() {
-    DescribedPredicate<JavaCall<?>> decider =
-        target(name("process"))
-            .and(target(owner(resideInAnyPackage(in("domain.engine..")))))
-            .and(
-                DescribedPredicate.describe(
-                    "takes a command",
-                    call ->
-                        call.getTarget().getRawParameterTypes().stream()
-                            .anyMatch(type -> type.isAssignableTo(in("domain.engine.Command")))));
     return noClasses()
         .that()
         .doNotHaveFullyQualifiedName(in("domain.engine.Engine"))
         .and(resideInAnyPackage(in("domain..")))
         .should()
-        .callMethodWhere(decider);
+        .accessTargetWhere(DescribedPredicate.describe("it runs a command", this::runsCommand));
+  }
+
+  private boolean runsCommand(JavaAccess<?> access) {
+    if (!(access.getTarget() instanceof CodeUnitAccessTarget method)) return false;
+    String command = in("domain.engine.Command");
+    List<JavaClass> parameters = method.getRawParameterTypes();
+    List<JavaClass> commands =
+        parameters.stream().filter(type -> type.isAssignableTo(command)).toList();
+    if (method.getName().equals("process")) return !commands.isEmpty();
+    // A method that takes any command only passes it on, as the outbox does.
+    return commands.stream().anyMatch(type -> !type.getName().equals(command))
+        && parameters.stream().anyMatch(type -> type.getName().equals(in("domain.engine.Turn")))
+        && !method.getName().equals("<init>")
+        && method.getRawReturnType().isEquivalentTo(void.class)
+        && !conceptOf(access.getOriginOwner()).equals(conceptOf(access.getTargetOwner()));
+  }
+
+  /// The package directly below a layer of the engine, such as `process.job`.
+  private static String conceptOf(JavaClass type) {
+    return type.getPackageName().replaceFirst("(\\.engine\\.\\w+\\.\\w+)\\..*", "$1");
+  }
+
+  /// Each layer knows only those below it. The engine's root package, with the sealed roots, the
+  /// state and the turn, assembles all of them.
+  ArchRule engineIsLayered() {
+    List<String> layers = List.of("kernel", "process", "operation", "admin");
+    String[] all =
+        layers.stream().map(name -> in("domain.engine." + name + "..")).toArray(String[]::new);
+    var rules = new ArrayList<ArchRule>();
+    for (int i = 0; i < all.length - 1; i++)
+      rules.add(
+          noClasses()
+              .that()
+              .resideInAPackage(all[i])
+              .should()
+              .dependOnClassesThat()
+              .resideInAnyPackage(Arrays.copyOfRange(all, i + 1, all.length)));
+    rules.add(
+        classes()
+            .that()
+            .resideInAPackage(in("domain.engine.*.."))
+            .should()
+            .resideInAnyPackage(all));
+    return CompositeArchRule.of(rules);
   }
 
   /// State changes only by events, and all of them go through one place.
@@ -430,6 +469,7 @@ record Rules(String root) {
     rules.put("domainDependsOnNothing", domainDependsOnNothing());
     rules.put("domainHasNoClockAndNoChance", domainHasNoClockAndNoChance());
     rules.put("domainIsLayered", domainIsLayered());
+    rules.put("engineIsLayered", engineIsLayered());
     rules.put("adaptersDoNotKnowEachOther", adaptersDoNotKnowEachOther());
     rules.put("onlyBootstrapKnowsAdapters", onlyBootstrapKnowsAdapters());
     rules.put("httpServerKnowsNoPorts", httpServerKnowsNoPorts());

@@ -1,6 +1,6 @@
 package io.skep.bootstrap.memory;
 
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.port.out.Clock;
 import io.skep.port.out.NoMetrics;
 import io.skep.port.out.OperatorLog;

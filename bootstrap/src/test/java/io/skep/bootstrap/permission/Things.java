@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
-import io.skep.domain.engine.admin.permission.Permissions;
+import io.skep.domain.engine.process.permission.Permissions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -178,7 +178,7 @@ public sealed interface Answer extends PartitionResponse
   /// The time of a partition before and after a reset, epoch milliseconds.
   record TimeReset(long beforeMs, long nowMs) implements Answer {}
 
-  /// @param name see [io.skep.domain.engine.process.document.Content#name]
+  /// @param name see [io.skep.domain.engine.admin.document.Content#name]
   /// @param roomBytes how much the limit on all documents has left
   record UploadOpened(String name, long roomBytes) implements Answer {}
 

@@ -7,23 +7,23 @@ import io.skep.domain.engine.admin.backup.BackupCommand;
 import io.skep.domain.engine.admin.clock.ClockCommand;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand;
 import io.skep.domain.engine.admin.directory.DirectoryCommand;
+import io.skep.domain.engine.admin.document.DocumentCommand;
 import io.skep.domain.engine.admin.envelope.Envelope;
 import io.skep.domain.engine.admin.erasure.ErasureCommand;
 import io.skep.domain.engine.admin.export.ExportCommand;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.admin.purge.PurgeCommand;
-import io.skep.domain.engine.admin.quota.QuotaCommand;
 import io.skep.domain.engine.admin.scale.ScaleCommand;
 import io.skep.domain.engine.admin.setting.SettingCommand;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand;
 import io.skep.domain.engine.operation.batch.BatchCommand;
 import io.skep.domain.engine.operation.dryrun.DryRun;
+import io.skep.domain.engine.operation.modification.ModificationCommand;
 import io.skep.domain.engine.operation.transfer.ImportCommand;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand;
 import io.skep.domain.engine.process.condition.ConditionCommand;
 import io.skep.domain.engine.process.decision.DecisionCommand;
 import io.skep.domain.engine.process.deployment.DeploymentCommand;
-import io.skep.domain.engine.process.document.DocumentCommand;
 import io.skep.domain.engine.process.element.ElementCommand;
 import io.skep.domain.engine.process.element.adhoc.AdHocCommand;
 import io.skep.domain.engine.process.evaluation.EvaluationCommand;
@@ -35,6 +35,7 @@ import io.skep.domain.engine.process.jobtype.JobTypeCommand;
 import io.skep.domain.engine.process.listener.GlobalListenerCommand;
 import io.skep.domain.engine.process.message.CorrelationCommand;
 import io.skep.domain.engine.process.message.MessageCommand;
+import io.skep.domain.engine.process.quota.QuotaCommand;
 import io.skep.domain.engine.process.secret.SecretCommand;
 import io.skep.domain.engine.process.signal.SignalCommand;
 import io.skep.domain.engine.process.timer.TimerCommand;
@@ -57,6 +58,7 @@ public sealed interface Command extends PartitionRequest
         EvaluationCommand,
         SecretCommand,
         InstanceCommand,
+        ModificationCommand,
         ConditionCommand,
         ElementCommand,
         AdHocCommand,

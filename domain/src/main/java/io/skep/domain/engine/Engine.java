@@ -13,6 +13,8 @@ import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariables;
 import io.skep.domain.engine.admin.directory.Directories;
 import io.skep.domain.engine.admin.directory.DirectoryCommand;
+import io.skep.domain.engine.admin.document.DocumentCommand;
+import io.skep.domain.engine.admin.document.Documents;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
 import io.skep.domain.engine.admin.envelope.CommandContext;
 import io.skep.domain.engine.admin.envelope.Envelope;
@@ -20,12 +22,9 @@ import io.skep.domain.engine.admin.erasure.ErasureCommand;
 import io.skep.domain.engine.admin.erasure.Erasures;
 import io.skep.domain.engine.admin.export.ExportCommand;
 import io.skep.domain.engine.admin.history.HistoryCommand;
-import io.skep.domain.engine.admin.permission.PermissionGate;
-import io.skep.domain.engine.admin.permission.Permissions;
+import io.skep.domain.engine.admin.listener.GlobalListeners;
 import io.skep.domain.engine.admin.purge.PurgeCommand;
 import io.skep.domain.engine.admin.purge.Purges;
-import io.skep.domain.engine.admin.quota.QuotaCommand;
-import io.skep.domain.engine.admin.quota.Quotas;
 import io.skep.domain.engine.admin.scale.ScaleCommand;
 import io.skep.domain.engine.admin.scale.Scaling;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
@@ -44,7 +43,12 @@ import io.skep.domain.engine.operation.batch.Batches;
 import io.skep.domain.engine.operation.batch.RunningBatch;
 import io.skep.domain.engine.operation.dryrun.DryRun;
 import io.skep.domain.engine.operation.dryrun.Effects;
+import io.skep.domain.engine.operation.migration.Migrations;
+import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
+import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.operation.modification.Modifications;
 import io.skep.domain.engine.operation.transfer.ImportCommand;
+import io.skep.domain.engine.operation.transfer.ImportCommand.ReviewReceipt;
 import io.skep.domain.engine.operation.transfer.Imports;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand;
 import io.skep.domain.engine.process.businessid.UniqueIds;
@@ -54,9 +58,9 @@ import io.skep.domain.engine.process.condition.Conditions;
 import io.skep.domain.engine.process.decision.DecisionCommand;
 import io.skep.domain.engine.process.decision.Decisions;
 import io.skep.domain.engine.process.deployment.DeploymentCommand;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.EndDistribution;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.NoteDelivery;
 import io.skep.domain.engine.process.deployment.Deployments;
-import io.skep.domain.engine.process.document.DocumentCommand;
-import io.skep.domain.engine.process.document.Documents;
 import io.skep.domain.engine.process.element.ElementCommand;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.process.element.ElementEvent.FollowUpsLeft;
@@ -74,23 +78,32 @@ import io.skep.domain.engine.process.instance.InstanceCommand;
 import io.skep.domain.engine.process.instance.Instances;
 import io.skep.domain.engine.process.instance.SuspensionGate;
 import io.skep.domain.engine.process.job.JobCommand;
+import io.skep.domain.engine.process.job.JobCommand.ReleaseJob;
 import io.skep.domain.engine.process.job.JobDecisionCommand;
 import io.skep.domain.engine.process.job.Jobs;
 import io.skep.domain.engine.process.jobtype.JobTypeCommand;
 import io.skep.domain.engine.process.jobtype.JobTypes;
 import io.skep.domain.engine.process.listener.GlobalListenerCommand;
-import io.skep.domain.engine.process.listener.GlobalListeners;
 import io.skep.domain.engine.process.message.CorrelationCommand;
 import io.skep.domain.engine.process.message.Correlations;
 import io.skep.domain.engine.process.message.MessageCommand;
+import io.skep.domain.engine.process.message.MessageCommand.ExpireMessage;
 import io.skep.domain.engine.process.message.Messages;
+import io.skep.domain.engine.process.message.ProcessSubscriptions;
+import io.skep.domain.engine.process.permission.PermissionGate;
+import io.skep.domain.engine.process.permission.Permissions;
+import io.skep.domain.engine.process.quota.QuotaCommand;
+import io.skep.domain.engine.process.quota.Quotas;
 import io.skep.domain.engine.process.secret.SecretCommand;
 import io.skep.domain.engine.process.secret.Secrets;
 import io.skep.domain.engine.process.signal.SignalChains;
 import io.skep.domain.engine.process.signal.SignalCommand;
 import io.skep.domain.engine.process.signal.Signals;
+import io.skep.domain.engine.process.timer.DueIndex;
 import io.skep.domain.engine.process.timer.TimerCommand;
 import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
+import io.skep.domain.engine.process.timer.TimerCommand.TriggerStart;
+import io.skep.domain.engine.process.timer.TimerCommand.TriggerTimer;
 import io.skep.domain.engine.process.timer.Timers;
 import io.skep.domain.engine.process.trace.ConfigureTracing;
 import io.skep.domain.engine.process.usertask.TaskListenerCommand;
@@ -411,7 +424,7 @@ public final class Engine {
     long enough = position + MAX_DUE_RECORDS;
     for (var due : state.due().dueAt(state.clock().at(nowMs), MAX_DUE)) {
       if (position >= enough) break;
-      Command command = Timers.commandFor(due);
+      Command command = commandFor(due);
       if (!run(command, seed ^ due.key(), -1, -1))
         run(new TimerCommand.PostponeDue(due), seed, -1, -1);
     }
@@ -419,6 +432,18 @@ public final class Engine {
       if (!run(new QuotaCommand.ReviewQuota(queue), seed, -1, -1))
         run(new QuotaCommand.PostponeReview(queue), seed, -1, -1);
     outcome.answer = new Answer.Done(-1);
+  }
+
+  /// What sees to a due thing.
+  private static Command commandFor(DueIndex.Due due) {
+    return switch (due.kind()) {
+      case TIMER -> new TriggerTimer(due.key());
+      case JOB -> new ReleaseJob(due.key());
+      case DEPLOYMENT -> new EndDistribution(due.key());
+      case MESSAGE -> new ExpireMessage(due.key());
+      case START -> new TriggerStart(due.key());
+      case RECEIPT -> new ReviewReceipt(due.key());
+    };
   }
 
   /// Each message is a turn of its own: a bug in one keeps none of the others from taking effect.
@@ -434,7 +459,7 @@ public final class Engine {
               take.fromPartition(), upToNumber, take.message(), String.valueOf(outcome.fault));
       run(refuse, seed, -1, cause);
     }
-    outcome.answer = Mail.received(upToNumber, state);
+    outcome.answer = Mail.received(upToNumber, state.backupMark().backupId());
   }
 
   /// Each item is a turn of its own: one that fails keeps none of the others from being done.
@@ -528,6 +553,8 @@ public final class Engine {
       case TaskListenerCommand c -> UserTasks.process(c, turn);
       case UserTaskCommand c -> UserTasks.process(c, turn);
       case InstanceCommand c -> Instances.process(c, turn);
+      case ModifyProcessInstance c -> Modifications.process(c, turn);
+      case MigrateProcessInstance c -> Migrations.process(c, turn);
       case ConditionCommand c -> ConditionalStarts.process(c, turn);
       case VariableCommand c -> Variables.process(c, turn);
       case TimerCommand c -> Timers.process(c, turn);
@@ -538,7 +565,8 @@ public final class Engine {
       case DeploymentCommand c -> Deployments.process(c, turn);
       case DecisionCommand c -> Decisions.process(c, turn);
       case EvaluationCommand c -> Evaluations.process(c, turn);
-      case OutboxCommand c -> Mail.process(c, turn);
+      case OutboxCommand c ->
+          Mail.process(c, NoteDelivery::new, ProcessSubscriptions::refuse, turn);
       case DryRun _ ->
           turn.reject(
               Reason.INVALID_ARGUMENT,

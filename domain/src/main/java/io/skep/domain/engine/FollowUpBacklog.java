@@ -75,7 +75,7 @@ public final class FollowUpBacklog implements Journal.Undoable {
   void read(StateReader in) {
     int count = in.readCount();
     var read = new ArrayList<Command>(count);
-    for (int i = 0; i < count; i++) read.add(KeptCommand.read(in));
+    for (int i = 0; i < count; i++) read.add(CommandFormat5.read(in));
     commands = read;
   }
 }

@@ -4,9 +4,9 @@ import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.admin.erasure.Scrub;
 import io.skep.domain.engine.admin.scale.ScaleTable.Scale;
-import io.skep.domain.engine.admin.setting.ClusterSetting;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
 import io.skep.domain.engine.kernel.outbox.MailboxTable;
+import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import io.skep.domain.engine.operation.batch.BatchTable;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -55,7 +55,7 @@ record HeadSection(
             "mailboxes",
             s -> s.mailboxes().freeze(),
             MailboxTable.Frozen::write,
-            (s, in) -> s.mailboxes().read(in)),
+            (s, in) -> s.mailboxes().read(in, CommandFormat5::read)),
         immutable(
             "backlog",
             s -> s.backlog().commands(),

@@ -1,6 +1,6 @@
 package io.skep.domain.engine;
 
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.engine.process.trace.EndedSpan;
 import java.util.ArrayList;
 import java.util.List;

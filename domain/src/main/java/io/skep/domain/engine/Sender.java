@@ -2,9 +2,9 @@ package io.skep.domain.engine;
 
 import io.skep.domain.access.Permit;
 import io.skep.domain.engine.admin.envelope.CommandContext;
-import io.skep.domain.engine.admin.permission.Permissions;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.Part;
+import io.skep.domain.engine.process.permission.Permissions;
 import java.util.List;
 
 /// The sender of a command, and the tenants that it may access. Deciders look up through it what a
@@ -44,7 +44,8 @@ public final class Sender {
     return context.isClient();
   }
 
-  /// What of its changes the audit log keeps: bits of [io.skep.domain.engine.admin.audit.Subject].
+  /// What of its changes the audit log keeps: bits of
+  /// [io.skep.domain.engine.process.audit.Subject].
   public int audited() {
     return context.audited();
   }

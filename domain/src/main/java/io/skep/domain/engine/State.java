@@ -11,23 +11,26 @@ import io.skep.domain.engine.admin.clustervariable.ClusterVariableEvent;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableTable;
 import io.skep.domain.engine.admin.directory.DirectoryEvent;
 import io.skep.domain.engine.admin.directory.DirectoryTable;
+import io.skep.domain.engine.admin.document.DocumentEvent;
+import io.skep.domain.engine.admin.document.DocumentTable;
 import io.skep.domain.engine.admin.erasure.ScrubChanged;
 import io.skep.domain.engine.admin.erasure.ScrubTable;
 import io.skep.domain.engine.admin.history.HistoryEvent;
-import io.skep.domain.engine.admin.purge.PurgeEvent;
-import io.skep.domain.engine.admin.quota.QuotaEvent;
-import io.skep.domain.engine.admin.quota.QuotaTable;
+import io.skep.domain.engine.admin.purge.PurgeCommand;
+import io.skep.domain.engine.admin.purge.PurgeEvent.PartitionPurged;
 import io.skep.domain.engine.admin.scale.ScaleEvent;
 import io.skep.domain.engine.admin.scale.ScaleTable;
-import io.skep.domain.engine.admin.setting.SettingChanged;
-import io.skep.domain.engine.admin.setting.SettingTable;
+import io.skep.domain.engine.admin.setting.ClusterSettings;
 import io.skep.domain.engine.kernel.outbox.MailboxTable;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent;
+import io.skep.domain.engine.kernel.setting.SettingChanged;
+import io.skep.domain.engine.kernel.setting.SettingTable;
 import io.skep.domain.engine.kernel.store.Aggregates;
 import io.skep.domain.engine.kernel.store.Fingerprints;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.operation.batch.BatchEvent;
 import io.skep.domain.engine.operation.batch.BatchTable;
+import io.skep.domain.engine.operation.modification.ModificationEvent;
 import io.skep.domain.engine.operation.transfer.ReceiptChanged;
 import io.skep.domain.engine.operation.transfer.ReceiptTable;
 import io.skep.domain.engine.process.businessid.BusinessIdEvent;
@@ -42,8 +45,6 @@ import io.skep.domain.engine.process.deployment.DistributionTable;
 import io.skep.domain.engine.process.deployment.ProcessTable;
 import io.skep.domain.engine.process.deployment.ResourceTable;
 import io.skep.domain.engine.process.deployment.StartSubscriptionTable;
-import io.skep.domain.engine.process.document.DocumentEvent;
-import io.skep.domain.engine.process.document.DocumentTable;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.incident.IncidentEvent;
@@ -61,6 +62,8 @@ import io.skep.domain.engine.process.message.MessageTable;
 import io.skep.domain.engine.process.message.ProcessSubscriptionEvent;
 import io.skep.domain.engine.process.message.ProcessSubscriptionTable;
 import io.skep.domain.engine.process.message.StartLockTable;
+import io.skep.domain.engine.process.quota.QuotaEvent;
+import io.skep.domain.engine.process.quota.QuotaTable;
 import io.skep.domain.engine.process.signal.SignalEvent;
 import io.skep.domain.engine.process.signal.SignalSubscriptionTable;
 import io.skep.domain.engine.process.timer.DueEvent;
@@ -284,7 +287,7 @@ public final class State {
         startSubscriptions.apply(e);
         distributions.apply(e);
       }
-      case DecisionEvent _, HistoryEvent _, AuditEvent _ -> {}
+      case DecisionEvent _, ModificationEvent _, HistoryEvent _, AuditEvent _ -> {}
       case MessageEvent e -> {
         messages.apply(e);
         messageSubscriptions.apply(e);
@@ -299,7 +302,7 @@ public final class State {
       case BackupEvent e -> backupMark.apply(e);
       case ScaleEvent e -> {
         scale.apply(e);
-        mailboxes.apply(e);
+        if (e instanceof ScaleEvent.PartitionCountSet(_, int count)) mailboxes.removeAbove(count);
       }
       case BatchEvent e -> batches.apply(e);
       case BusinessIdEvent e -> claims.apply(e);
@@ -307,18 +310,19 @@ public final class State {
       case ClusterVariableEvent e -> clusterVariables.apply(e);
       case DocumentEvent e -> documents.apply(e);
       case DirectoryEvent e -> directory.apply(e);
-      case PurgeEvent e -> purge(e);
+      case PartitionPurged e -> purge(e);
     }
   }
 
   /// Cannot be taken back. What was stored counts as ended for the next checkpoint.
-  private void purge(PurgeEvent event) {
+  private void purge(PartitionPurged event) {
     MailboxTable before = mailboxes;
     aggregates.endAll();
     createTables();
     use(reader);
-    mailboxes.goOnFrom(before, event);
-    settings.purge();
+    mailboxes.goOnFrom(before, new PurgeCommand.SkipMessage());
+    for (var sent : event.dropped()) mailboxes.drop(sent.partitionId(), sent.number());
+    settings.purge(ClusterSettings.ALL);
     journal.begin();
   }
 
@@ -328,7 +332,7 @@ public final class State {
         && backlog.isEmpty()
         && batches.all().isEmpty()
         && startTimers.pausedCount() == 0
-        && settings.isPurged()
+        && settings.isPurged(ClusterSettings.ALL)
         && !mailboxes.hasUnacknowledged()
         && due.nextAtMs() == Long.MAX_VALUE;
   }

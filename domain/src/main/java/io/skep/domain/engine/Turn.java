@@ -1,12 +1,11 @@
 package io.skep.domain.engine;
 
 import io.skep.domain.engine.admin.clock.ClockSetting;
-import io.skep.domain.engine.admin.quota.QuotaEvent;
+import io.skep.domain.engine.admin.record.Record;
+import io.skep.domain.engine.admin.record.RecordContext;
+import io.skep.domain.engine.admin.record.RecordContexts;
+import io.skep.domain.engine.admin.record.RecordOrigin;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent;
-import io.skep.domain.engine.kernel.record.Record;
-import io.skep.domain.engine.kernel.record.RecordContext;
-import io.skep.domain.engine.kernel.record.RecordContexts;
-import io.skep.domain.engine.kernel.record.RecordOrigin;
 import io.skep.domain.engine.kernel.store.ArchiveException;
 import io.skep.domain.engine.process.condition.ConditionEvent.ConditionCreated;
 import io.skep.domain.engine.process.condition.ConditionWatch;
@@ -17,6 +16,7 @@ import io.skep.domain.engine.process.incident.IncidentEvent;
 import io.skep.domain.engine.process.job.Job;
 import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.job.Leases;
+import io.skep.domain.engine.process.quota.QuotaEvent;
 import io.skep.domain.engine.process.secret.SecretPlace;
 import io.skep.domain.engine.process.trace.EndedSpan;
 import io.skep.domain.engine.process.trace.Spans;
@@ -309,6 +309,11 @@ public final class Turn {
   public int partitionCount() {
     int changed = state.scale().get().partitionCount();
     return changed > 0 ? changed : Math.max(partitionCount, state.partitionId());
+  }
+
+  /// Whether this partition is about to be removed from the cluster.
+  public boolean isRetired() {
+    return state.scale().get().isRetired();
   }
 
   /// Over how many partitions correlation keys are spread: those that the cluster began with.

@@ -2,14 +2,14 @@ package io.skep.domain.limit;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Event;
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
+import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.operation.modification.ModificationCommand.ScopeVariables;
 import io.skep.domain.engine.process.decision.DecisionEvent.DecisionEvaluated;
 import io.skep.domain.engine.process.deployment.DeploymentEvent.ProcessDeployed;
 import io.skep.domain.engine.process.deployment.DeploymentEvent.VersionDeployed;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.element.adhoc.AdHocCommand.Activity;
-import io.skep.domain.engine.process.instance.ModificationCommand.ModifyProcessInstance;
-import io.skep.domain.engine.process.instance.ModificationCommand.ScopeVariables;
 import io.skep.domain.engine.process.job.JobResult;
 import io.skep.domain.engine.process.variable.VariableEvent.Assignment;
 import io.skep.domain.engine.process.variable.VariableEvent.ItemUpdated;

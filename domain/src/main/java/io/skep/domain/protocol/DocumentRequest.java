@@ -1,8 +1,8 @@
 package io.skep.domain.protocol;
 
 import io.skep.domain.cluster.Destination;
-import io.skep.domain.engine.process.document.Content;
-import io.skep.domain.engine.process.document.Document;
+import io.skep.domain.engine.admin.document.Content;
+import io.skep.domain.engine.admin.document.Document;
 import java.util.List;
 
 /// A request for documents or their bytes. It never reaches the log: the broker that is asked
@@ -44,7 +44,7 @@ public sealed interface DocumentRequest extends PartitionRequest {
   /// Asks a replica how many contents it still has to fetch. The number is the key of
   /// [io.skep.domain.engine.Answer.Done].
   ///
-  /// @param revision see [io.skep.domain.engine.process.document.DocumentTable#revision]; a replica
+  /// @param revision see [io.skep.domain.engine.admin.document.DocumentTable#revision]; a replica
   ///   that is not that far rejects the request
   /// @param nodeIds of brokers to fetch from: what all of them lack does not count
   record CountMissingContents(long revision, List<Integer> nodeIds) implements DocumentRequest {}

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.engine.kernel.store.Fingerprints;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;

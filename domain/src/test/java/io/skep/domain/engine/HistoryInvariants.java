@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.Routing;
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.engine.process.compensation.CompensationEvent.CompensationCreated;
 import io.skep.domain.engine.process.condition.ConditionEvent.ConditionCreated;
 import io.skep.domain.engine.process.deployment.DeploymentEvent;

@@ -2,16 +2,16 @@ package io.skep.domain.engine;
 
 import static io.skep.domain.engine.EngineFixture.json;
 
+import io.skep.domain.engine.operation.modification.Ancestry;
+import io.skep.domain.engine.operation.modification.ModificationCommand.Activation;
+import io.skep.domain.engine.operation.modification.ModificationCommand.Mapping;
+import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
+import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.operation.modification.ModificationCommand.Move;
+import io.skep.domain.engine.operation.modification.ModificationCommand.ScopeVariables;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ProcessModel;
-import io.skep.domain.engine.process.instance.Ancestry;
-import io.skep.domain.engine.process.instance.ModificationCommand.Activation;
-import io.skep.domain.engine.process.instance.ModificationCommand.Mapping;
-import io.skep.domain.engine.process.instance.ModificationCommand.MigrateProcessInstance;
-import io.skep.domain.engine.process.instance.ModificationCommand.ModifyProcessInstance;
-import io.skep.domain.engine.process.instance.ModificationCommand.Move;
-import io.skep.domain.engine.process.instance.ModificationCommand.ScopeVariables;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.engine.operation.modification.Ancestry;
+import io.skep.domain.engine.operation.modification.ModificationCommand.Activation;
+import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.operation.modification.ModificationCommand.Move;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.task.Assignment;
-import io.skep.domain.engine.process.instance.Ancestry;
-import io.skep.domain.engine.process.instance.ModificationCommand.Activation;
-import io.skep.domain.engine.process.instance.ModificationCommand.ModifyProcessInstance;
-import io.skep.domain.engine.process.instance.ModificationCommand.Move;
 import io.skep.domain.engine.process.job.JobKind;
 import java.util.Arrays;
 import java.util.List;

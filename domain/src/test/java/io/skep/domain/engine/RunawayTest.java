@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.engine.operation.modification.ModificationCommand;
+import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.process.element.ElementEvent.ElementCompleted;
@@ -16,8 +18,6 @@ import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
-import io.skep.domain.engine.process.instance.ModificationCommand;
-import io.skep.domain.engine.process.instance.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.expression.Expression;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.admin.permission.OnlyProcesses;
 import io.skep.domain.engine.operation.transfer.Receipt;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementInvariants;
@@ -13,6 +12,7 @@ import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.job.Job;
 import io.skep.domain.engine.process.job.JobState;
 import io.skep.domain.engine.process.message.Message;
+import io.skep.domain.engine.process.permission.OnlyProcesses;
 import io.skep.domain.engine.process.timer.DueIndex.Due;
 import io.skep.domain.engine.process.timer.DueIndex.Kind;
 import io.skep.domain.engine.process.timer.StartTimer;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.element.task.Assignment;
 import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
 import io.skep.domain.engine.process.incident.IncidentType;
-import io.skep.domain.engine.process.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.process.instance.SuspensionCommand.SuspendProcessInstance;
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobKind;

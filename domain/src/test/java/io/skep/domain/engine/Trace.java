@@ -7,21 +7,21 @@ import io.skep.domain.engine.admin.backup.BackupEvent;
 import io.skep.domain.engine.admin.clock.ClockEvent;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableEvent;
 import io.skep.domain.engine.admin.directory.DirectoryEvent;
+import io.skep.domain.engine.admin.document.DocumentEvent;
 import io.skep.domain.engine.admin.erasure.ScrubChanged;
 import io.skep.domain.engine.admin.history.HistoryEvent;
 import io.skep.domain.engine.admin.purge.PurgeEvent;
-import io.skep.domain.engine.admin.quota.QuotaEvent;
 import io.skep.domain.engine.admin.scale.ScaleEvent;
-import io.skep.domain.engine.admin.setting.SettingChanged;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent;
+import io.skep.domain.engine.kernel.setting.SettingChanged;
 import io.skep.domain.engine.operation.batch.BatchEvent;
+import io.skep.domain.engine.operation.modification.ModificationEvent;
 import io.skep.domain.engine.operation.transfer.ReceiptChanged;
 import io.skep.domain.engine.process.businessid.BusinessIdEvent;
 import io.skep.domain.engine.process.compensation.CompensationEvent;
 import io.skep.domain.engine.process.condition.ConditionEvent;
 import io.skep.domain.engine.process.decision.DecisionEvent;
 import io.skep.domain.engine.process.deployment.DeploymentEvent;
-import io.skep.domain.engine.process.document.DocumentEvent;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.incident.IncidentEvent;
@@ -30,6 +30,7 @@ import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.jobtype.JobTypeEvent;
 import io.skep.domain.engine.process.message.MessageEvent;
 import io.skep.domain.engine.process.message.ProcessSubscriptionEvent;
+import io.skep.domain.engine.process.quota.QuotaEvent;
 import io.skep.domain.engine.process.signal.SignalEvent;
 import io.skep.domain.engine.process.timer.DueEvent;
 import io.skep.domain.engine.process.timer.StartPauseChanged;
@@ -93,6 +94,7 @@ final class Trace {
       case DecisionEvent.DecisionEvaluated evaluated ->
           "DECISION " + evaluated.result().decision().id() + " EVALUATED";
       case InstanceEvent _,
+          ModificationEvent _,
           DeploymentEvent _,
           DueEvent _,
           OutboxEvent _,

@@ -14,7 +14,6 @@ import io.skep.domain.access.Permit;
 import io.skep.domain.access.Reach;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.admin.permission.CommandPermits;
 import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.search.ConditionCheck;
@@ -91,7 +90,7 @@ final class BatchSelectionUseCase implements BatchSelection {
   /// The instances, jobs, timers or decision instances that the caller may do an operation to.
   static Condition permitted(TenantScope scope, BatchType type) {
     return ReadRule.within(
-        scope.grants().reach(CommandPermits.ofItems(type)),
+        scope.grants().reach(type.itemPermit()),
         switch (type) {
           case DELETE_DECISION_INSTANCE -> DECISION_DEFINITION_ID;
           case RESCHEDULE_TIMER, TRIGGER_TIMER -> TimerFields.PROCESS_DEFINITION_ID;

@@ -7,7 +7,7 @@ import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
 import io.skep.domain.engine.admin.envelope.PermittedCommand;
-import io.skep.domain.engine.admin.permission.Permissions;
+import io.skep.domain.engine.process.permission.Permissions;
 import io.skep.domain.limit.Footprint;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.gateway.audit.ForbiddenCommands;

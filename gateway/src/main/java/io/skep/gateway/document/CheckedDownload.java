@@ -1,6 +1,6 @@
 package io.skep.gateway.document;
 
-import io.skep.domain.engine.process.document.Document;
+import io.skep.domain.engine.admin.document.Document;
 import io.skep.port.in.document.DocumentException;
 import io.skep.port.in.document.DocumentException.Reason;
 import io.skep.port.in.document.DocumentStore;

@@ -1,12 +1,12 @@
 package io.skep.gateway.document;
 
-import io.skep.domain.engine.process.document.Document;
+import io.skep.domain.engine.admin.document.Document;
 import java.io.IOException;
 
 /// The destination of the bytes of one upload.
 interface ContentSink extends AutoCloseable {
 
-  /// See [io.skep.domain.engine.process.document.Content#name].
+  /// See [io.skep.domain.engine.admin.document.Content#name].
   String name();
 
   /// How many bytes the limit on all documents has left for it.

@@ -1,6 +1,6 @@
 package io.skep.gateway.document;
 
-import io.skep.domain.engine.process.document.Document;
+import io.skep.domain.engine.admin.document.Document;
 import io.skep.port.out.document.ContentDigest;
 import io.skep.port.out.document.DocumentDirectory;
 import java.io.IOException;

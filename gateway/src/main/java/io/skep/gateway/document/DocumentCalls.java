@@ -2,9 +2,9 @@ package io.skep.gateway.document;
 
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.process.document.Document;
-import io.skep.domain.engine.process.document.DocumentCommand.AbortUpload;
-import io.skep.domain.engine.process.document.DocumentCommand.DeleteDocument;
+import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.admin.document.DocumentCommand.AbortUpload;
+import io.skep.domain.engine.admin.document.DocumentCommand.DeleteDocument;
 import io.skep.domain.protocol.DocumentRequest;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.PartitionResponse;

@@ -2,9 +2,9 @@ package io.skep.gateway.document;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.skep.domain.engine.process.document.Content;
-import io.skep.domain.engine.process.document.Document;
-import io.skep.domain.engine.process.document.DocumentLimits;
+import io.skep.domain.engine.admin.document.Content;
+import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.admin.document.DocumentLimits;
 import io.skep.domain.protocol.DocumentRequest.FindOrigins;
 import io.skep.domain.protocol.DocumentRequest.OriginFile;
 import io.skep.domain.protocol.QueryResult.OriginsFound;

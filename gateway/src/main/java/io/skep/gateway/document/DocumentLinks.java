@@ -3,8 +3,8 @@ package io.skep.gateway.document;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.skep.domain.engine.process.document.Document;
-import io.skep.domain.engine.process.document.Documents;
+import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.admin.document.Documents;
 import io.skep.gateway.document.DocumentLookup.Found;
 import io.skep.port.in.document.DocumentException;
 import io.skep.port.in.document.DocumentException.Reason;

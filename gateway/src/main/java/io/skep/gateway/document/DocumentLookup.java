@@ -1,6 +1,6 @@
 package io.skep.gateway.document;
 
-import io.skep.domain.engine.process.document.Document;
+import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.protocol.DocumentRequest.FindDocument;
 import io.skep.domain.protocol.DocumentRequest.FindOrigins;
 import io.skep.domain.protocol.DocumentRequest.OriginFile;

@@ -3,10 +3,10 @@ package io.skep.gateway.document;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.skep.domain.engine.process.document.Document;
-import io.skep.domain.engine.process.document.DocumentCommand.DeleteDocument;
-import io.skep.domain.engine.process.document.DocumentCommand.DeleteOrigin;
-import io.skep.domain.engine.process.document.Documents;
+import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.admin.document.DocumentCommand.DeleteDocument;
+import io.skep.domain.engine.admin.document.DocumentCommand.DeleteOrigin;
+import io.skep.domain.engine.admin.document.Documents;
 import io.skep.gateway.document.DocumentLookup.Found;
 import io.skep.port.in.document.DocumentException;
 import io.skep.port.in.document.DocumentException.Reason;

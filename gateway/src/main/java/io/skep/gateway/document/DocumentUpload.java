@@ -1,8 +1,8 @@
 package io.skep.gateway.document;
 
-import io.skep.domain.engine.process.document.Content;
-import io.skep.domain.engine.process.document.Document;
-import io.skep.domain.engine.process.document.DocumentMetadata;
+import io.skep.domain.engine.admin.document.Content;
+import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.admin.document.DocumentMetadata;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.document.DocumentException;
 import io.skep.port.in.document.DocumentException.Reason;

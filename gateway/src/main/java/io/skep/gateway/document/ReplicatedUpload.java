@@ -4,10 +4,10 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.engine.Answer.UploadOpened;
-import io.skep.domain.engine.process.document.Document;
-import io.skep.domain.engine.process.document.DocumentCommand.CreateDocument;
-import io.skep.domain.engine.process.document.DocumentCommand.OpenUpload;
-import io.skep.domain.engine.process.document.DocumentLimits;
+import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.admin.document.DocumentCommand.CreateDocument;
+import io.skep.domain.engine.admin.document.DocumentCommand.OpenUpload;
+import io.skep.domain.engine.admin.document.DocumentLimits;
 import io.skep.domain.protocol.DocumentRequest.WriteContent;
 import io.skep.port.in.document.DocumentException;
 import io.skep.port.in.document.DocumentException.Reason;

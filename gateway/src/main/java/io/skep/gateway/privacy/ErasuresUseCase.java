@@ -12,13 +12,12 @@ import io.skep.domain.access.Permit;
 import io.skep.domain.access.Reach;
 import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.erasure.ErasureCommand.EraseDocuments;
 import io.skep.domain.engine.admin.erasure.ErasureCommand.ScrubFiles;
-import io.skep.domain.engine.admin.permission.CommandPermits;
 import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.operation.batch.BatchWork;
-import io.skep.domain.engine.process.document.Document;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
@@ -136,7 +135,7 @@ final class ErasuresUseCase implements Erasures {
   /// @param what names the instances in a refusal, given the id of their process
   private CompletionStage<List<BatchItem>> selectAllOrNone(
       TenantScope scope, TenantScope among, Condition filter, UnaryOperator<String> what) {
-    Permit permit = CommandPermits.ofItems(DELETION);
+    Permit permit = DELETION.itemPermit();
     Reach deletable = scope.grants().reach(permit);
     if (deletable.isAll()) return selection.select(among, DELETION, filter);
     Condition ended = Condition.all(STATE.in(Instances.ENDED_STATES), filter);

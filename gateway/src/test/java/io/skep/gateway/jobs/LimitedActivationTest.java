@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.access.Grants;
 import io.skep.domain.engine.Answer.ResourcesNeeded;
-import io.skep.domain.engine.admin.permission.OnlyProcesses;
 import io.skep.domain.engine.process.element.model.Listener;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.process.permission.OnlyProcesses;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.JobActivation;

@@ -2,8 +2,8 @@ package io.skep.partition.document;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.process.document.Content;
-import io.skep.domain.engine.process.document.Document;
+import io.skep.domain.engine.admin.document.Content;
+import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.protocol.DocumentRequest;
 import io.skep.domain.protocol.DocumentRequest.CountMissingContents;
 import io.skep.domain.protocol.DocumentRequest.FindDocument;

@@ -2,8 +2,8 @@ package io.skep.partition.document;
 
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.process.document.Content;
-import io.skep.domain.engine.process.document.Document;
+import io.skep.domain.engine.admin.document.Content;
+import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.protocol.DocumentRequest.ReadContent;
 import io.skep.domain.protocol.QueryResult.ContentRead;
 import io.skep.port.out.BrokerClient;

@@ -3,9 +3,9 @@ package io.skep.partition.document;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.skep.domain.engine.process.document.Content;
-import io.skep.domain.engine.process.document.Document;
-import io.skep.domain.engine.process.document.DocumentListing;
+import io.skep.domain.engine.admin.document.Content;
+import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.admin.document.DocumentListing;
 import io.skep.port.out.Clock;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.document.DamagedContentException;

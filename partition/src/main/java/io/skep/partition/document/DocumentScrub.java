@@ -1,6 +1,6 @@
 package io.skep.partition.document;
 
-import io.skep.domain.engine.process.document.Document;
+import io.skep.domain.engine.admin.document.Document;
 import io.skep.port.out.Clock;
 import java.io.IOException;
 import java.util.List;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.PartitionLayout;
-import io.skep.domain.engine.process.document.Document;
+import io.skep.domain.engine.admin.document.Document;
 import io.skep.partition.document.DocumentCopies;
 import io.skep.partition.replica.PartitionReplica;
 import io.skep.partition.state.PartitionOrigin;

@@ -3,7 +3,7 @@ package io.skep.partition.replica;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Outcome;
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.partition.log.Effect;
 import io.skep.partition.log.Pending;
 import io.skep.partition.log.Sequencer;

@@ -1,6 +1,6 @@
 package io.skep.partition.replica;
 
-import io.skep.domain.engine.process.document.Document;
+import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.protocol.ManageBackups;
 import io.skep.domain.protocol.PartitionQuery.AwaitChanges;
 import io.skep.domain.protocol.PartitionQuery.ExportInstance;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.skep.domain.engine.process.document.DocumentLimits;
+import io.skep.domain.engine.admin.document.DocumentLimits;
 import io.skep.domain.protocol.DocumentRequest;
 import io.skep.domain.protocol.DocumentRequest.FindDocument;
 import io.skep.domain.protocol.DocumentRequest.FindOrigins;

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.JobsActivated;
-import io.skep.domain.engine.admin.permission.OnlyProcesses;
 import io.skep.domain.engine.process.instance.SuspensionCommand.ResumeProcessInstance;
 import io.skep.domain.engine.process.instance.SuspensionCommand.SuspendProcessInstance;
 import io.skep.domain.engine.process.job.ActivatedJob;
@@ -19,6 +18,7 @@ import io.skep.domain.engine.process.job.JobCommand.EndJobStream;
 import io.skep.domain.engine.process.job.JobCommand.FailJob;
 import io.skep.domain.engine.process.job.JobCommand.StreamJobs;
 import io.skep.domain.engine.process.job.JobCommand.YieldJobs;
+import io.skep.domain.engine.process.permission.OnlyProcesses;
 import io.skep.domain.json.JsonObject;
 import io.skep.partition.log.Asker;
 import io.skep.partition.log.FakeSession;

@@ -2,7 +2,7 @@ package io.skep.partition.replica;
 
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.engine.FakeResources;
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.engine.process.listener.GlobalListener;
 import io.skep.partition.document.DocumentCopies;
 import io.skep.partition.log.FakeCodec;

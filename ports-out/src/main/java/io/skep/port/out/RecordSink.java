@@ -1,6 +1,6 @@
 package io.skep.port.out;
 
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.protocol.PeerCall.ReadRecords;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.skep.simulation;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.admin.history.Expiry;
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.protocol.PartitionQuery.ReadBrokerTime;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.QueryResult.BrokerTime;

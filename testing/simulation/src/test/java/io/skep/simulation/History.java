@@ -11,7 +11,7 @@ import io.skep.domain.engine.HistoryInvariants;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.StateInvariants;
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.engine.kernel.store.Presence;
 import io.skep.domain.engine.process.deployment.DeploymentEvent;
 import io.skep.domain.engine.process.element.ElementEvent;

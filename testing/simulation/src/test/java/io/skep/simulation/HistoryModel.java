@@ -1,6 +1,6 @@
 package io.skep.simulation;
 
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.engine.operation.batch.BatchEvent.BatchItemEnded;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.process.element.ElementEvent;

@@ -2,7 +2,7 @@ package io.skep.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.jobtype.JobLimit;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Event;
+import io.skep.domain.engine.operation.modification.ModificationEvent.InstanceMigrated;
+import io.skep.domain.engine.operation.modification.ModificationEvent.InstanceModified;
 import io.skep.domain.engine.process.decision.DecisionEvent.DecisionEvaluated;
 import io.skep.domain.engine.process.deployment.DeploymentEvent.ProcessDeployed;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
@@ -12,8 +14,6 @@ import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
 import io.skep.domain.engine.process.incident.IncidentEvent.IncidentResolved;
-import io.skep.domain.engine.process.instance.InstanceEvent.InstanceMigrated;
-import io.skep.domain.engine.process.instance.InstanceEvent.InstanceModified;
 import io.skep.domain.engine.process.usertask.UserTaskEvent;
 import io.skep.simulation.Tally.What;
 import java.util.HashMap;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.admin.backup.BackupEvent.BackupMarked;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.RefuseMessage;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.TakeMessage;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent.MessageSent;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent.MessagesAcknowledged;
-import io.skep.domain.engine.kernel.record.Record;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeDeployment;
 import io.skep.simulation.Tally.What;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.engine.admin.export.ExportCommand.AcknowledgeRecords;
 import io.skep.domain.engine.admin.export.ExportCommand.Acknowledgement;
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.protocol.PeerCall.ReadRecords;
 import io.skep.domain.protocol.QueryResult.HistoryRead;
 import io.skep.port.out.Reply;

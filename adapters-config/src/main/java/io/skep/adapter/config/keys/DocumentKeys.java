@@ -6,7 +6,7 @@ import static io.skep.adapter.config.value.ValueType.path;
 
 import io.skep.adapter.config.Configuration;
 import io.skep.adapter.config.Key;
-import io.skep.domain.engine.process.document.DocumentLimits;
+import io.skep.domain.engine.admin.document.DocumentLimits;
 import io.skep.port.in.document.DocumentSettings;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.skep.adapter.connector.core;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.domain.engine.process.document.Document;
-import io.skep.domain.engine.process.document.DocumentMetadata;
+import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.admin.document.DocumentMetadata;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.in.document.DocumentException;
 import io.skep.port.in.document.DocumentStore;

@@ -2,7 +2,7 @@ package io.skep.adapter.connector.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.connector.core.Documents;
-import io.skep.domain.engine.process.document.Document;
+import io.skep.domain.engine.admin.document.Document;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

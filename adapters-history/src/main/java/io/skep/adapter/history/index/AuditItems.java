@@ -2,13 +2,13 @@ package io.skep.adapter.history.index;
 
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Row;
-import io.skep.domain.engine.admin.audit.Act;
 import io.skep.domain.engine.admin.audit.Actor;
 import io.skep.domain.engine.admin.audit.Attempt;
 import io.skep.domain.engine.admin.audit.AuditEvent;
-import io.skep.domain.engine.admin.audit.Context;
-import io.skep.domain.engine.admin.audit.Subject;
-import io.skep.domain.engine.admin.audit.Verb;
+import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.process.audit.Context;
+import io.skep.domain.engine.process.audit.Subject;
+import io.skep.domain.engine.process.audit.Verb;
 import io.skep.domain.engine.process.deployment.DeployedDecision;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.DeployedResource;

@@ -3,11 +3,11 @@ package io.skep.adapter.rest.command;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.process.instance.Ancestry;
-import io.skep.domain.engine.process.instance.ModificationCommand.Activation;
-import io.skep.domain.engine.process.instance.ModificationCommand.ModifyProcessInstance;
-import io.skep.domain.engine.process.instance.ModificationCommand.Move;
-import io.skep.domain.engine.process.instance.ModificationCommand.ScopeVariables;
+import io.skep.domain.engine.operation.modification.Ancestry;
+import io.skep.domain.engine.operation.modification.ModificationCommand.Activation;
+import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.operation.modification.ModificationCommand.Move;
+import io.skep.domain.engine.operation.modification.ModificationCommand.ScopeVariables;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package io.skep.adapter.rest.document;
 
 import io.skep.adapter.rest.http.FormStream;
 import io.skep.adapter.rest.http.JsonBody;
-import io.skep.domain.engine.process.document.Document;
-import io.skep.domain.engine.process.document.DocumentMetadata;
+import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.admin.document.DocumentMetadata;
 import io.skep.http.JsonWriter;
 
 /// Reads and writes the metadata of documents as JSON.

@@ -8,7 +8,7 @@ import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.http.UploadHandler;
 import io.skep.adapter.rest.search.ReadCall;
-import io.skep.domain.engine.process.document.Document;
+import io.skep.domain.engine.admin.document.Document;
 import io.skep.http.Client;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;

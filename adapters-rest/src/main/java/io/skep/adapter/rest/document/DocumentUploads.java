@@ -7,7 +7,7 @@ import io.skep.adapter.rest.http.FormStream;
 import io.skep.adapter.rest.http.FormStream.Item;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
-import io.skep.domain.engine.process.document.Document;
+import io.skep.domain.engine.admin.document.Document;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;

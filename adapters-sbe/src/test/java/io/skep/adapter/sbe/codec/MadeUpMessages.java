@@ -8,7 +8,6 @@ import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.Create
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.UpdateClusterVariable;
 import io.skep.domain.engine.admin.directory.DirectoryCommand;
 import io.skep.domain.engine.admin.envelope.ReferencedCommand;
-import io.skep.domain.engine.admin.permission.OnlyProcesses;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
@@ -20,6 +19,7 @@ import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.job.JobCommand.FailJob;
 import io.skep.domain.engine.process.job.JobCommand.StreamJobs;
 import io.skep.domain.engine.process.job.JobCommand.ThrowError;
+import io.skep.domain.engine.process.permission.OnlyProcesses;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.PartitionResponse;

@@ -1,6 +1,6 @@
 package io.skep.port.in.document;
 
-import io.skep.domain.engine.process.document.DocumentLimits;
+import io.skep.domain.engine.admin.document.DocumentLimits;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.skep.port.in.document;
 
-import io.skep.domain.engine.process.document.Document;
-import io.skep.domain.engine.process.document.DocumentMetadata;
+import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.admin.document.DocumentMetadata;
 import io.skep.port.in.TenantScope;
 import java.io.InputStream;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.skep.port.out.document;
 
-import io.skep.domain.engine.process.document.Content;
+import io.skep.domain.engine.admin.document.Content;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;

@@ -1,6 +1,6 @@
 package io.skep.port.out.document;
 
-import io.skep.domain.engine.process.document.Document;
+import io.skep.domain.engine.admin.document.Document;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

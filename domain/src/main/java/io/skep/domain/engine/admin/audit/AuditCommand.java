@@ -35,7 +35,7 @@ public sealed interface AuditCommand extends Command {
         CommandKind.<NoteBatchChange>to(
                 null, null, note -> new Destination.Fixed(note.partitionId()))
             .roleOnly()
-            .audited(c -> AuditActions.ofBatch(c.batchKey(), c.status()))
+            .audited(c -> c.status().auditEntry(c.batchKey()))
             .runsWhileSuspended()
             .sizeNotCounted()
             .endingWork()

@@ -2,6 +2,7 @@ package io.skep.domain.engine.admin.audit;
 
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.operation.batch.BatchType;
+import io.skep.domain.engine.process.audit.Context;
 import org.jspecify.annotations.Nullable;
 
 /// An entry of the audit log. Only the history keeps it.

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.admin.audit;
 
 import io.skep.domain.encoding.Numbered;
+import io.skep.domain.engine.process.audit.Act;
 
 /// Why an [Act] had no effect.
 public enum Failure implements Numbered {

@@ -1,7 +1,7 @@
 package io.skep.domain.engine.admin.envelope;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.admin.audit.Subject;
+import io.skep.domain.engine.process.audit.Subject;
 
 /// A command of which the record stream and the audit log say who asked for it. Only what people
 /// change is worth that, see [io.skep.domain.engine.CommandKind#byPeople]. Steps that are left for
@@ -11,8 +11,8 @@ import io.skep.domain.engine.admin.audit.Subject;
 /// @param username never empty
 /// @param isClient whether the name is an application's, not a person's
 /// @param audited what of its changes the audit log keeps: bits of
-///   [io.skep.domain.engine.admin.audit.Subject]. The gateway has decided that, so the settings of
-///   replicas do not matter
+///   [io.skep.domain.engine.process.audit.Subject]. The gateway has decided that, so the settings
+///   of replicas do not matter
 /// @param tool the MCP tool that has sent it, for the audit log; empty if none has
 public record AttributedCommand(
     Command command, String username, boolean isClient, int audited, String tool)

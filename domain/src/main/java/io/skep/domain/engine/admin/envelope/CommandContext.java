@@ -1,7 +1,7 @@
 package io.skep.domain.engine.admin.envelope;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.admin.permission.Permissions;
+import io.skep.domain.engine.process.permission.Permissions;
 import io.skep.domain.engine.process.trace.TraceContext;
 import java.util.List;
 import java.util.Objects;

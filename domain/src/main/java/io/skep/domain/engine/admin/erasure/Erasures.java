@@ -2,11 +2,11 @@ package io.skep.domain.engine.admin.erasure;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.admin.document.DocumentEvent.DocumentRemoved;
 import io.skep.domain.engine.admin.erasure.ErasureCommand.EraseDocuments;
 import io.skep.domain.engine.admin.erasure.ErasureCommand.PadLog;
 import io.skep.domain.engine.admin.erasure.ErasureCommand.ScrubFiles;
-import io.skep.domain.engine.process.document.Document;
-import io.skep.domain.engine.process.document.DocumentEvent.DocumentRemoved;
 import java.util.HashSet;
 
 /// Handles the commands of erasures.

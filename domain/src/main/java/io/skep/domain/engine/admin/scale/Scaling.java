@@ -11,7 +11,6 @@ import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.admin.quota.Quotas;
 import io.skep.domain.engine.admin.scale.ScaleCommand.FlushMail;
 import io.skep.domain.engine.admin.scale.ScaleCommand.MailFlushed;
 import io.skep.domain.engine.admin.scale.ScaleCommand.ReplaceLayout;
@@ -27,6 +26,7 @@ import io.skep.domain.engine.operation.batch.BatchCommand;
 import io.skep.domain.engine.process.businessid.UniquenessSwitch;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.NoteDelivery;
 import io.skep.domain.engine.process.deployment.Distributions;
+import io.skep.domain.engine.process.quota.Quotas;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -106,7 +106,7 @@ public final class Scaling {
   ///
   /// @return whether it has
   public static boolean refuses(Command command, Turn turn) {
-    if (!turn.state().scale().get().isRetired()) return false;
+    if (!turn.isRetired()) return false;
     // Its history is on its way to another partition, which would not hear of a deletion.
     boolean isBatch =
         command instanceof BatchCommand.CreateBatch && turn.has(Feature.HISTORY_BY_LOG);

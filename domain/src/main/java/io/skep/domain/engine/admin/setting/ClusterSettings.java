@@ -1,13 +1,17 @@
 package io.skep.domain.engine.admin.setting;
 
 import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.clock.Clocks;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableTable;
 import io.skep.domain.engine.admin.setting.SettingCommand.DistributeSetting;
 import io.skep.domain.engine.kernel.outbox.Mail;
+import io.skep.domain.engine.kernel.setting.ClusterSetting;
+import io.skep.domain.engine.kernel.setting.SettingChanged;
 import io.skep.domain.engine.process.businessid.UniquenessSwitch;
 import io.skep.domain.engine.process.deployment.Distributions;
 import io.skep.domain.engine.process.jobtype.JobTypeTable;
@@ -40,7 +44,7 @@ public final class ClusterSettings {
   public static <T> void change(ClusterSetting<T> setting, T value, Answer answer, Turn turn) {
     long key = turn.nextKey();
     turn.append(new SettingChanged<>(key, setting, value));
-    Distributions.begin(key, answer, setting.messages(value, turn), turn);
+    Distributions.begin(key, answer, messages(setting, value, turn), turn);
   }
 
   /// Sends all settings to a partition that was added.
@@ -50,8 +54,17 @@ public final class ClusterSettings {
 
   /// Sends the current value of a setting to another partition.
   public static <T> void send(ClusterSetting<T> setting, int partitionId, Turn turn) {
-    for (Command message : setting.messages(turn.state().settings().get(setting), turn))
+    for (Command message : messages(setting, turn.state().settings().get(setting), turn))
       Mail.send(partitionId, message, turn);
+  }
+
+  /// The messages that give another partition a value, by the logic version of the turn.
+  private static <T> List<Command> messages(ClusterSetting<T> setting, T value, Turn turn) {
+    Feature feature = setting.feature();
+    if (feature == null || !turn.has(feature)) return setting.ownMessages().apply(value);
+    var out = new StateWriter();
+    setting.writer().accept(value, out);
+    return List.of(new DistributeSetting(setting.id(), out.toBytes()));
   }
 
   private static <T> void receive(ClusterSetting<T> setting, byte[] value, Turn turn) {

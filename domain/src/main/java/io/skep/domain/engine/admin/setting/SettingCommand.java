@@ -3,6 +3,7 @@ package io.skep.domain.engine.admin.setting;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.kernel.setting.ClusterSetting;
 
 /// Commands that change cluster settings.
 public sealed interface SettingCommand extends Command {

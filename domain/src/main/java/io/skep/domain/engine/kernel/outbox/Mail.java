@@ -8,27 +8,40 @@ import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.*;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent.*;
-import io.skep.domain.engine.process.deployment.DeploymentCommand.NoteDelivery;
-import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAwaited;
-import io.skep.domain.engine.process.message.MessageCommand.CorrelateMessage;
-import io.skep.domain.engine.process.message.ProcessSubscriptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /// Messages between partitions. The sender repeats them until they are acknowledged, the receiver
 /// drops what it has already: so each takes effect once, whoever leads when.
 public final class Mail {
   private Mail() {}
 
-  public static void process(OutboxCommand command, Turn turn) {
+  /// Creates the follow-up command for messages that another partition has acknowledged.
+  public interface Acknowledgement {
+    Command of(int toPartition, long upToNumber);
+  }
+
+  /// Runs an outbox command.
+  ///
+  /// @param onRefused gets a received message that could not take effect
+  public static void process(
+      OutboxCommand command,
+      Acknowledgement onAcknowledged,
+      BiConsumer<Command, Turn> onRefused,
+      Turn turn) {
     switch (command) {
       case ReceiveMessages(int from, long firstNumber, _) -> receive(from, firstNumber, turn);
       case TakeMessage(int from, long number, Command message) -> {
         turn.append(new MessageReceived(-1, from, number));
         turn.then(message);
       }
-      case RefuseMessage refused -> refuse(refused, turn);
-      case AcknowledgeMessages(int to, long upToNumber) -> acknowledge(to, upToNumber, turn);
+      case RefuseMessage refused -> {
+        refuse(refused, turn);
+        onRefused.accept(refused.message(), turn);
+      }
+      case AcknowledgeMessages(int to, long upToNumber) ->
+          acknowledge(to, upToNumber, onAcknowledged, turn);
     }
   }
 
@@ -58,8 +71,8 @@ public final class Mail {
   /// What the sender of a delivery is told.
   ///
   /// @param upToNumber the highest number that was received without a gap
-  public static Answer received(long upToNumber, State state) {
-    long backupId = state.backupMark().backupId();
+  /// @param backupId of the last backup that the partition has marked, 0 if there is none
+  public static Answer received(long upToNumber, long backupId) {
     return backupId == 0
         ? new Answer.MessagesReceived(upToNumber)
         : new Answer.MessagesReceivedSince(upToNumber, backupId);
@@ -91,13 +104,9 @@ public final class Mail {
   private static void refuse(RefuseMessage refused, Turn turn) {
     turn.append(new MessageReceived(-1, refused.fromPartition(), refused.number()));
     turn.noteRejected(refused.message(), new Rejection(Reason.PROCESSING_ERROR, refused.fault()));
-    if (refused.message() instanceof CorrelateAwaited correlate)
-      ProcessSubscriptions.refuse(correlate, turn);
-    if (refused.message() instanceof CorrelateMessage correlate)
-      ProcessSubscriptions.refuse(correlate, turn);
   }
 
-  private static void acknowledge(int to, long upToNumber, Turn turn) {
+  private static void acknowledge(int to, long upToNumber, Acknowledgement next, Turn turn) {
     Mailbox mailbox = turn.state().mailboxes().get(to);
     if (upToNumber < mailbox.firstUnacknowledged() || upToNumber > mailbox.lastSent()) {
       // An acknowledgement that came twice, or late.
@@ -105,7 +114,7 @@ public final class Mail {
       return;
     }
     turn.append(new MessagesAcknowledged(-1, to, upToNumber));
-    turn.then(new NoteDelivery(to, upToNumber));
+    turn.then(next.of(to, upToNumber));
     turn.answer(new Answer.Done(-1));
   }
 }

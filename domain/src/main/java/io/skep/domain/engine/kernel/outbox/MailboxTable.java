@@ -2,19 +2,14 @@ package io.skep.domain.engine.kernel.outbox;
 
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
-import io.skep.domain.engine.admin.purge.PurgeCommand.SentUpTo;
-import io.skep.domain.engine.admin.purge.PurgeCommand.SkipMessage;
-import io.skep.domain.engine.admin.purge.PurgeEvent;
-import io.skep.domain.engine.admin.purge.PurgeEvent.PartitionPurged;
-import io.skep.domain.engine.admin.scale.ScaleEvent;
-import io.skep.domain.engine.admin.scale.ScaleEvent.PartitionCountSet;
+import io.skep.domain.engine.Command;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent.*;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.KeptCommand;
 import io.skep.domain.engine.kernel.store.Table;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /// Messages to and from other partitions, by the other partition. Only
 /// [io.skep.domain.engine.State#apply] calls apply.
@@ -47,30 +42,28 @@ public final class MailboxTable {
     }
   }
 
-  public void apply(ScaleEvent event) {
-    if (!(event instanceof PartitionCountSet(_, int count))) return;
+  /// Removes the mailboxes of partitions above a count.
+  public void removeAbove(int count) {
     for (long partitionId : rows.sortedKeys()) if (partitionId > count) rows.remove(partitionId);
   }
 
   /// Goes on where another table was purged. Messages that are not acknowledged are replaced by
   /// such as do nothing: the receiver waits for their numbers.
-  public void goOnFrom(MailboxTable before, PurgeEvent purge) {
+  public void goOnFrom(MailboxTable before, Command noOperation) {
     for (long partitionId : before.rows.sortedKeys()) {
       Mailbox purged = before.rows.get(partitionId);
       var mailbox = new Mailbox();
       mailbox.lastSent = purged.lastSent;
       mailbox.lastReceived = purged.lastReceived;
-      for (int m = 0; m < purged.unacknowledgedCount(); m++) mailbox.add(new SkipMessage());
+      for (int m = 0; m < purged.unacknowledgedCount(); m++) mailbox.add(noOperation);
       rows.insert(partitionId, mailbox);
-    }
-    switch (purge) {
-      case PartitionPurged(_, List<SentUpTo> dropped) -> dropped.forEach(this::drop);
     }
   }
 
-  private void drop(SentUpTo sent) {
-    Mailbox mailbox = edit(sent.partitionId());
-    mailbox.lastReceived = Math.max(mailbox.lastReceived, sent.number());
+  /// Counts the messages of a partition up to a number as received.
+  public void drop(int partitionId, long upToNumber) {
+    Mailbox mailbox = edit(partitionId);
+    mailbox.lastReceived = Math.max(mailbox.lastReceived, upToNumber);
   }
 
   /// Whether there are messages that have not arrived, or are not known to have.
@@ -110,7 +103,7 @@ public final class MailboxTable {
     }
   }
 
-  public void read(StateReader in) {
+  public void read(StateReader in, Function<StateReader, Command> reader) {
     int count = in.readCount();
     for (int i = 0; i < count; i++) {
       var mailbox = new Mailbox();
@@ -118,7 +111,7 @@ public final class MailboxTable {
       mailbox.lastSent = in.readLong();
       mailbox.lastReceived = in.readLong();
       int messages = in.readCount();
-      for (int m = 0; m < messages; m++) mailbox.add(KeptCommand.read(in));
+      for (int m = 0; m < messages; m++) mailbox.add(reader.apply(in));
     }
   }
 }

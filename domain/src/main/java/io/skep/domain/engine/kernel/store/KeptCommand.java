@@ -1,5 +1,6 @@
 package io.skep.domain.engine.kernel.store;
 
+import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Command;
@@ -7,7 +8,7 @@ import io.skep.domain.engine.Command;
 /// Commands as a part of the state: follow-ups that were left, and messages for other partitions.
 public final class KeptCommand {
   /// What format 5 wrote has another byte here.
-  private static final int BY_NAME = 0;
+  public static final int BY_NAME = 0;
 
   private KeptCommand() {}
 
@@ -20,6 +21,7 @@ public final class KeptCommand {
   /// @throws CorruptStateException if this version does not know the command
   public static Command read(StateReader in) {
     int first = in.readByte();
-    return first == BY_NAME ? Command.FORM.read(in) : CommandFormat5.read(first, in);
+    if (first == BY_NAME) return Command.FORM.read(in);
+    throw new CorruptStateException("Expected a command by name, but its kind is " + first);
   }
 }

@@ -7,11 +7,9 @@ import io.skep.domain.cluster.Destination;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.admin.audit.Act;
-import io.skep.domain.engine.admin.audit.AuditActions;
-import io.skep.domain.engine.admin.audit.Subject;
-import io.skep.domain.engine.admin.audit.Verb;
-import io.skep.domain.engine.admin.permission.CommandPermits;
+import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.process.audit.Subject;
+import io.skep.domain.engine.process.audit.Verb;
 import java.util.List;
 
 /// Commands of batch operations, which process many instances a few at a time, between other
@@ -29,7 +27,7 @@ public sealed interface BatchCommand extends Command {
                 null, null, command -> new Destination.Fixed(command.partitionId()))
             // Each item is checked when its turn comes.
             .permissionFrom(
-                c -> List.of(CommandPermits.ofItems(c.work().type())),
+                c -> List.of(c.work().type().itemPermit()),
                 (gate, c) -> gate.target(c.work().targetDefinitionKey()))
             // The other partitions get their parts under the key that the first has made.
             .audited(c -> c.batchKey() == 0 ? Act.on(Subject.BATCH, Verb.CREATE, 0) : null)
@@ -58,7 +56,7 @@ public sealed interface BatchCommand extends Command {
         CommandKind.<ChangeBatch>to(
                 null, null, command -> new Destination.Fixed(command.partitionId()))
             .permissionOnAll(new Permit(ResourceType.BATCH, PermissionType.UPDATE))
-            .auditedIfForbidden(c -> AuditActions.ofBatch(c.batchKey(), c.status()))
+            .auditedIfForbidden(c -> c.status().auditEntry(c.batchKey()))
             .runsWhileSuspended()
             .sizeNotCounted()
             .byKey()

@@ -1,6 +1,9 @@
 package io.skep.domain.engine.operation.batch;
 
 import io.skep.domain.encoding.Numbered;
+import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.process.audit.Subject;
+import io.skep.domain.engine.process.audit.Verb;
 
 /// The status of a batch operation.
 public enum BatchStatus implements Numbered {
@@ -23,5 +26,11 @@ public enum BatchStatus implements Numbered {
   /// Whether nothing more will happen to it.
   public boolean isFinal() {
     return this == CANCELED || this == COMPLETED;
+  }
+
+  /// The audit entry for giving a batch operation this status.
+  public Act auditEntry(long batchKey) {
+    Verb verb = this == SUSPENDED ? Verb.SUSPEND : Verb.RESUME;
+    return Act.on(Subject.BATCH, this == CANCELED ? Verb.CANCEL : verb, batchKey);
   }
 }

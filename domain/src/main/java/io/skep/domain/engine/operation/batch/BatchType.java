@@ -1,6 +1,10 @@
 package io.skep.domain.engine.operation.batch;
 
+import io.skep.domain.access.PermissionType;
+import io.skep.domain.access.Permit;
+import io.skep.domain.access.ResourceType;
 import io.skep.domain.encoding.Numbered;
+import io.skep.domain.engine.process.permission.CommandPermits;
 
 /// What a batch does to each of its items.
 public enum BatchType implements Numbered {
@@ -27,5 +31,20 @@ public enum BatchType implements Numbered {
   @Override
   public int number() {
     return number;
+  }
+
+  /// What a batch operation of this type needs on the process or the decision of each of its items.
+  public Permit itemPermit() {
+    return switch (this) {
+      case CANCEL_PROCESS_INSTANCE -> CommandPermits.CANCEL_INSTANCE;
+      case RESOLVE_INCIDENT, MIGRATE_PROCESS_INSTANCE, UPDATE_JOB -> CommandPermits.UPDATE_INSTANCE;
+      case MODIFY_PROCESS_INSTANCE, RESCHEDULE_TIMER, TRIGGER_TIMER ->
+          CommandPermits.MODIFY_INSTANCE;
+      case SUSPEND_PROCESS_INSTANCE, RESUME_PROCESS_INSTANCE -> CommandPermits.SUSPEND_INSTANCE;
+      case DELETE_PROCESS_INSTANCE ->
+          new Permit(ResourceType.PROCESS_DEFINITION, PermissionType.DELETE_PROCESS_INSTANCE);
+      case DELETE_DECISION_INSTANCE ->
+          new Permit(ResourceType.DECISION_DEFINITION, PermissionType.DELETE_DECISION_INSTANCE);
+    };
   }
 }

@@ -1,10 +1,10 @@
 package io.skep.domain.engine.operation.batch;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.process.instance.ModificationCommand.Mapping;
-import io.skep.domain.engine.process.instance.ModificationCommand.MigrateProcessInstance;
-import io.skep.domain.engine.process.instance.ModificationCommand.ModifyProcessInstance;
-import io.skep.domain.engine.process.instance.ModificationCommand.Move;
+import io.skep.domain.engine.operation.modification.ModificationCommand.Mapping;
+import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
+import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.operation.modification.ModificationCommand.Move;
 import io.skep.domain.engine.process.job.JobChanges;
 import io.skep.domain.engine.process.timer.TimerChange;
 import java.util.List;

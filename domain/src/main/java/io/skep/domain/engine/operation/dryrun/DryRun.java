@@ -3,8 +3,8 @@ package io.skep.domain.engine.operation.dryrun;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.process.instance.ModificationCommand.MigrateProcessInstance;
-import io.skep.domain.engine.process.instance.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
+import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
 import java.util.List;
 
 /// A command that reports what a migration or a modification would do. The engine runs it and takes

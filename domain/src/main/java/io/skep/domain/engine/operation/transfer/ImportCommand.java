@@ -5,12 +5,11 @@ import io.skep.domain.engine.Answer.ImportForwarded;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.admin.audit.Act;
-import io.skep.domain.engine.admin.audit.Subject;
-import io.skep.domain.engine.admin.audit.Verb;
-import io.skep.domain.engine.admin.permission.CommandPermits;
-import io.skep.domain.engine.admin.permission.PermissionGate;
+import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.process.audit.Subject;
+import io.skep.domain.engine.process.audit.Verb;
 import io.skep.domain.engine.process.businessid.UniqueId;
+import io.skep.domain.engine.process.permission.CommandPermits;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 import java.util.List;
@@ -33,7 +32,7 @@ public sealed interface ImportCommand extends Command {
         CommandKind.to(null, null, ImportInstance::partition)
             .permission(
                 List.of(CommandPermits.CREATE_INSTANCE, CommandPermits.DEPLOY),
-                PermissionGate::importing)
+                Imports::checkPermissions)
             .audited(_ -> Act.on(Subject.PROCESS_INSTANCE, Verb.CREATE, 0).described("import"))
             .runsWhileSuspended()
             .size(c -> Footprint.ofImport(c.instance().text()))

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.operation.transfer;
 
+import io.skep.domain.access.Reach;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.ImportForwarded;
@@ -13,6 +14,8 @@ import io.skep.domain.engine.operation.transfer.Receipt.Installed;
 import io.skep.domain.engine.process.businessid.UniqueId;
 import io.skep.domain.engine.process.businessid.UniqueIds;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.permission.CommandPermits;
+import io.skep.domain.engine.process.permission.PermissionGate;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,7 +52,7 @@ public final class Imports {
   }
 
   /// The ids of the processes of which a command would make instances, as far as they are deployed.
-  public static List<String> processIds(ImportInstance command, Turn turn) {
+  private static List<String> processIds(ImportInstance command, Turn turn) {
     var imports = new Imports(command, turn);
     var ids = new LinkedHashSet<String>();
     var left = new ArrayDeque<>(List.of(imports.root));
@@ -169,5 +172,11 @@ public final class Imports {
 
   private int here() {
     return turn.state().partitionId();
+  }
+
+  /// An import brings job types and headers of its own, as a model does, so it needs both permits.
+  static void checkPermissions(PermissionGate gate, ImportInstance asked) {
+    gate.resources(CommandPermits.DEPLOY, _ -> List.of(Reach.WILDCARD));
+    gate.resources(CommandPermits.CREATE_INSTANCE, turn -> processIds(asked, turn));
   }
 }

@@ -3,7 +3,7 @@ package io.skep.domain.engine.process.businessid;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
-import io.skep.domain.engine.admin.setting.SettingTable;
+import io.skep.domain.engine.kernel.setting.SettingTable;
 import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.kernel.store.Aggregates;
 import io.skep.domain.engine.kernel.store.FingerprintIndex;

@@ -1,8 +1,8 @@
 package io.skep.domain.engine.process.businessid;
 
 import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.admin.setting.ClusterSetting;
 import io.skep.domain.engine.kernel.outbox.Mail;
+import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import io.skep.domain.engine.kernel.store.FingerprintIndex;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.ClaimBusinessId;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.CountInstances;

@@ -2,10 +2,10 @@ package io.skep.domain.engine.process.incident;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.admin.audit.Subject;
-import io.skep.domain.engine.admin.audit.Verb;
-import io.skep.domain.engine.admin.permission.CommandPermits;
+import io.skep.domain.engine.process.audit.Subject;
+import io.skep.domain.engine.process.audit.Verb;
 import io.skep.domain.engine.process.element.PartKind;
+import io.skep.domain.engine.process.permission.CommandPermits;
 
 /// What can be done with incidents.
 public sealed interface IncidentCommand extends Command {

@@ -8,8 +8,6 @@ import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.Table;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.instance.InstanceEvent.*;
-import io.skep.domain.engine.process.instance.InstanceEvent.InstanceMigrated;
-import io.skep.domain.engine.process.instance.InstanceEvent.InstanceModified;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,10 +41,7 @@ public final class AwaitedResultTable {
       case ResultAwaited(long key, long request, var fetchVariables) ->
           rows.insert(key, aggregates.ofInstance(key), new AwaitedResult(request, fetchVariables));
       case ResultGiven(long key, _) -> rows.remove(key);
-      case InstanceCreated _,
-          InstanceModified _,
-          InstanceMigrated _,
-          InstanceEvent.BusinessIdAssigned _ -> {}
+      case InstanceCreated _, InstanceEvent.BusinessIdAssigned _ -> {}
     }
   }
 

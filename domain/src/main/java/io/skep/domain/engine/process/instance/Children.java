@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Finds the children of an element instance.
-final class Children {
+public final class Children {
   private Children() {}
 
   /// In the order in which they were entered, without what lives in them.
-  static List<ElementInstance> of(ElementInstance scope, Turn turn) {
+  public static List<ElementInstance> of(ElementInstance scope, Turn turn) {
     var children = new ArrayList<ElementInstance>();
     for (long key = scope.firstChild(); key != 0; key = children.getLast().nextSibling())
       children.add(turn.state().elements().get(key));

@@ -54,7 +54,7 @@ public final class Creations {
       Turn turn) {
     Container root = definition.model().root();
     for (String elementId : elementIds) {
-      String problem = Modifications.problemOfStart(definition, elementId, turn);
+      String problem = DirectActivations.problemOfStart(definition, elementId, turn);
       if (problem == null) continue;
       turn.reject(Reason.INVALID_ARGUMENT, problem);
       return;
@@ -85,7 +85,7 @@ public final class Creations {
     } else {
       Insertions.makeProcess(place, details, turn);
       nameStarter(key, turn);
-      Modifications.begin(turn.state().elements().get(key), elementIds, turn);
+      DirectActivations.begin(turn.state().elements().get(key), elementIds, turn);
     }
   }
 
@@ -120,7 +120,7 @@ public final class Creations {
       return "its business id has %d characters, which may be %d at most"
           .formatted(details.businessId().length(), MAX_BUSINESS_ID);
     for (String id : details.lastElementIds())
-      if (Modifications.find(definition.model(), id) == null)
+      if (definition.model().find(id) == null)
         return "it is to be terminated after element '%s', and process '%s' has none with that id"
             .formatted(id, definition.bpmnProcessId());
     return null;

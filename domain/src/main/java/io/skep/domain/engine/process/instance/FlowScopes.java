@@ -2,15 +2,20 @@ package io.skep.domain.engine.process.instance;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.ElementCommand.EnterElement;
+import io.skep.domain.engine.process.element.ElementEvent.TokenMade;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.adhoc.AdHocActivation;
 import io.skep.domain.engine.process.element.event.CompensationThrowEvent;
+import io.skep.domain.engine.process.element.lifecycle.Insertions;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
+import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /// Where in a process instance an element is to be: the instances around it that there are, and
 /// those that are missing.
@@ -18,13 +23,20 @@ import java.util.Set;
 /// @param around the innermost instance that there is
 /// @param missing indexes of the elements between that and the element, from outside to inside
 /// @param problem why it cannot be there, `null` if it can
-record FlowScopes(ElementInstance around, List<Integer> missing, String problem) {
+public record FlowScopes(ElementInstance around, List<Integer> missing, String problem) {
 
-  /// @param root the process instance as it is by now: what was begun before may have changed it
+  /// Finds the scopes of an element.
+  ///
+  /// @param before the process instance as it was before the command
   /// @param element index of the element
   /// @param ending keys of instances that are about to end
-  static FlowScopes of(
-      ElementInstance root, int element, long ancestorKey, Set<Long> ending, Turn turn) {
+  public static FlowScopes of(
+      ElementInstance before, int element, long ancestorKey, Set<Long> ending, Turn turn) {
+    // Logic version 1 did not see what the command has activated so far.
+    ElementInstance root =
+        turn.has(Feature.MODIFICATION_SEES_ITS_SCOPES)
+            ? turn.state().elements().get(before.key())
+            : before;
     ProcessModel model = root.definition().model();
     ElementInstance from = ancestorKey > 0 ? turn.state().elements().get(ancestorKey) : root;
     if (ancestorKey > 0 && (from == null || !from.isActive()))
@@ -46,6 +58,21 @@ record FlowScopes(ElementInstance around, List<Integer> missing, String problem)
     for (int scope : scopes.missing)
       if (model.element(scope) instanceof MultiInstance loop) return refused(loop);
     return checks ? scopes.checked(ending, turn) : scopes;
+  }
+
+  /// Creates the missing scopes and a token, and returns the step that enters the element.
+  ///
+  /// @param variables gives the local variables of a new scope, and of the element
+  /// @param steps see [EnterElement#steps]
+  public EnterElement enter(
+      Element element, Function<Element, JsonObject> variables, int steps, Turn turn) {
+    long scopeKey = around.key();
+    for (int index : missing) {
+      Element scope = around.definition().model().element(index);
+      scopeKey = Insertions.makeScope(scopeKey, scope, variables.apply(scope), turn);
+    }
+    turn.append(new TokenMade(scopeKey));
+    return new EnterElement(scopeKey, element.index(), variables.apply(element), steps);
   }
 
   /// All between an ancestor and the element is made anew.
@@ -127,7 +154,7 @@ record FlowScopes(ElementInstance around, List<Integer> missing, String problem)
   }
 
   /// Indexes of the elements around one, from outside to inside, without the process.
-  static List<Integer> path(ProcessModel model, int element) {
+  public static List<Integer> path(ProcessModel model, int element) {
     var path = new ArrayList<Integer>();
     for (int at = model.element(element).node().scope(); at > 0; ) {
       path.addFirst(at);

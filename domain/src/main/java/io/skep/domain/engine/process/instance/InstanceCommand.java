@@ -5,12 +5,12 @@ import io.skep.domain.encoding.Reshaped;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.admin.audit.Act;
-import io.skep.domain.engine.admin.audit.Subject;
-import io.skep.domain.engine.admin.audit.Verb;
-import io.skep.domain.engine.admin.permission.CommandPermits;
-import io.skep.domain.engine.admin.permission.PermissionGate;
+import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.process.audit.Subject;
+import io.skep.domain.engine.process.audit.Verb;
 import io.skep.domain.engine.process.element.InstanceDetails;
+import io.skep.domain.engine.process.permission.CommandPermits;
+import io.skep.domain.engine.process.permission.PermissionGate;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 import java.util.List;
@@ -20,7 +20,6 @@ public sealed interface InstanceCommand extends Command
     permits InstanceCommand.CreateProcessInstance,
         InstanceCommand.CancelProcessInstance,
         InstanceCommand.AssignBusinessId,
-        ModificationCommand,
         SuspensionCommand {
 
   /// Creates an instance. The id counts before the key if both are given.

@@ -4,8 +4,6 @@ import io.skep.domain.engine.Event;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.element.Place;
-import io.skep.domain.engine.process.instance.ModificationCommand.MigrateProcessInstance;
-import io.skep.domain.engine.process.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
@@ -32,14 +30,6 @@ public sealed interface InstanceEvent extends Event {
   ///
   /// @param variables of the answer
   record ResultGiven(long key, JsonObject variables) implements InstanceEvent {}
-
-  /// An instance was modified. Other events say what that changes.
-  ///
-  /// @param instructions with keys of element instances in place of moves and ids
-  record InstanceModified(long key, ModifyProcessInstance instructions) implements InstanceEvent {}
-
-  /// An instance was migrated. Other events say what that has changed.
-  record InstanceMigrated(long key, MigrateProcessInstance instructions) implements InstanceEvent {}
 
   /// A running process instance was given a business id.
   ///

@@ -3,16 +3,14 @@ package io.skep.domain.engine.process.instance;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.admin.permission.CommandPermits;
 import io.skep.domain.engine.process.element.ElementCommand.TerminateElement;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementState;
 import io.skep.domain.engine.process.instance.InstanceCommand.*;
 import io.skep.domain.engine.process.instance.InstanceEvent.*;
-import io.skep.domain.engine.process.instance.ModificationCommand.MigrateProcessInstance;
-import io.skep.domain.engine.process.instance.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.process.instance.SuspensionCommand.ResumeProcessInstance;
 import io.skep.domain.engine.process.instance.SuspensionCommand.SuspendProcessInstance;
+import io.skep.domain.engine.process.permission.CommandPermits;
 import io.skep.domain.engine.process.variable.Variables;
 
 /// Creates and cancels process instances, and tells their results.
@@ -22,8 +20,6 @@ public final class Instances {
   public static void process(InstanceCommand command, Turn turn) {
     switch (command) {
       case CreateProcessInstance create -> Creations.create(create, turn);
-      case ModifyProcessInstance modify -> Modifications.modify(modify, turn);
-      case MigrateProcessInstance migrate -> Migrations.migrate(migrate, turn);
       case CancelProcessInstance(long key) -> cancel(key, turn);
       case InstanceCommand.AssignBusinessId assign -> BusinessIds.assign(assign, turn);
       case SuspendProcessInstance(long key) -> Suspensions.suspend(key, turn);
@@ -56,7 +52,7 @@ public final class Instances {
     turn.answer(new Answer.Done(key));
   }
 
-  static long rootOf(ElementInstance instance, Turn turn) {
+  public static long rootOf(ElementInstance instance, Turn turn) {
     ElementInstance at = instance;
     while (at.aroundKey() != 0) at = turn.state().elements().get(at.aroundKey());
     return at.key();

@@ -2,9 +2,9 @@ package io.skep.domain.engine.process.job;
 
 import io.skep.domain.encoding.Fields;
 import io.skep.domain.engine.Tenants;
-import io.skep.domain.engine.admin.quota.LimitTag;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.task.JobTask;
+import io.skep.domain.engine.process.quota.LimitTag;
 import io.skep.domain.json.JsonObject;
 
 /// What a job is, apart from its state. An event has it as of that event.

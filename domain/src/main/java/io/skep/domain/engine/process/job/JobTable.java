@@ -1,9 +1,6 @@
 package io.skep.domain.engine.process.job;
 
 import io.skep.domain.encoding.StateReader;
-import io.skep.domain.engine.admin.permission.OnlyProcesses;
-import io.skep.domain.engine.admin.quota.QuotaEvent.JobTagged;
-import io.skep.domain.engine.admin.quota.QuotaTable;
 import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
@@ -15,6 +12,9 @@ import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.SuspendedInstances;
 import io.skep.domain.engine.process.incident.IncidentEvent;
 import io.skep.domain.engine.process.job.JobEvent.*;
+import io.skep.domain.engine.process.permission.OnlyProcesses;
+import io.skep.domain.engine.process.quota.QuotaEvent.JobTagged;
+import io.skep.domain.engine.process.quota.QuotaTable;
 import io.skep.domain.engine.process.timer.DueIndex;
 import io.skep.domain.engine.process.timer.DueIndex.Kind;
 import java.util.List;

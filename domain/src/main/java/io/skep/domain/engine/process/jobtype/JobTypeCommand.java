@@ -6,12 +6,12 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.admin.audit.Act;
-import io.skep.domain.engine.admin.audit.Context;
-import io.skep.domain.engine.admin.audit.Subject;
-import io.skep.domain.engine.admin.audit.Verb;
-import io.skep.domain.engine.admin.permission.CommandPermits;
+import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.process.audit.Context;
+import io.skep.domain.engine.process.audit.Subject;
+import io.skep.domain.engine.process.audit.Verb;
 import io.skep.domain.engine.process.job.RetryPolicy;
+import io.skep.domain.engine.process.permission.CommandPermits;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

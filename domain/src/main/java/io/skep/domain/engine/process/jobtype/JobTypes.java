@@ -5,7 +5,6 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.admin.quota.Quotas;
 import io.skep.domain.engine.process.deployment.Distributions;
 import io.skep.domain.engine.process.job.JobTable;
 import io.skep.domain.engine.process.job.Leases;
@@ -19,6 +18,7 @@ import io.skep.domain.engine.process.jobtype.JobTypeCommand.PauseProcess;
 import io.skep.domain.engine.process.jobtype.JobTypeCommand.SetRetryPolicy;
 import io.skep.domain.engine.process.jobtype.JobTypeEvent.JobTypeChanged;
 import io.skep.domain.engine.process.jobtype.JobTypeEvent.ProcessPauseChanged;
+import io.skep.domain.engine.process.quota.Quotas;
 import java.util.List;
 import java.util.function.UnaryOperator;
 

@@ -2,9 +2,9 @@ package io.skep.domain.engine.process.jobtype;
 
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Tenants;
-import io.skep.domain.engine.admin.quota.Quotas;
 import io.skep.domain.engine.process.job.JobOrigin;
 import io.skep.domain.engine.process.job.Leases;
+import io.skep.domain.engine.process.quota.Quotas;
 import java.util.List;
 
 /// Tells what keeps jobs from workers.

@@ -30,7 +30,7 @@ public record GlobalListener(
   public static final int MAX_PRIORITY = 100;
 
   /// In which they are asked, but for [#afterOthers].
-  static final Comparator<GlobalListener> ORDER =
+  public static final Comparator<GlobalListener> ORDER =
       Comparator.comparingInt(GlobalListener::priority)
           .reversed()
           .thenComparing(GlobalListener::id);

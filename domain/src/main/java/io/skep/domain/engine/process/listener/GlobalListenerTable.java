@@ -4,8 +4,8 @@ import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.admin.setting.ClusterSetting;
-import io.skep.domain.engine.admin.setting.SettingTable;
+import io.skep.domain.engine.kernel.setting.ClusterSetting;
+import io.skep.domain.engine.kernel.setting.SettingTable;
 import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.listener.GlobalListenerCommand.DistributeGlobalListeners;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ public final class GlobalListenerTable {
   }
 
   /// `null` if there is none.
-  @Nullable GlobalListener get(String id) {
+  public @Nullable GlobalListener get(String id) {
     for (GlobalListener listener : all()) if (listener.id().equals(id)) return listener;
     return null;
   }

@@ -4,7 +4,7 @@ import io.skep.domain.cluster.Destination.OfCorrelationKey;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.admin.permission.CommandPermits;
+import io.skep.domain.engine.process.permission.CommandPermits;
 import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;

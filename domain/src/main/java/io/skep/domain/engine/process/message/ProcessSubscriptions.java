@@ -121,23 +121,21 @@ public final class ProcessSubscriptions {
 
   /// A message met a fault in the engine. The instance gets no more of them, but others shall have
   /// this one.
-  public static void refuse(CorrelateMessage refused, Turn turn) {
-    answer(
-        refused.subscriptionKey(),
-        refused.messageKey(),
-        MessageSubscriptions.NOBODY,
-        /* accepted */ false,
-        turn);
-  }
-
-  /// The same for a message whose sender wants to know who has taken it.
-  public static void refuse(CorrelateAwaited refused, Turn turn) {
-    answer(
-        refused.subscriptionKey(),
-        refused.messageKey(),
-        refused.request(),
-        /* accepted */ false,
-        turn);
+  public static void refuse(Command refused, Turn turn) {
+    if (refused instanceof CorrelateMessage message)
+      answer(
+          message.subscriptionKey(),
+          message.messageKey(),
+          MessageSubscriptions.NOBODY, /* accepted */
+          false,
+          turn);
+    if (refused instanceof CorrelateAwaited message)
+      answer(
+          message.subscriptionKey(),
+          message.messageKey(),
+          message.request(), /* accepted */
+          false,
+          turn);
   }
 
   private static void answer(long key, long messageKey, long request, boolean accepted, Turn turn) {

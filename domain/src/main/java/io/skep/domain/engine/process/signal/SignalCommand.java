@@ -5,9 +5,9 @@ import io.skep.domain.cluster.Destination.Fixed;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.admin.permission.CommandPermits;
-import io.skep.domain.engine.admin.permission.OnlyProcesses;
-import io.skep.domain.engine.admin.permission.PermissionGate;
+import io.skep.domain.engine.process.permission.CommandPermits;
+import io.skep.domain.engine.process.permission.OnlyProcesses;
+import io.skep.domain.engine.process.permission.PermissionGate;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 

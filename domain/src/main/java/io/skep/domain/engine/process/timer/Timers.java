@@ -1,18 +1,13 @@
 package io.skep.domain.engine.process.timer;
 
-import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.operation.transfer.ImportCommand.ReviewReceipt;
-import io.skep.domain.engine.process.deployment.DeploymentCommand.EndDistribution;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.event.AttachedEvent;
 import io.skep.domain.engine.process.element.event.Subscriptions;
 import io.skep.domain.engine.process.element.event.definition.TimerDefinition;
 import io.skep.domain.engine.process.element.lifecycle.Extraction;
 import io.skep.domain.engine.process.incident.Incidents;
-import io.skep.domain.engine.process.job.JobCommand.ReleaseJob;
-import io.skep.domain.engine.process.message.MessageCommand.ExpireMessage;
 import io.skep.domain.engine.process.timer.TimerCommand.*;
 import io.skep.domain.engine.process.timer.TimerEvent.*;
 import io.skep.domain.expression.Evaluation;
@@ -28,18 +23,6 @@ public final class Timers {
   static final long POSTPONE_MS = 60_000;
 
   private Timers() {}
-
-  /// What sees to a due thing.
-  public static Command commandFor(DueIndex.Due due) {
-    return switch (due.kind()) {
-      case TIMER -> new TriggerTimer(due.key());
-      case JOB -> new ReleaseJob(due.key());
-      case DEPLOYMENT -> new EndDistribution(due.key());
-      case MESSAGE -> new ExpireMessage(due.key());
-      case START -> new TriggerStart(due.key());
-      case RECEIPT -> new ReviewReceipt(due.key());
-    };
-  }
 
   public static void process(TimerCommand command, Turn turn) {
     switch (command) {

@@ -3,7 +3,7 @@ package io.skep.domain.engine.process.trace;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.admin.setting.SettingChanged;
+import io.skep.domain.engine.kernel.setting.SettingChanged;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package io.skep.domain.engine.process.trace;
 
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
-import io.skep.domain.engine.admin.setting.ClusterSetting;
+import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

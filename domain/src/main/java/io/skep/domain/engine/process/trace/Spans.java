@@ -8,7 +8,6 @@ import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
 import io.skep.domain.engine.process.incident.IncidentEvent.IncidentResolved;
-import io.skep.domain.engine.process.instance.InstanceEvent;
 import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.message.ProcessSubscriptionEvent.MessageCorrelated;
@@ -84,12 +83,16 @@ public final class Spans {
           keep(e.place().key(), note(Kind.INCIDENT_CREATED, e.key(), e.type().name(), turn), turn);
       case IncidentResolved e ->
           keep(e.place().key(), note(Kind.INCIDENT_RESOLVED, e.key(), e.type().name(), turn), turn);
-      case InstanceEvent.InstanceMigrated _ -> keep(event, Kind.INSTANCE_MIGRATED, turn);
-      case InstanceEvent.InstanceModified _ -> keep(event, Kind.INSTANCE_MODIFIED, turn);
       case ElementEvent.InstanceSuspended _ -> keep(event, Kind.INSTANCE_SUSPENDED, turn);
       case ElementEvent.InstanceResumed _ -> keep(event, Kind.INSTANCE_RESUMED, turn);
       default -> {}
     }
+  }
+
+  /// Appends an event about a whole process instance, and notes it in the instance's span.
+  public static void appendNoted(Event ofInstance, Kind kind, Turn turn) {
+    turn.append(ofInstance);
+    if (turn.isTracing()) keep(ofInstance, kind, turn);
   }
 
   /// Has the element instance that waited for a message keep a link to its sender.

@@ -37,7 +37,7 @@ public record UserTaskTransition(
         event, action, to, other, variables, listener, awaited, request, setting, global);
   }
 
-  UserTaskTransition at(int place) {
+  public UserTaskTransition at(int place) {
     return new UserTaskTransition(
         event, action, to, assignee, variables, place, awaited, request, setting, global);
   }

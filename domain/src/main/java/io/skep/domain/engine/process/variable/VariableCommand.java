@@ -2,11 +2,11 @@ package io.skep.domain.engine.process.variable;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.admin.audit.AuditActions;
-import io.skep.domain.engine.admin.audit.Subject;
-import io.skep.domain.engine.admin.permission.CommandPermits;
+import io.skep.domain.engine.process.audit.AuditActions;
+import io.skep.domain.engine.process.audit.Subject;
 import io.skep.domain.engine.process.element.limits.InstanceSizeLimit;
 import io.skep.domain.engine.process.instance.SuspensionGate;
+import io.skep.domain.engine.process.permission.CommandPermits;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.ModelBuilder;
-import io.skep.domain.engine.kernel.record.Record;
+import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import org.junit.jupiter.api.Test;
 

@@ -2,11 +2,11 @@ package io.skep.domain.engine.process.element.adhoc;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.admin.audit.Subject;
-import io.skep.domain.engine.admin.audit.Verb;
-import io.skep.domain.engine.admin.permission.CommandPermits;
+import io.skep.domain.engine.process.audit.Subject;
+import io.skep.domain.engine.process.audit.Verb;
 import io.skep.domain.engine.process.element.limits.InstanceSizeLimit;
 import io.skep.domain.engine.process.job.JobResult;
+import io.skep.domain.engine.process.permission.CommandPermits;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 import java.util.List;

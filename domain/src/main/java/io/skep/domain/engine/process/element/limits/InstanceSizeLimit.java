@@ -12,8 +12,6 @@ import io.skep.domain.engine.process.element.adhoc.AdHocCommand.ActivateActiviti
 import io.skep.domain.engine.process.element.adhoc.AdHocCommand.Activity;
 import io.skep.domain.engine.process.incident.IncidentType;
 import io.skep.domain.engine.process.incident.Incidents;
-import io.skep.domain.engine.process.instance.ModificationCommand.ModifyProcessInstance;
-import io.skep.domain.engine.process.instance.ModificationCommand.ScopeVariables;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.message.MessageCommand.ReopenSubscription;
 import io.skep.domain.engine.process.message.ProcessSubscription;
@@ -53,11 +51,6 @@ public final class InstanceSizeLimit {
   /// Checks the variables of activities in an ad-hoc sub-process.
   public static boolean refusesActivities(ActivateActivities activate, Turn turn) {
     return refusesNew(activate.elementInstanceKey(), ofActivities(activate.activities()), turn);
-  }
-
-  /// Checks the variables of the elements that a modification activates.
-  public static boolean refusesModification(ModifyProcessInstance modify, Turn turn) {
-    return refusesNew(modify.processInstanceKey(), ofModification(modify), turn);
   }
 
   /// Raises an incident if the variables of a message or a signal do not fit.
@@ -109,8 +102,8 @@ public final class InstanceSizeLimit {
     return rejects(excess(scope, growth(scope, variables, local, turn), turn), turn);
   }
 
-  /// @param bytes of variables for scopes that are about to begin
-  private static boolean refusesNew(long scopeKey, long bytes, Turn turn) {
+  /// Checks so many bytes of variables for scopes that are about to begin.
+  public static boolean refusesNew(long scopeKey, long bytes, Turn turn) {
     if (bytes == 0) return false;
     ElementInstance scope = turn.sender().visible(turn.state().elements().get(scopeKey));
     return scope != null && rejects(excess(scope, bytes, turn), turn);
@@ -155,19 +148,6 @@ public final class InstanceSizeLimit {
   private static long ofActivities(List<Activity> activities) {
     long bytes = 0;
     for (Activity activity : activities) bytes += VariableTable.bytesOf(activity.variables());
-    return bytes;
-  }
-
-  private static long ofModification(ModifyProcessInstance modify) {
-    long bytes = 0;
-    for (var activation : modify.activations()) bytes += ofScopes(activation.variables());
-    for (var move : modify.moves()) bytes += ofScopes(move.variables());
-    return bytes;
-  }
-
-  private static long ofScopes(List<ScopeVariables> scopes) {
-    long bytes = 0;
-    for (ScopeVariables scope : scopes) bytes += VariableTable.bytesOf(scope.variables());
     return bytes;
   }
 }

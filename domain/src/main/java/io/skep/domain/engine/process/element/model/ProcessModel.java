@@ -91,6 +91,12 @@ public final class ProcessModel {
     return elements.get(index);
   }
 
+  /// The element with an id, `null` if there is none. For a multi-instance activity, its body.
+  public @Nullable Element find(String id) {
+    for (Element element : elements) if (element.id().equals(id)) return element;
+    return null;
+  }
+
   /// All inclusive gateways that join, by index.
   public List<InclusiveJoin> inclusiveJoins() {
     return inclusiveJoins;

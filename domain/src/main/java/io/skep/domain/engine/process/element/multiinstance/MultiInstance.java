@@ -2,7 +2,7 @@ package io.skep.domain.engine.process.element.multiinstance;
 
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
-import io.skep.domain.engine.process.element.migration.MigratedContainers;
+import io.skep.domain.engine.process.element.container.MigratedContainers;
 import io.skep.domain.engine.process.element.model.Container;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Node;

@@ -1,0 +1,53 @@
+package io.skep.domain.engine.kernel.setting;
+
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Declares a value that every partition keeps. Once it is listed in `ClusterSettings.ALL`, it is
+/// part of snapshots and backups, is sent to added partitions, and is purged.
+///
+/// @param id names the setting in snapshots and logs, and never changes
+/// @param initial the value until the first change
+/// @param writer writes the stored form, which `reader` reads
+/// @param afterPurge gives the value that a purge leaves
+/// @param feature from which on `DistributeSetting` carries the value; `null` if it never does
+/// @param ownMessages carry the value to another partition where `feature` does not apply
+/// @param <T> immutable, because another thread writes it to the snapshot, and with `equals`
+public record ClusterSetting<T>(
+    String id,
+    T initial,
+    BiConsumer<T, StateWriter> writer,
+    Function<StateReader, T> reader,
+    UnaryOperator<T> afterPurge,
+    @Nullable Feature feature,
+    Function<T, List<Command>> ownMessages) {
+
+  /// Declares a setting that a purge resets. It needs [#since] to be distributed.
+  public static <T> ClusterSetting<T> of(
+      String id, T initial, BiConsumer<T, StateWriter> writer, Function<StateReader, T> reader) {
+    return new ClusterSetting<>(id, initial, writer, reader, _ -> initial, null, _ -> List.of());
+  }
+
+  /// Distributes the setting once all brokers have a feature.
+  public ClusterSetting<T> since(Feature needed) {
+    return new ClusterSetting<>(id, initial, writer, reader, afterPurge, needed, ownMessages);
+  }
+
+  /// Keeps the value, or a part of it, through a purge.
+  public ClusterSetting<T> keptByPurge(UnaryOperator<T> kept) {
+    return new ClusterSetting<>(id, initial, writer, reader, kept, feature, ownMessages);
+  }
+
+  /// Uses other messages than `DistributeSetting`: those that older logs have, or those on which
+  /// the receiver has to act.
+  public ClusterSetting<T> sentAs(Function<T, List<Command>> messages) {
+    return new ClusterSetting<>(id, initial, writer, reader, afterPurge, feature, messages);
+  }
+}

@@ -1,0 +1,67 @@
+package io.skep.domain.engine.operation.migration;
+
+import io.skep.domain.engine.process.element.model.Listener;
+import io.skep.domain.engine.process.job.JobKind;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// The position in a list of listeners, in the target of a migration. A listener is recognised by
+/// its job type; one whose type is gone, by its position among those of its event.
+///
+/// @param place in the target's listeners of the last one that has been asked, -1 if none has
+/// @param overtaken a listener that has not been asked and would never be, since the target puts it
+///   before one that has; `null` if there is none
+record ListenerProgress(int place, @Nullable Listener overtaken) {
+
+  /// Finds the place in the target.
+  ///
+  /// @param reached place in `before` of the listener that was asked last
+  static ListenerProgress of(int reached, List<Listener> before, List<Listener> now) {
+    JobKind kind = before.get(reached).kind();
+    int[] sources = placesOf(kind, before);
+    int[] matches = match(sources, before, now);
+    int place = -1;
+    for (int i = 0; i < sources.length; i++)
+      if (sources[i] <= reached) place = Math.max(place, matches[i]);
+    for (int i = 0; i < sources.length; i++)
+      if (sources[i] > reached && matches[i] >= 0 && matches[i] < place)
+        return new ListenerProgress(place, now.get(matches[i]));
+    return new ListenerProgress(place, null);
+  }
+
+  /// Places of the listeners to one event, ascending.
+  static int[] placesOf(JobKind kind, List<Listener> listeners) {
+    return IntStream.range(0, listeners.size())
+        .filter(i -> listeners.get(i).kind() == kind)
+        .toArray();
+  }
+
+  /// For each of the sources its place in `now`, -1 if it is gone.
+  private static int[] match(int[] sources, List<Listener> before, List<Listener> now) {
+    int[] targets = placesOf(before.get(sources[0]).kind(), now);
+    var free = new ArrayList<>(Arrays.stream(targets).boxed().toList());
+    int[] matches = new int[sources.length];
+    for (int i = 0; i < sources.length; i++) {
+      String type = before.get(sources[i]).jobType().text();
+      matches[i] =
+          free.stream()
+              .filter(j -> now.get(j).jobType().text().equals(type))
+              .findFirst()
+              .orElse(-1);
+      free.remove(Integer.valueOf(matches[i]));
+    }
+    for (int i = 0; i < Math.min(sources.length, targets.length); i++)
+      if (matches[i] < 0 && free.contains(targets[i])) matches[i] = targets[i];
+    return matches;
+  }
+
+  /// Why the element cannot be migrated now, `null` if it can.
+  @Nullable String problem(String elementId) {
+    if (overtaken == null) return null;
+    return "listeners of active element with id '%s' are under way, and the target process puts listener '%s' before one that has been asked, so it would be skipped. Keep their order, or migrate when they are done."
+        .formatted(elementId, overtaken.jobType().text());
+  }
+}

@@ -1,0 +1,64 @@
+package io.skep.domain.engine.operation.migration;
+
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.Flow;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Applies the mapping instructions of a migration to the tokens that wait at joins.
+final class MappedTokens {
+  private final MigrationTargets counterparts;
+  private final Turn turn;
+
+  MappedTokens(MigrationTargets counterparts, Turn turn) {
+    this.counterparts = counterparts;
+    this.turn = turn;
+  }
+
+  /// Finds the flows of the target on which the tokens of a scope wait.
+  ///
+  /// @param to what takes the place of the scope's element
+  /// @param counted takes flows of the target and how many tokens wait on them, in pairs
+  /// @return why the tokens cannot be migrated, `null` if they can
+  String map(ElementInstance scope, Element to, List<Long> counted) {
+    if (!scope.hasOnlyCountedTokens() && !turn.has(Feature.MIGRATION_AT_ANY_STEP))
+      return "a token is on its way in element with id '%s'. Try again."
+          .formatted(scope.element().id());
+    List<Long> waiting = scope.countedTokens();
+    var taken = new HashSet<Integer>();
+    for (int i = 0; i < waiting.size(); i += 2) {
+      Flow flow = scope.definition().model().flows().get(waiting.get(i).intValue());
+      Flow moved = counterparts.flowToJoin(flow);
+      if (moved == null)
+        return "a token waits at a join behind sequence flow '%s', and there is no such flow to a join in the target process. Map it to one."
+            .formatted(flow.id());
+      String problem =
+          turn.has(Feature.MIGRATED_JOINS) ? problemOf(scope, to, flow, moved, taken) : null;
+      if (problem != null) return problem;
+      counted.add((long) moved.index());
+      counted.add(waiting.get(i + 1));
+    }
+    return null;
+  }
+
+  /// @param taken indexes of the flows that other tokens of the scope go to
+  private String problemOf(
+      ElementInstance scope, Element to, Flow flow, Flow moved, Set<Integer> taken) {
+    Element join = counterparts.target().element(moved.target());
+    String before = scope.definition().model().element(flow.target()).id();
+    if (join.node().scope() != to.index())
+      return "a token waits behind sequence flow '%s' in '%s', and sequence flow '%s' lies in another scope. The flow scope of a token cannot be changed."
+          .formatted(flow.id(), scope.element().id(), moved.id());
+    if (!counterparts.ids().getOrDefault(before, join.id()).equals(join.id()))
+      return "a token waits behind sequence flow '%s' at '%s', which is mapped to '%s', but sequence flow '%s' leads to '%s'. Tokens must stay with their gateway."
+          .formatted(flow.id(), before, counterparts.idOf(before), moved.id(), join.id());
+    if (!taken.add(moved.index()))
+      return "tokens wait behind several sequence flows that are mapped to '%s'. Sequence flows cannot be merged."
+          .formatted(moved.id());
+    return null;
+  }
+}

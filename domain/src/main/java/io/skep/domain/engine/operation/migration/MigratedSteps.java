@@ -1,0 +1,250 @@
+package io.skep.domain.engine.operation.migration;
+
+import static java.util.Objects.requireNonNull;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.ElementCommand;
+import io.skep.domain.engine.process.element.ElementCommand.ActivateElement;
+import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
+import io.skep.domain.engine.process.element.ElementCommand.EnterElement;
+import io.skep.domain.engine.process.element.ElementCommand.EnterEvent;
+import io.skep.domain.engine.process.element.ElementEvent;
+import io.skep.domain.engine.process.element.ElementEvent.Cause;
+import io.skep.domain.engine.process.element.ElementEvent.FollowUpsLeft;
+import io.skep.domain.engine.process.element.ElementEvent.FollowUpsTaken;
+import io.skep.domain.engine.process.element.ElementEvent.HeldStepsMigrated;
+import io.skep.domain.engine.process.element.ElementEvent.StepsReleased;
+import io.skep.domain.engine.process.element.ElementEvent.StepsStopped;
+import io.skep.domain.engine.process.element.ElementEvent.TokenDropped;
+import io.skep.domain.engine.process.element.ElementEvent.TokenMade;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.HeldSteps;
+import io.skep.domain.engine.process.element.adhoc.AdHocActivation;
+import io.skep.domain.engine.process.element.adhoc.AdHocCommand.Activity;
+import io.skep.domain.engine.process.element.adhoc.AdHocCommand.ContinueAdHoc;
+import io.skep.domain.engine.process.element.adhoc.AdHocSubProcesses;
+import io.skep.domain.engine.process.element.container.EventSubProcess;
+import io.skep.domain.engine.process.element.event.HandlerStartEvent;
+import io.skep.domain.engine.process.element.lifecycle.Scopes;
+import io.skep.domain.engine.process.element.limits.StepOwners;
+import io.skep.domain.engine.process.element.model.Container;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.ElementType;
+import io.skep.domain.engine.process.element.model.Flow;
+import io.skep.domain.engine.process.job.JobResult;
+import io.skep.domain.engine.process.message.MessageCommand.OpenSubscription;
+import io.skep.domain.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The steps that a process instance has yet to take when it is migrated: in the partition's
+/// backlog, held by a suspension, or stopped by an incident. They name elements and flows by index,
+/// so each is rewritten for the target and keeps its place in the order.
+final class MigratedSteps {
+  private final ElementInstance root;
+  private final ElementInstance outermost;
+  private final MigrationTargets counterparts;
+  private final NextElements next;
+  private final Turn turn;
+  private final Rewritten backlog;
+  private final Rewritten held;
+  private final Rewritten stopped;
+
+  /// A runaway is stopped as a whole, with all that it has called.
+  private final Rewritten stoppedAround;
+
+  /// Tokens for the first element of a scope, which only some models count.
+  private final List<ElementEvent> tokens = new ArrayList<>();
+
+  private final Set<ActivateElement> joinChecks = new HashSet<>();
+  private final Set<Long> takenOver = new HashSet<>();
+
+  private record Rewritten(List<Command> before, List<Command> after) {
+    Rewritten(List<Command> before) {
+      this(before, new ArrayList<>());
+    }
+
+    Rewritten(@Nullable HeldSteps before) {
+      this(before == null ? List.of() : before.commands());
+    }
+
+    boolean isChanged() {
+      return !before.equals(after);
+    }
+  }
+
+  /// Takes the steps as they are now.
+  ///
+  /// @param outermost the process instance that has called all others, perhaps `root` itself
+  /// @param next keeps the reason if a step cannot be rewritten
+  MigratedSteps(
+      ElementInstance root,
+      ElementInstance outermost,
+      MigrationTargets counterparts,
+      NextElements next,
+      Turn turn) {
+    this.root = root;
+    this.outermost = outermost;
+    this.counterparts = counterparts;
+    this.next = next;
+    this.turn = turn;
+    backlog = new Rewritten(turn.state().backlog().commands());
+    held = new Rewritten(root.suspendedSteps());
+    stopped = new Rewritten(root.stoppedSteps());
+    stoppedAround = new Rewritten(outermost.key() == root.key() ? null : outermost.stoppedSteps());
+  }
+
+  /// Works out the new steps. Changes nothing.
+  ///
+  /// @param targets what takes the place of each element instance, by its key
+  void plan(Map<Long, Element> targets) {
+    for (Rewritten steps : List.of(backlog, held, stopped, stoppedAround)) {
+      for (Command step : steps.before()) {
+        Command rewritten = rewrite(step, targets);
+        if (rewritten != null) steps.after().add(rewritten);
+      }
+    }
+  }
+
+  /// Whether a step that was planned is this check of a join.
+  boolean has(ActivateElement joinCheck) {
+    return joinChecks.contains(joinCheck);
+  }
+
+  /// Whether a step that was planned begins an interrupting event sub-process in a scope.
+  boolean takesOver(long scopeKey) {
+    return takenOver.contains(scopeKey);
+  }
+
+  /// Puts the planned steps in the place of the former ones.
+  void run() {
+    tokens.forEach(turn::append);
+    if (backlog.isChanged()) {
+      turn.append(new FollowUpsTaken(-1));
+      if (!backlog.after().isEmpty())
+        turn.append(new FollowUpsLeft(-1, List.copyOf(backlog.after())));
+    }
+    if (held.isChanged()) turn.append(new HeldStepsMigrated(root.key(), List.copyOf(held.after())));
+    stopAgain(root, stopped);
+    stopAgain(outermost, stoppedAround);
+  }
+
+  private void stopAgain(ElementInstance holder, Rewritten steps) {
+    if (!steps.isChanged()) return;
+    long incidentKey = holder.stoppedBy();
+    turn.append(new StepsReleased(holder.key()));
+    turn.append(new StepsStopped(holder.key(), incidentKey, List.copyOf(steps.after())));
+  }
+
+  /// The step for the target; `null` if it would do nothing, or cannot be rewritten.
+  private @Nullable Command rewrite(Command step, Map<Long, Element> targets) {
+    if (step instanceof OpenSubscription(var waiting) && waiting.processInstanceKey() == root.key())
+      return new OpenSubscription(waiting.of(counterparts.target().bpmnProcessId()));
+    // The key of a condition's element would load other instances from the disk.
+    if (!(step instanceof ElementCommand || step instanceof ContinueAdHoc)) return step;
+    long key = StepOwners.elementOf(step, turn);
+    Element to = targets.get(key);
+    if (to == null) return step;
+    ElementInstance self = turn.state().elements().get(key);
+    return switch (step) {
+      case CompleteElement complete -> withResultsRenamed(complete, self.element(), to);
+      case ActivateElement _, EnterEvent _, EnterElement _, ContinueAdHoc _ when !self.isActive() ->
+          null;
+      case ActivateElement activate -> activation(activate, self, to);
+      case EnterEvent enter -> occurrence(enter, self, to);
+      case EnterElement enter -> insertion(enter, self, to);
+      case ContinueAdHoc(_, JobResult choice) -> choice(choice, self, to);
+      default -> step;
+    };
+  }
+
+  private @Nullable Command activation(ActivateElement step, ElementInstance scope, Element to) {
+    Element source = source(step.element());
+    if (step.flow() == ActivateElement.START) {
+      Element first =
+          to instanceof AdHocActivation ? next.in(source, to) : next.first(source, (Container) to);
+      recountFirst(scope, to);
+      return first == null ? null : new ActivateElement(scope.key(), first.index(), step.flow());
+    }
+    if (source.isJoin()) {
+      // Its token is counted at the join, and is migrated there.
+      Flow flow = counterparts.flowToJoin(root.definition().model().flows().get(step.flow()));
+      if (flow == null) return null;
+      var check = new ActivateElement(scope.key(), flow.target(), flow.index());
+      joinChecks.add(check);
+      return counterparts.target().element(flow.target()).node().scope() == to.index()
+          ? check
+          : null;
+    }
+    Element element = next.in(source, to);
+    if (element == null) return null;
+    List<Flow> incoming = element.node().incoming();
+    if (incoming.isEmpty() || element.isJoin()) {
+      String reason = element.isJoin() ? "'%s' is a join" : "no sequence flow leads to '%s'";
+      next.refuse(source, reason, element.id());
+      return null;
+    }
+    String flowId = counterparts.idOf(root.definition().model().flows().get(step.flow()).id());
+    Flow flow =
+        incoming.stream()
+            .filter(each -> each.id().equals(flowId))
+            .findFirst()
+            .orElse(incoming.getFirst());
+    return new ActivateElement(scope.key(), element.index(), flow.index());
+  }
+
+  private @Nullable Command occurrence(EnterEvent step, ElementInstance scope, Element to) {
+    Element source = source(step.element());
+    Element event = next.ofSameKind(source, to);
+    if (event == null) return null;
+    if (source.type() == ElementType.START_EVENT) recountFirst(scope, to);
+    if (source instanceof EventSubProcess handler
+        && source(handler.startEvent()) instanceof HandlerStartEvent start
+        && start.interrupting()) takenOver.add(scope.key());
+    return new EnterEvent(scope.key(), event.index(), step.variables());
+  }
+
+  private @Nullable Command insertion(EnterElement step, ElementInstance scope, Element to) {
+    Element element = next.ofSameKind(source(step.element()), to);
+    if (element == null) return null;
+    return new EnterElement(scope.key(), element.index(), step.variables(), step.steps());
+  }
+
+  private Command choice(JobResult choice, ElementInstance whole, Element to) {
+    var activities = new ArrayList<Activity>();
+    for (Activity chosen : choice.activities()) {
+      Element activity =
+          next.in(requireNonNull(AdHocSubProcesses.find(whole, chosen.elementId())), to);
+      if (activity != null) activities.add(new Activity(activity.id(), chosen.variables()));
+    }
+    var result = new JobResult(List.copyOf(activities), choice.done(), choice.endsRest());
+    return new ContinueAdHoc(whole.key(), result);
+  }
+
+  private static Command withResultsRenamed(CompleteElement step, Element from, Element to) {
+    String before = from.results();
+    String now = to.results();
+    int at = before.isEmpty() || before.equals(now) ? -1 : step.variables().indexOf(before);
+    if (at < 0) return step;
+    JsonObject results =
+        now.isEmpty()
+            ? Turn.nothing()
+            : JsonObject.of(List.of(now), List.of(step.variables().value(at)));
+    return new CompleteElement(step.elementInstanceKey(), results);
+  }
+
+  private void recountFirst(ElementInstance scope, Element to) {
+    boolean wasCounted = Scopes.causeOfFirst(scope) == Cause.TOKEN;
+    if (wasCounted == to.hasStartToken()) return;
+    tokens.add(wasCounted ? new TokenDropped(scope.key()) : new TokenMade(scope.key()));
+  }
+
+  private Element source(int index) {
+    return root.definition().model().element(index);
+  }
+}

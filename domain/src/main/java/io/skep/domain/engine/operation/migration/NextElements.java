@@ -1,0 +1,109 @@
+package io.skep.domain.engine.operation.migration;
+
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.event.BoundaryEvent;
+import io.skep.domain.engine.process.element.event.CompensationThrowEvent;
+import io.skep.domain.engine.process.element.event.HandlerStartEvent;
+import io.skep.domain.engine.process.element.event.LinkThrowEvent;
+import io.skep.domain.engine.process.element.event.definition.CompensationDefinition;
+import io.skep.domain.engine.process.element.model.Container;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.ProcessModel;
+import org.jspecify.annotations.Nullable;
+
+/// Finds, in the target of a migration, the elements that an instance is about to enter: those to
+/// which a token is on its way, and events that have occurred and wait for something to end.
+final class NextElements {
+  private final MigrationTargets counterparts;
+
+  /// The first reason why something was not found, `null` if there is none.
+  private @Nullable String problem;
+
+  NextElements(MigrationTargets counterparts) {
+    this.counterparts = counterparts;
+  }
+
+  /// Why the instance cannot be migrated, `null` if all was found.
+  @Nullable String problem() {
+    return problem;
+  }
+
+  /// The event with which an instance goes on when it, or everything in it, has ended.
+  ///
+  /// @param to what takes the place of the instance's element
+  /// @return its index in the target; -1 if there is no such event, or a [#problem]
+  int eventAfter(ElementInstance instance, Element to) {
+    int index = instance.awaitedEnding();
+    if (index < 0) return -1;
+    if (to instanceof LinkThrowEvent link) return link.target();
+    Element event = instance.definition().model().element(index);
+    Element around = instance.isInterrupted() ? to : target().element(to.node().scope());
+    Element found = ofSameKind(event, around);
+    return found == null ? -1 : found.index();
+  }
+
+  /// The counterpart of an element that does not begin by a sequence flow.
+  ///
+  /// @param scope the element of the target in whose instance it is entered
+  /// @return `null` if there is a [#problem]
+  @Nullable Element ofSameKind(Element source, Element scope) {
+    Element found = in(source, scope);
+    if (found == null) return null;
+    if (scope instanceof CompensationThrowEvent) {
+      boolean undoes =
+          source instanceof BoundaryEvent
+              ? found instanceof BoundaryEvent event
+                  && event.event() instanceof CompensationDefinition
+              : counterparts.target().isCompensationHandler(found.index());
+      return undoes ? found : refuse(source, "'%s' is no part of a compensation", found.id());
+    }
+    if (found.type() != source.type() || found.endsScope() != source.endsScope())
+      return refuse(source, "'%s' is another type of element", found.id());
+    return found;
+  }
+
+  /// The counterpart of an element, of any type. As above.
+  @Nullable Element in(Element source, Element scope) {
+    Element found = find(source, scope);
+    if (found == null)
+      return refuse(source, "there is no element '%s'", counterparts.idOf(source.id()));
+    if (!liesIn(found, scope)) return refuse(source, "'%s' lies in another flow scope", found.id());
+    return found;
+  }
+
+  /// The first element of a scope that begins without an event. As above.
+  @Nullable Element first(Element source, Container scope) {
+    if (scope.startEvent() >= 0) return target().element(scope.startEvent());
+    return refuse(source, "'%s' has no none start event", scope.id());
+  }
+
+  private @Nullable Element find(Element source, Element scope) {
+    int implicit = scope.implicitTargetOf(source);
+    if (implicit >= 0) return target().element(implicit);
+    return scope instanceof Container handler && source instanceof HandlerStartEvent
+        ? target().element(handler.startEvent())
+        : counterparts.element(source.id());
+  }
+
+  private static boolean liesIn(Element element, Element scope) {
+    int around = element.node().scope();
+    return around == scope.index()
+        || scope instanceof CompensationThrowEvent
+        || scope.wrapsActivity(element);
+  }
+
+  /// Keeps why an element has no counterpart, and gives `null` in its place.
+  ///
+  /// @param reason about the target, with a place for an id
+  @Nullable Element refuse(Element source, String reason, String id) {
+    if (problem == null)
+      problem =
+          "it is about to enter element with id '%s', and in the target process %s. Map the element to one that can take its place."
+              .formatted(source.id(), reason.replace("%s", id));
+    return null;
+  }
+
+  private ProcessModel target() {
+    return counterparts.target();
+  }
+}

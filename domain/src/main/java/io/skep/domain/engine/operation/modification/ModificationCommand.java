@@ -1,0 +1,108 @@
+package io.skep.domain.engine.operation.modification;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.process.audit.Subject;
+import io.skep.domain.engine.process.audit.Verb;
+import io.skep.domain.engine.process.permission.CommandPermits;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
+import java.util.List;
+
+/// Commands that modify a process instance: they activate and terminate elements regardless of
+/// sequence flows.
+public sealed interface ModificationCommand extends Command {
+
+  /// Begins elements of an instance and ends others, all or nothing.
+  ///
+  /// @param terminations keys of element instances
+  /// @param terminatedElementIds elements of which all instances end
+  record ModifyProcessInstance(
+      long processInstanceKey,
+      List<Activation> activations,
+      List<Long> terminations,
+      List<String> terminatedElementIds,
+      List<Move> moves)
+      implements ModificationCommand {
+
+    /// By keys only.
+    public ModifyProcessInstance(
+        long processInstanceKey, List<Activation> activations, List<Long> terminations) {
+      this(processInstanceKey, activations, terminations, List.of(), List.of());
+    }
+
+    private static final CommandKind KIND =
+        CommandKind.toKey(
+                "PROCESS_INSTANCE_MODIFICATION",
+                "MODIFY",
+                ModifyProcessInstance::processInstanceKey)
+            .permissionOnInstance(CommandPermits.MODIFY_INSTANCE)
+            .audited(Subject.PROCESS_INSTANCE, Verb.MODIFY)
+            .refusedWhileSuspended()
+            .size(Footprint::ofModification, Modifications::refusesForSize)
+            .byPeople();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Has an instance go on by another definition.
+  record MigrateProcessInstance(
+      long processInstanceKey, long targetDefinitionKey, List<Mapping> mappings)
+      implements ModificationCommand {
+    private static final CommandKind KIND =
+        CommandKind.toKey(
+                "PROCESS_INSTANCE_MIGRATION", "MIGRATE", MigrateProcessInstance::processInstanceKey)
+            .permission(
+                List.of(CommandPermits.UPDATE_INSTANCE),
+                (gate, c) -> {
+                  gate.element(CommandPermits.UPDATE_INSTANCE, c.processInstanceKey());
+                  gate.target(c.targetDefinitionKey());
+                })
+            .audited(
+                c ->
+                    Act.on(Subject.PROCESS_INSTANCE, Verb.MIGRATE, c.processInstanceKey())
+                        .related(Subject.RESOURCE, Long.toString(c.targetDefinitionKey())))
+            .refusedWhileSuspended(
+                (c, turn) -> turn.has(Feature.MIGRATION_AT_ANY_STEP) ? 0 : c.processInstanceKey())
+            .sizeNotCounted()
+            .byPeople();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Which element takes the place of another, by their ids.
+  record Mapping(String sourceId, String targetId) {}
+
+  /// An instruction to activate an element.
+  ///
+  /// @param ancestorKey the instance around the element in which to make what lies between; 0 and
+  ///   less for the one there is
+  record Activation(String elementId, long ancestorKey, List<ScopeVariables> variables) {}
+
+  /// Ends instances of one element, and begins another element for each.
+  ///
+  /// @param sourceId the element whose instances end; counts if there is no key
+  /// @param sourceKey the one instance that ends; 0 and less for all of the element
+  /// @param ancestorKey as in [Activation], if the ancestry is [Ancestry#GIVEN]
+  record Move(
+      String sourceId,
+      long sourceKey,
+      String targetId,
+      Ancestry ancestry,
+      long ancestorKey,
+      List<ScopeVariables> variables) {}
+
+  /// Variables that an activation sets in one scope.
+  ///
+  /// @param scopeId the element or one around it whose instance gets them; empty for the process
+  ///   instance
+  record ScopeVariables(String scopeId, JsonObject variables) {}
+}

@@ -1,0 +1,18 @@
+package io.skep.domain.engine.operation.modification;
+
+import io.skep.domain.engine.Event;
+import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
+import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
+
+/// Events that record the instructions of a modification or a migration. They change no state.
+public sealed interface ModificationEvent extends Event {
+  /// An instance was modified. Other events say what that changes.
+  ///
+  /// @param instructions with keys of element instances in place of moves and ids
+  record InstanceModified(long key, ModifyProcessInstance instructions)
+      implements ModificationEvent {}
+
+  /// An instance was migrated. Other events say what that has changed.
+  record InstanceMigrated(long key, MigrateProcessInstance instructions)
+      implements ModificationEvent {}
+}

@@ -1,0 +1,83 @@
+package io.skep.domain.engine.operation.modification;
+
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.AfterEndings;
+import io.skep.domain.engine.process.element.ElementCommand.TerminateElement;
+import io.skep.domain.engine.process.element.ElementCommand.TerminateEmptied;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
+import io.skep.domain.engine.process.element.lifecycle.Endings;
+import io.skep.domain.engine.process.instance.Children;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/// Continues the scopes of a process instance once the elements that a modification terminates have
+/// ended. A scope in which nothing is left is terminated; all others go on. So does an empty ad-hoc
+/// sub-process, unless the modification activates something outside of it.
+final class ModifiedScopes {
+  private final Set<Long> ending;
+  private final Set<Long> gaining;
+  private final Turn turn;
+
+  /// By the keys of scopes, inner ones first.
+  private final Map<Long, AfterEndings> afterEndings = new LinkedHashMap<>();
+
+  private final boolean endsInstance;
+
+  /// @param ending keys of the instances that are terminated
+  /// @param gaining keys of the scopes in which, or further inside, something is activated
+  ModifiedScopes(ElementInstance root, Set<Long> ending, Set<Long> gaining, Turn turn) {
+    this.ending = ending;
+    this.gaining = gaining;
+    this.turn = turn;
+    endsInstance = ends(root);
+  }
+
+  /// Whether nothing is left of the process instance.
+  boolean endsInstance() {
+    return endsInstance;
+  }
+
+  /// Tells each scope what it does, and terminates the elements.
+  void terminate() {
+    afterEndings.forEach((key, then) -> Endings.await(key, then, turn));
+    for (long key : ending) turn.then(new TerminateElement(key));
+    for (long key : afterEndings.keySet())
+      if (isEmptied(key) && !isEmptied(turn.state().elements().get(key).scopeKey()))
+        turn.then(new TerminateEmptied(key));
+  }
+
+  private boolean isEmptied(long key) {
+    return afterEndings.get(key) == AfterEndings.TERMINATE;
+  }
+
+  /// Whether an instance ends by this modification. Notes what becomes of the scopes in it.
+  private boolean ends(ElementInstance instance) {
+    if (instance.isTerminating()) return false;
+    if (ending.contains(instance.key())) return true;
+    // An event has decided already what follows.
+    if (instance.isInterrupted() || instance.endedBy() >= 0) return false;
+    boolean loses = false;
+    boolean keeps = !instance.hasNoTokens() || gaining.contains(instance.key());
+    for (ElementInstance child : Children.of(instance, turn)) {
+      if (ends(child)) loses = true;
+      else if (!child.isTerminating()) keeps = true;
+    }
+    if (!loses) return false;
+    AfterEndings then = after(instance, keeps);
+    afterEndings.put(instance.key(), then);
+    return then == AfterEndings.TERMINATE;
+  }
+
+  /// @param keeps whether something lives on in the scope
+  private AfterEndings after(ElementInstance scope, boolean keeps) {
+    if (!(scope.element() instanceof AdHocSubProcess adHoc))
+      return keeps ? AfterEndings.CONTINUE : AfterEndings.TERMINATE;
+    // Its last token has moved out. To complete as well would make a second token behind it.
+    if (!keeps && !gaining.isEmpty()) return AfterEndings.TERMINATE;
+    // The worker hears of an activity that takes the place of another when that one ends.
+    boolean asks = adHoc.work() != null && !gaining.contains(scope.key());
+    return asks ? AfterEndings.ASK_WORKER : AfterEndings.CONTINUE;
+  }
+}

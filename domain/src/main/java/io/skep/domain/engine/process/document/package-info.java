@@ -1,5 +1,0 @@
-/// The replicated catalogue of documents, whose content is stored outside the engine.
-@NullMarked
-package io.skep.domain.engine.process.document;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,78 @@
+package io.skep.domain.engine.process.quota;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.EngineFixture.Step;
+import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.Partitions;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.jobtype.JobLimit;
+import io.skep.domain.engine.process.jobtype.JobTypeCommand.LimitJobType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Three partitions with a process `order`, whose one task has the type `pay`.
+final class LimitedCluster {
+  static final String TYPE = "pay";
+
+  final Partitions partitions = new Partitions(3);
+
+  LimitedCluster() {
+    deploy("order");
+  }
+
+  long deploy(String processId) {
+    return partitions.deploy(ModelBuilder.process(processId).start("start").task(TYPE).end("end"));
+  }
+
+  static JobLimit atOnce(int maxActive) {
+    return new JobLimit(maxActive, 0, 1_000, "", 0, 0);
+  }
+
+  EngineFixture get(int partitionId) {
+    return partitions.get(partitionId);
+  }
+
+  /// Runs a command on partition 1, and brings all mail.
+  Step set(Command command) {
+    Step step = get(1).process(command);
+    partitions.settle();
+    return step;
+  }
+
+  void limit(JobLimit limit) {
+    set(new LimitJobType(EngineFixture.TENANT, TYPE, limit));
+  }
+
+  void create(int partitionId, int count, String variables) {
+    for (int i = 0; i < count; i++) get(partitionId).create("order", variables);
+  }
+
+  /// Asks a partition for jobs until mail brings no more room.
+  List<ActivatedJob> take(int partitionId) {
+    var jobs = new ArrayList<ActivatedJob>();
+    for (int i = 0; i < 3; i++) {
+      jobs.addAll(get(partitionId).activate(TYPE, 100));
+      partitions.settle();
+    }
+    return jobs;
+  }
+
+  List<ActivatedJob> takeAll() {
+    var jobs = new ArrayList<ActivatedJob>();
+    for (int id = 1; id <= partitions.count(); id++) jobs.addAll(take(id));
+    return jobs;
+  }
+
+  void complete(ActivatedJob job) {
+    partitions.ofKey(job.key()).complete(job, "{}");
+    partitions.settle();
+  }
+
+  /// Lets time pass on all partitions, and then brings the mail.
+  void pass(long ms) {
+    for (int id = 1; id <= partitions.count(); id++) get(id).pass(Duration.ofMillis(ms));
+    partitions.settle();
+  }
+}
