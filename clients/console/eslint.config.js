@@ -22,7 +22,7 @@ const write = {
 };
 
 export default [
-  { ignores: ['target/'] },
+  { ignores: ['target/', 'src/api/types.d.ts'] },
   js.configs.recommended,
   {
     files: ['src/**/*.{ts,tsx}'],

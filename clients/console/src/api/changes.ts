@@ -1,16 +1,11 @@
 // What the server says has changed, while somebody looks.
+import type { ChangeEvent } from './types';
 import { request, unlessForbidden } from './client';
-
-export interface Change {
-  isEverything: boolean;
-  processInstanceKeys: string[];
-  entities: string[];
-}
 
 const RETRY_MS = 5000;
 
 /** Listens while the tab is seen, until `stop`. Where the server cannot tell, nobody is told. */
-export function listen(tell: (change: Change) => void) {
+export function listen(tell: (change: ChangeEvent) => void) {
   let open: AbortController | null = null;
   let timer = 0;
   const state = { isListening: false, stop };
@@ -61,7 +56,7 @@ export function listen(tell: (change: Change) => void) {
 /** For pages that show some kinds of things, by their names in the API. */
 export const about =
   (...kinds: string[]) =>
-  ({ entities }: Change) =>
+  ({ entities }: ChangeEvent) =>
     entities.some((kind) => kinds.includes(kind));
 
 /** The data of server-sent events. */

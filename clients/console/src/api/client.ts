@@ -1,5 +1,7 @@
 // The calls of `/v2` that the console makes, like any client.
 
+import type { FoundPage, SortOrder } from './types';
+
 /** An answer that is not a success, or none at all (status 0). */
 export class Problem extends Error {
   constructor(
@@ -126,26 +128,14 @@ export const get = <T = unknown>(path: string, signal?: AbortSignal) => call<T>(
 export const post = <T = unknown>(path: string, body?: unknown, signal?: AbortSignal) =>
   call<T>('POST', path, { body: body ?? {}, signal });
 
-export interface PageInfo {
-  totalItems: number;
-  hasMoreTotalItems?: boolean;
-  startCursor: string | null;
-  endCursor: string | null;
-}
-
 export interface Found<T> {
   items: T[];
-  page: PageInfo;
-}
-
-export interface Sort {
-  field: string;
-  order?: 'ASC' | 'DESC';
+  page: FoundPage;
 }
 
 export interface Search {
   filter?: object;
-  sort?: Sort[];
+  sort?: SortOrder[];
   limit?: number;
   from?: number;
   after?: string;

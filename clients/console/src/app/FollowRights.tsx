@@ -1,12 +1,13 @@
 // Keeps what the user may as it is on the server, which does not tell when that changes.
 import { get } from '../api/client';
+import type { CurrentUser } from '../api/types';
 import { useLive } from './live';
-import { currentUser, type Me, userOf } from './user';
+import { currentUser, userOf } from './user';
 
 export function FollowRights() {
   useLive(
     async (signal) => {
-      const now = await userOf(await get<Me>('authentication/me', signal));
+      const now = await userOf(await get<CurrentUser>('authentication/me', signal));
       const before = currentUser.get();
       const hasChanged = now.name === before.name && JSON.stringify(now) !== JSON.stringify(before);
       if (hasChanged && !signal.aborted) currentUser.set(now);

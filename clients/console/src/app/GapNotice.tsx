@@ -1,16 +1,13 @@
 // Says on every page when the history lacks something: lists and counts are then too short.
 import { get } from '../api/client';
+import type { HistoryStatus } from '../api/types';
 import { when } from '../ui/format';
 import { useLive } from './live';
-
-interface Status {
-  partitions: { partitionId: number; gaps: { from: string | null; to: string }[] }[];
-}
 
 const MOST_NAMED = 3;
 
 export function GapNotice() {
-  const { data } = useLive((signal) => get<Status>('history/status', signal), [], {
+  const { data } = useLive((signal) => get<HistoryStatus>('history/status', signal), [], {
     concerns: () => false,
     everyMs: 30_000,
     quiet: true,

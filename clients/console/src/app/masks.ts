@@ -1,16 +1,8 @@
 // Which variables are masked for the user.
 import { get } from '../api/client';
+import type { Masks } from '../api/types';
 
-export interface Masks {
-  /** Patterns of names, in which `*` is any text and `?` one character. */
-  variables: string[];
-  /** What the server gives in place of a value. */
-  mask: string;
-  /** What happens to a value that the user sends for one of them. Older gateways do not say, and allow it. */
-  overwrite?: 'ALLOW' | 'IGNORE' | 'REJECT';
-}
-
-export const NO_MASKS: Masks = { variables: [], mask: '[masked]' };
+export const NO_MASKS: Masks = { variables: [], mask: '[masked]', overwrite: 'ALLOW' };
 
 export const CANNOT_REPLACE = 'This value is masked for you, and you cannot change it.';
 

@@ -1,5 +1,5 @@
 // What each thing that the console offers requires, as the server's `Operation` has it. The server decides in any case.
-import type { ResourceType } from '../api/types/access';
+import type { ResourceType } from '../api/types';
 
 export const ROLES = ['look', 'work', 'operate', 'administer'] as const;
 export type Role = (typeof ROLES)[number];

@@ -1,5 +1,6 @@
 // When data are read again: once something has changed, and now and then in any case.
-import { type Change, listen } from '../api/changes';
+import { listen } from '../api/changes';
+import type { ChangeEvent } from '../api/types';
 import { store } from './store';
 
 /** If the server tells of changes, this is for those that nobody is told of. */
@@ -9,7 +10,7 @@ const PAUSE_MS = 500;
 
 export interface LiveOptions {
   /** Whether a change may be seen in the data; without it, each one may. */
-  concerns?: (change: Change) => boolean;
+  concerns?: (change: ChangeEvent) => boolean;
   /** How often to read if the server does not tell of changes; 3 s unless given. */
   everyMs?: number;
   /** For data whose changes the server does not tell: reads by `everyMs` in any case. */
@@ -22,7 +23,7 @@ export interface LiveOptions {
 
 export interface Reader {
   read(): Promise<void>;
-  tell(change: Change): void;
+  tell(change: ChangeEvent): void;
   stop(): void;
 }
 

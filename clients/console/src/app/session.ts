@@ -1,11 +1,12 @@
 // Signing in and out. All tabs share the session, and tell each other when it begins and ends.
 import { credentials, csrfToken, explain, get, Problem } from '../api/client';
 import { beginSession, endSession, leaveFor, takeProblem } from '../api/signIn';
+import type { CurrentUser } from '../api/types';
 import { removeDrafts } from './drafts';
 import { notify } from './notice';
 import { inTurn, renew, renewIn, stopRenewing, whenEnded } from './renewal';
 import { store } from './store';
-import { currentUser, type Me, userOf } from './user';
+import { currentUser, userOf } from './user';
 
 const RETRY_MS = 2000;
 const ENDED = 'Your sign-in is no longer valid. Sign in again.';
@@ -28,7 +29,7 @@ const statusOf = (error: unknown) => (error instanceof Problem ? error.status : 
 async function identify(refusal?: string) {
   clearTimeout(timer);
   const question = ++questions;
-  const answer = await get<Me>('authentication/me')
+  const answer = await get<CurrentUser>('authentication/me')
     .then(userOf)
     .catch((error: unknown) => ({ error }));
   if (question !== questions) return;

@@ -1,6 +1,6 @@
 // Who the user is and what they may. Pages are drawn only once that is known, and anew for another user.
 import { searchAll, unlessForbidden } from '../api/client';
-import type { Authorization } from '../api/types/access';
+import type { Authorization, CurrentUser } from '../api/types';
 import { COMPLETE_TASKS, type Need, type Role } from './needs';
 import { store } from './store';
 
@@ -17,23 +17,12 @@ export interface User {
   authorizations: Authorization[];
 }
 
-/** The answer of `authentication/me`. */
-export interface Me {
-  username: string | null;
-  clientId?: string | null;
-  roles?: string[];
-  groups?: string[];
-  tenants?: { tenantId: string }[];
-  authorizedComponents?: string[];
-  authentication?: 'none' | 'password' | 'token';
-}
-
 const NOBODY: User = { name: null, roles: [], groups: [], tenants: [], components: [], authorizations: [] };
 
 export const currentUser = store(NOBODY);
 export const user = currentUser.get;
 
-export async function userOf(me: Me): Promise<User> {
+export async function userOf(me: CurrentUser): Promise<User> {
   const { username, clientId, roles = [], groups = [], authorizedComponents = ['*'], authentication } = me;
   const tenants = (me.tenants ?? []).map((one) => one.tenantId);
   if (authentication ? authentication === 'none' : username === 'anonymous' && !roles.length)

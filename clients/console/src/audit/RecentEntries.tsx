@@ -1,7 +1,7 @@
 // The newest entries of the audit log about one thing.
 import './audit.css';
 import { search } from '../api/client';
-import type { AuditEntry } from '../api/types/audit';
+import type { AuditLog } from '../api/types';
 import { useLive } from '../app/live';
 import { Loading } from '../ui/Empty';
 import { count } from '../ui/format';
@@ -22,7 +22,7 @@ interface Props {
 export function RecentEntries({ source, filter, all }: Props) {
   const sort = [{ field: 'auditLogKey', order: 'DESC' as const }];
   const { data, error } = useLive(
-    (signal) => search<AuditEntry>(source, { filter, sort, limit: PAGE, signal }),
+    (signal) => search<AuditLog>(source, { filter, sort, limit: PAGE, signal }),
     [source, JSON.stringify(filter)],
     { poll: true, concerns: () => false },
   );

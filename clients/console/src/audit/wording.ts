@@ -1,5 +1,5 @@
 // What an entry of the audit log says, in words.
-import type { AuditEntry } from '../api/types/audit';
+import type { AuditLog } from '../api/types';
 import { words } from '../ui/format';
 
 const THINGS: Record<string, string> = {
@@ -20,7 +20,7 @@ const FAILURES = { INVALID_STATE: 'Not possible', FORBIDDEN: 'Not permitted', UN
 const thing = (type: string) => THINGS[type] ?? words(type).toLowerCase();
 
 /** Such as `Cancel instance`. */
-export function action({ entityType, operationType, category, failureReason }: AuditEntry) {
+export function action({ entityType, operationType, category, failureReason }: AuditLog) {
   if (failureReason === 'UNAUTHENTICATED') return 'Sign in';
   if (operationType === 'UNKNOWN') return 'Other call';
   if (category === 'ADMIN' && operationType === 'ASSIGN') return `Add to ${thing(entityType)}`;
@@ -29,7 +29,7 @@ export function action({ entityType, operationType, category, failureReason }: A
 }
 
 /** The name of what it is about, and who else is concerned; empty if the keys say all. */
-export function details(entry: AuditEntry) {
+export function details(entry: AuditLog) {
   const { entityType, entityKey, entityDescription, relatedEntityType, relatedEntityKey, batchOperationType } = entry;
   if (entry.failureReason === 'UNAUTHENTICATED') return '';
   const hasId = entry.category === 'ADMIN' && entityType !== 'AUTHORIZATION';
@@ -43,4 +43,4 @@ export function details(entry: AuditEntry) {
   return parts.filter(Boolean).join(' · ');
 }
 
-export const outcome = ({ failureReason }: AuditEntry) => (failureReason ? FAILURES[failureReason] : 'Done');
+export const outcome = ({ failureReason }: AuditLog) => (failureReason ? FAILURES[failureReason] : 'Done');

@@ -1,6 +1,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { explain } from '../api/client';
-import { type Masks, NO_MASKS } from '../app/masks';
+import type { Masks } from '../api/types';
+import { NO_MASKS } from '../app/masks';
 import { Loading } from '../ui/Empty';
 import type { Filling, Submission } from './filling';
 import type { Variables } from './values';

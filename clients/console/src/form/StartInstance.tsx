@@ -1,6 +1,6 @@
 import { useRef, useState } from 'preact/hooks';
 import { explain, get, post } from '../api/client';
-import type { ProcessDefinition } from '../api/types/processes';
+import type { CreatedProcessInstance, Form, ProcessDefinition } from '../api/types';
 import { go, to } from '../app/address';
 import { mayOpen } from '../app/entrance';
 import { useLive } from '../app/live';
@@ -29,7 +29,7 @@ export function StartInstance({ definition, embedded, onClose }: StartProps) {
   const around = useRef<HTMLDivElement>(null);
   const { data: form, error } = useLive(
     async (signal) =>
-      hasStartForm ? get<{ schema: string } | null>(`process-definitions/${processDefinitionKey}/form`, signal) : null,
+      hasStartForm ? get<Form | null>(`process-definitions/${processDefinitionKey}/form`, signal) : null,
     [processDefinitionKey],
     { concerns: () => false, quiet: true },
   );
@@ -40,7 +40,7 @@ export function StartInstance({ definition, embedded, onClose }: StartProps) {
   async function start(dialog: HTMLFormElement) {
     const variables = schema.current ? (await filled.current?.submit(tenantId))?.variables : variablesIn(dialog);
     if (!variables) return false;
-    const { processInstanceKey } = await post<{ processInstanceKey: string }>('process-instances', {
+    const { processInstanceKey } = await post<CreatedProcessInstance>('process-instances', {
       processDefinitionKey,
       tenantId,
       variables,

@@ -1,13 +1,11 @@
 // Files of which variables hold a reference.
 import { post, request } from '../api/client';
+import type { DocumentReference as Uploaded } from '../api/types';
 import { isObject } from './values';
 
-export interface DocumentReference {
-  documentId: string;
-  storeId?: string;
-  contentHash?: string;
-  metadata?: { fileName?: string; contentType?: string; size?: number };
-}
+/** A reference in a variable, which a process may have written without the optional parts. */
+export type DocumentReference = Pick<Uploaded, 'documentId'> &
+  Partial<Pick<Uploaded, 'storeId' | 'contentHash'> & { metadata: Partial<Uploaded['metadata']> }>;
 
 /** The references in a value that is one, or a list of them. */
 export const documentsIn = (value: unknown) =>

@@ -2,14 +2,14 @@
 import { Form } from '@bpmn-io/form-js-viewer';
 import '@bpmn-io/form-js-viewer/dist/assets/flatpickr/light.css';
 import '@bpmn-io/form-js-viewer/dist/assets/form-js-base.css';
-import type { Masks } from '../app/masks';
+import type { Masks, MemberUpdate } from '../api/types';
 import { RefusedDates } from './dates';
 import { ownFields } from './fields';
 import { upload } from './files';
 import { readHosts } from './hosts';
 import { markInvalid, revealInvalid } from './invalid';
 import { maskedFields } from './masked-fields';
-import { Masking, type MemberUpdate } from './masking';
+import { Masking } from './masking';
 import { type Component, readSchema } from './schema';
 import { type Path, valueAt, Values, type Variables, withDraft, withValueAt } from './values';
 import './form.css';

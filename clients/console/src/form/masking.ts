@@ -1,16 +1,12 @@
 // What masked variables mean for one filling of a form: which fields are hidden, and which values must not be sent.
-import { isMasked, type Masks, mayReplace } from '../app/masks';
+import type { Masks, MemberUpdate } from '../api/types';
+import { isMasked, mayReplace } from '../app/masks';
 import { type Place, referencesTo, replaceUnknown } from './references';
 import type { Component } from './schema';
 import { isObject, isSame, originalPath, type Path, valueAt, type Variables, withValueAt } from './values';
 
 /** In a draft: the new values of masked fields, by their paths. Apart from the variables, of which they are parts. */
 const REPLACED = '_skepReplaced';
-
-export interface MemberUpdate {
-  path: string[];
-  value: unknown;
-}
 
 /** A component in its place. */
 interface Binding {

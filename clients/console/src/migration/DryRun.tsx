@@ -1,37 +1,10 @@
 // What a migration or a modification would do. The engine tries it and takes it back.
+import type { BatchDryRun, DryRun } from '../api/types';
 import './migration.css';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { explain, post, Problem } from '../api/client';
 import { to } from '../app/address';
 import { count, counted, when, words } from '../ui/format';
-
-interface Effect {
-  subject: string;
-  action: string;
-  elementId: string | null;
-  jobType?: string;
-  name?: string;
-  dueDate?: string;
-  errorMessage?: string;
-}
-
-interface OfOne {
-  resultingState: string;
-  newIncidents: number;
-  hasMoreSteps: boolean;
-  omittedEffects: number;
-  effects: Effect[];
-}
-
-interface OfMany {
-  selectedCount: number;
-  acceptedCount: number;
-  completedCount: number;
-  terminatedCount: number;
-  withNewIncidentsCount: number;
-  effects: { subject: string; action: string; count: number }[];
-  refusals: { message: string; count: number; processInstanceKeys: string[] }[];
-}
 
 export interface DryRunProps {
   /** The call of the change itself, behind `/v2/`. */
@@ -44,10 +17,10 @@ export interface DryRunProps {
 /** It is tried once for each body, since a try goes through the log. */
 export function DryRun({ path, body, nameOf }: DryRunProps) {
   const asked = path + JSON.stringify(body);
-  const [got, setGot] = useState<{ asked: string; answer?: OfOne | OfMany; error?: unknown }>();
+  const [got, setGot] = useState<{ asked: string; answer?: DryRun | BatchDryRun; error?: unknown }>();
   useLayoutEffect(() => {
     const ended = new AbortController();
-    post<OfOne | OfMany>(`${path}/dry-run`, body, ended.signal).then(
+    post<DryRun | BatchDryRun>(`${path}/dry-run`, body, ended.signal).then(
       (answer) => ended.signal.aborted || setGot({ asked, answer }),
       (error: unknown) => ended.signal.aborted || setGot({ asked, error }),
     );
@@ -76,7 +49,7 @@ const FATES: Record<string, string> = {
   TERMINATING: 'the instance would be canceled once its listeners are done',
 };
 
-function One({ resultingState, newIncidents, effects, nameOf, ...rest }: OfOne & Pick<DryRunProps, 'nameOf'>) {
+function One({ resultingState, newIncidents, effects, nameOf, ...rest }: DryRun & Pick<DryRunProps, 'nameOf'>) {
   const lines = effects.map(({ subject, action, elementId, jobType, name, dueDate, errorMessage }) => {
     const what = jobType ?? name;
     return [
@@ -108,7 +81,7 @@ function One({ resultingState, newIncidents, effects, nameOf, ...rest }: OfOne &
   );
 }
 
-function Many({ selectedCount, acceptedCount, effects, refusals, ...rest }: OfMany) {
+function Many({ selectedCount, acceptedCount, effects, refusals, ...rest }: BatchDryRun) {
   const fates = [
     [rest.withNewIncidentsCount, 'get an incident'],
     [rest.completedCount, 'complete'],

@@ -2,7 +2,7 @@
 import './migration.css';
 import { useState } from 'preact/hooks';
 import { explain, get, post, searchAll } from '../api/client';
-import type { ElementStatistics, ProcessDefinition } from '../api/types/processes';
+import type { ElementStatisticsList, MigrationPlan, ProcessDefinition } from '../api/types';
 import { useLive } from '../app/live';
 import { nameIn } from '../diagram/model';
 import { useModel } from '../diagram/models';
@@ -12,7 +12,7 @@ import { Empty, Loading } from '../ui/Empty';
 import { Field } from '../ui/Field';
 import { DryRun } from './DryRun';
 import { Mapping } from './Mapping';
-import { type MigrationPlan, planOf, targetsOf } from './plan';
+import { planOf, targetsOf } from './plan';
 
 export type { MigrationPlan };
 
@@ -42,10 +42,13 @@ async function readVersions(key: string, signal: AbortSignal) {
 }
 
 async function readCounts({ definitionKey, instanceKey, filter }: MigrationDialogProps, signal: AbortSignal) {
-  type Answer = { items: ElementStatistics[] };
   const { items } = await (instanceKey
-    ? get<Answer>(`process-instances/${instanceKey}/statistics/element-instances`, signal)
-    : post<Answer>(`process-definitions/${definitionKey}/statistics/element-instances`, { filter }, signal));
+    ? get<ElementStatisticsList>(`process-instances/${instanceKey}/statistics/element-instances`, signal)
+    : post<ElementStatisticsList>(
+        `process-definitions/${definitionKey}/statistics/element-instances`,
+        { filter },
+        signal,
+      ));
   return new Map(items.map((one) => [one.elementId, one]));
 }
 

@@ -1,10 +1,6 @@
 // Which element of one version becomes which of another.
+import type { MigrationPlan } from '../api/types';
 import { elementsOf, type Model, type ModelNode } from '../diagram/model';
-
-export interface MigrationPlan {
-  targetProcessDefinitionKey: string;
-  mappingInstructions: { sourceElementId: string; targetElementId: string }[];
-}
 
 /** The elements that can have a target. A process' own start events have nothing to do with instances that run. */
 export const mappable = (model: Model) =>

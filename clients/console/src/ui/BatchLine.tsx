@@ -1,8 +1,8 @@
-import type { Batch } from '../api/types/batches';
+import type { BatchOperation } from '../api/types';
 import { count, words } from './format';
 
 /** How far a command for many instances is. */
-export function BatchLine({ batch }: { batch: Batch }) {
+export function BatchLine({ batch }: { batch: BatchOperation }) {
   const { operationsTotalCount: total, operationsCompletedCount: done, operationsFailedCount: failed } = batch;
   return (
     <div class="batch-line">

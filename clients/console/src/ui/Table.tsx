@@ -1,6 +1,6 @@
 // Lists whose order and page stand in the address, as `sort` and `page`.
 import type { ComponentChildren } from 'preact';
-import type { PageInfo, Sort } from '../api/client';
+import type { FoundPage, SortOrder } from '../api/types';
 import { type Address, changed, go, useAddress } from '../app/address';
 import { Button } from './Button';
 import { count } from './format';
@@ -12,7 +12,7 @@ export const PAGE = 50;
 export const offset = ({ query }: Address) => (Math.max(1, Math.floor(Number(query.get('page'))) || 1) - 1) * PAGE;
 
 /** The sort of a search. `standard` is a field, with `-` before it if the largest come first. */
-export function sortOf({ query }: Address, standard: string): Sort[] {
+export function sortOf({ query }: Address, standard: string): SortOrder[] {
   const text = query.get('sort') ?? standard;
   return [{ field: text.replace('-', ''), order: text.startsWith('-') ? 'DESC' : 'ASC' }];
 }
@@ -57,7 +57,7 @@ export function SortHead({
   );
 }
 
-export function Pager({ page }: { page: Pick<PageInfo, 'totalItems' | 'hasMoreTotalItems'> }) {
+export function Pager({ page }: { page: Pick<FoundPage, 'totalItems' | 'hasMoreTotalItems'> }) {
   const address = useAddress();
   const from = offset(address);
   if (page.totalItems <= PAGE && !from) return null;

@@ -1,8 +1,9 @@
 // Several variables to be edited, a field for each, and new ones to be added.
+import type { Masks } from '../api/types';
 import './variables.css';
 import type { Ref } from 'preact';
 import { useImperativeHandle, useRef, useState } from 'preact/hooks';
-import { isMasked, type Masks, mayReplace, NO_MASKS } from '../app/masks';
+import { isMasked, mayReplace, NO_MASKS } from '../app/masks';
 import { Button } from '../ui/Button';
 import { Field } from '../ui/Field';
 import { pointAt, VALUE_HINT, ValueField } from './ValueField';

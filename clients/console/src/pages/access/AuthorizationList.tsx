@@ -1,6 +1,6 @@
 // All authorizations, by owner and by resource.
-import { search, type Sort } from '../../api/client';
-import type { Authorization, OwnerType, ResourceType } from '../../api/types/access';
+import { search } from '../../api/client';
+import type { Authorization, OwnerType, ResourceType, SortOrder } from '../../api/types';
 import { changed, go, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
 import { Empty, Loading } from '../../ui/Empty';
@@ -13,7 +13,7 @@ import { DIRECTORY } from './reading';
 import { RESOURCE_TYPES } from './resources';
 
 /** The newest first, and so the predefined ones last. */
-const SORT: Sort[] = [{ field: 'authorizationKey', order: 'DESC' }];
+const SORT: SortOrder[] = [{ field: 'authorizationKey', order: 'DESC' }];
 
 export function AuthorizationList() {
   const address = useAddress();

@@ -1,25 +1,24 @@
 // Authorizations as rows, with what can be done to each.
 import { Fragment } from 'preact';
-import type { Authorization } from '../../api/types/access';
+import type { Authorization, ExplanationReason } from '../../api/types';
 import { manage } from '../../app/needs';
 import { lacks } from '../../app/user';
 import { Button } from '../../ui/Button';
 import { show } from '../../ui/Dialog';
 import { words } from '../../ui/format';
 import { Table } from '../../ui/Table';
-import type { Reason } from './explanation';
 import { Grant, Revoke } from './Grant';
 import { linkTo, OWNERS } from './kinds';
 import { reachOf, RESOURCES } from './resources';
 
-const OwnerLink = ({ type, id }: Reason['chain'][number]) => (
+const OwnerLink = ({ type, id }: ExplanationReason['chain'][number]) => (
   <>
     <span class="quiet">{words(type)}</span> <a href={linkTo(OWNERS[type], id)}>{id}</a>
   </>
 );
 
 /** By which memberships somebody has it. */
-function Chain({ chain }: Pick<Reason, 'chain'>) {
+function Chain({ chain }: Pick<ExplanationReason, 'chain'>) {
   if (chain.length < 2) return <>Granted directly</>;
   return (
     <>
@@ -34,7 +33,11 @@ function Chain({ chain }: Pick<Reason, 'chain'>) {
 }
 
 /** Rows with a chain are what one owner has. Those that it has inherited are changed where they come from. */
-export function AuthorizationTable({ rows }: { rows: (Pick<Reason, 'authorization'> & Partial<Reason>)[] }) {
+export function AuthorizationTable({
+  rows,
+}: {
+  rows: (Pick<ExplanationReason, 'authorization'> & Partial<ExplanationReason>)[];
+}) {
   return (
     <Table label="Authorizations" class="list access-table access-grants">
       <thead>

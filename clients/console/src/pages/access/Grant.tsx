@@ -1,13 +1,15 @@
 // Giving permissions, changing them, and taking them away.
 import { useState } from 'preact/hooks';
 import { call, post } from '../../api/client';
-import type { Authorization, Owner, ResourceType } from '../../api/types/access';
+import type { Authorization, ResourceType } from '../../api/types';
 import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 import { words } from '../../ui/format';
 import { IdField, OwnerChoice, PartyField, ResourceChoice, typedIn } from './fields';
 import { OWNERS } from './kinds';
 import { reachOf, RESOURCES, TASK_PROPERTIES } from './resources';
+
+export type Owner = Pick<Authorization, 'ownerType' | 'ownerId'>;
 
 export const ownerName = ({ ownerType, ownerId }: Owner) => `${OWNERS[ownerType].one} ${ownerId}`;
 

@@ -1,14 +1,15 @@
 // What an owner belongs to and what it may, directly and inherited.
 import { Fragment } from 'preact';
-import type { Owner } from '../../api/types/access';
+import type { Explanation } from '../../api/types';
 import { to } from '../../app/address';
 import { useLive } from '../../app/live';
 import { ROLES } from '../../app/needs';
 import { Empty, Loading } from '../../ui/Empty';
 import { AuthorizationTable, GrantButton } from './AuthorizationTable';
-import { ask, type Explanation } from './explanation';
+import { ask } from './explanation';
 import { linkTo, OWNERS, type Party, TENANTS } from './kinds';
 import { DIRECTORY } from './reading';
+import type { Owner } from './Grant';
 
 /** `obstacle` is why nothing can be granted to it. */
 export function Holdings({ owner, obstacle }: { owner: Owner; obstacle?: string }) {

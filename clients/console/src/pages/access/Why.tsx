@@ -1,6 +1,6 @@
 // Why somebody may do something, or why not. The address holds the question.
 import { useState } from 'preact/hooks';
-import type { OwnerType } from '../../api/types/access';
+import type { ExplainAuthorizationsRequest, OwnerType } from '../../api/types';
 import { go, to, useAddress } from '../../app/address';
 import { refreshAll, useLive } from '../../app/live';
 import { Button } from '../../ui/Button';
@@ -8,7 +8,7 @@ import { Loading } from '../../ui/Empty';
 import { Field } from '../../ui/Field';
 import { words } from '../../ui/format';
 import { AuthorizationTable, GrantButton } from './AuthorizationTable';
-import { ask, type Question } from './explanation';
+import { ask } from './explanation';
 import { Choice, IdField, OwnerChoice, PartyField, ResourceChoice, typedIn } from './fields';
 import { ownerName } from './Grant';
 import { Memberships } from './Holdings';
@@ -27,11 +27,13 @@ function questionIn(query: URLSearchParams) {
   };
 }
 
+type Claims = ExplainAuthorizationsRequest['claims'];
+
 /** Null if they are no JSON object. */
 function claimsIn(text: string) {
   try {
     const claims: unknown = JSON.parse(text);
-    return typeof claims === 'object' && !Array.isArray(claims) ? claims : null;
+    return typeof claims === 'object' && !Array.isArray(claims) ? (claims as Claims | null) : null;
   } catch {
     return null;
   }
@@ -41,7 +43,7 @@ export function Why() {
   const { query } = useAddress();
   const asked = questionIn(query);
   // They are somebody's personal data, which a link should not carry.
-  const [claims, setClaims] = useState<object>();
+  const [claims, setClaims] = useState<Claims>();
   return (
     <>
       <p class="quiet">Why may somebody do something, or why not?</p>
@@ -53,8 +55,8 @@ export function Why() {
 
 interface FormProps {
   asked: ReturnType<typeof questionIn>;
-  claims?: object;
-  onClaims: (claims?: object) => void;
+  claims?: Claims;
+  onClaims: (claims?: Claims) => void;
 }
 
 function QuestionForm({ asked, claims, onClaims }: FormProps) {
@@ -112,7 +114,7 @@ function QuestionForm({ asked, claims, onClaims }: FormProps) {
   );
 }
 
-function Answer({ question }: { question: Question }) {
+function Answer({ question }: { question: ExplainAuthorizationsRequest }) {
   const { data, error } = useLive((signal) => ask(question, signal), [JSON.stringify(question)], DIRECTORY);
   if (!data) return error ? null : <Loading />;
   const { ownerType, ownerId, resourceType, permissionType = '', resourceId } = question;

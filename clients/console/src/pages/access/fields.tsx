@@ -1,6 +1,6 @@
 // Controls that the forms of these pages share.
 import { useId } from 'preact/hooks';
-import type { OwnerType, ResourceType } from '../../api/types/access';
+import type { OwnerType, ResourceType } from '../../api/types';
 import { Field } from '../../ui/Field';
 import { words } from '../../ui/format';
 import { isKept, OWNERS, type Party } from './kinds';

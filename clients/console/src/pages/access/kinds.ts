@@ -1,5 +1,5 @@
 // What the directory keeps. The pages know of each kind only what stands here.
-import type { OwnerType, ResourceType } from '../../api/types/access';
+import type { OwnerType, ResourceType } from '../../api/types';
 import { to } from '../../app/address';
 
 /** An item of one of the kinds. */

@@ -1,5 +1,5 @@
 // What permissions are given on. A test compares this with the server's `ResourceType`.
-import type { Authorization, ResourceType } from '../../api/types/access';
+import type { Authorization, ResourceType } from '../../api/types';
 
 export interface Resource {
   permissions: string[];

@@ -1,7 +1,7 @@
 // Where the time goes: `#/analysis?process=order&version=2&period=30d`, or `view=versions` for two side by side.
 import './analysis.css';
 import { searchAll } from '../../api/client';
-import type { ProcessDefinition } from '../../api/types/processes';
+import type { ProcessDefinition } from '../../api/types';
 import { changed, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
 import { READ_PROCESS } from '../../app/needs';

@@ -1,6 +1,5 @@
 // Two versions side by side, `a` and `b` of the address.
-import type { Durations, Figures } from '../../api/types/analysis';
-import type { ProcessDefinition } from '../../api/types/processes';
+import type { Durations, ProcessDefinition, TimeFigures } from '../../api/types';
 import { changed, go, useAddress } from '../../app/address';
 import { nameIn } from '../../diagram/model';
 import { useModel } from '../../diagram/models';
@@ -115,8 +114,18 @@ function Differences({ a, b }: { a: Side; b: Side }) {
   );
 }
 
-function Row({ name, a, b, kind }: { name: string; a: Figures | undefined; b: Figures | undefined; kind: string }) {
-  const cells = (figures: Figures | undefined) => (
+function Row({
+  name,
+  a,
+  b,
+  kind,
+}: {
+  name: string;
+  a: TimeFigures | undefined;
+  b: TimeFigures | undefined;
+  kind: string;
+}) {
+  const cells = (figures: TimeFigures | undefined) => (
     <>
       <td class="number analysis-side">{duration(figures?.medianMs)}</td>
       <td class="number">{duration(figures?.p95Ms)}</td>

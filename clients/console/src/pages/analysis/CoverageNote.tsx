@@ -1,6 +1,8 @@
-import type { Coverage } from '../../api/types/analysis';
+import type { Durations } from '../../api/types';
 import { Time } from '../../ui/Time';
 import type { Period } from './period';
+
+type Coverage = Pick<Durations, 'isIncomplete' | 'oldestEndDate'>;
 
 /** Says which period is counted, and what the figures may lack. */
 export function CoverageNote({ of }: { of: (Coverage & { period: Period }) | undefined }) {

@@ -1,5 +1,5 @@
 // The figures of each element, in an order of the user's choice.
-import type { ElementFigures } from '../../api/types/analysis';
+import type { ElementFigures } from '../../api/types';
 import { changed, useAddress } from '../../app/address';
 import { type Model, nameIn } from '../../diagram/model';
 import { SaveButton } from '../../ui/SaveButton';

@@ -1,5 +1,5 @@
 // Chooses process, version and period.
-import type { ProcessDefinition } from '../../api/types/processes';
+import type { ProcessDefinition } from '../../api/types';
 import { changed, go, type Query, useAddress } from '../../app/address';
 import { zone } from '../../app/preferences';
 import { Field } from '../../ui/Field';

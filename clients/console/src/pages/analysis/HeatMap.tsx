@@ -1,6 +1,5 @@
 // A diagram in the colours of a measure.
-import type { ElementFigures } from '../../api/types/analysis';
-import type { ProcessDefinition } from '../../api/types/processes';
+import type { ElementFigures, ProcessDefinition } from '../../api/types';
 import { changed, go, useAddress } from '../../app/address';
 import { theme } from '../../app/preferences';
 import { useStore } from '../../app/store';

@@ -1,5 +1,5 @@
 // Throughput and incidents over time.
-import type { Bucket } from '../../api/types/analysis';
+import type { ThroughputBucket } from '../../api/types';
 import { Loading } from '../../ui/Empty';
 import { count, counted, span, when, words } from '../../ui/format';
 import { SaveButton } from '../../ui/SaveButton';
@@ -64,15 +64,15 @@ export function OverTime({ throughput: { data, error } }: { throughput: ReturnTy
   );
 }
 
-function peak(buckets: Bucket[], name: Count) {
+function peak(buckets: ThroughputBucket[], name: Count) {
   const most = buckets.toSorted((a, b) => b[name] - a[name])[0];
   return most?.[name] ? ` The most, ${count(most[name])}, from ${when(most.from)}.` : '';
 }
 
-const Numbers = ({ buckets }: { buckets: Bucket[] }) => (
+const Numbers = ({ buckets }: { buckets: ThroughputBucket[] }) => (
   <details class="analysis-numbers">
     <summary>The charts as a table</summary>
-    <SaveButton<Bucket>
+    <SaveButton<ThroughputBucket>
       entity="throughput"
       source={() => buckets}
       columns={(['from', ...COUNTS] as const).map((name) => [name, (bucket) => bucket[name]])}

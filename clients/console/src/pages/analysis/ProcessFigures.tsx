@@ -1,6 +1,5 @@
 // All figures of a process, or of one of its versions.
-import type { Figures } from '../../api/types/analysis';
-import type { ProcessDefinition } from '../../api/types/processes';
+import type { ProcessDefinition, TimeFigures } from '../../api/types';
 import { useModel } from '../../diagram/models';
 import { Empty, Loading } from '../../ui/Empty';
 import { count } from '../../ui/format';
@@ -60,7 +59,7 @@ export function ProcessFigures({ subject, shown }: { subject: Subject; shown: Pr
   );
 }
 
-function Summary({ instances }: { instances: Figures }) {
+function Summary({ instances }: { instances: TimeFigures }) {
   const figures = [
     [count(instances.completed), 'completed'],
     [duration(instances.medianMs), 'median'],

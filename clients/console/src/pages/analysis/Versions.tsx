@@ -1,5 +1,5 @@
 // The instances of each version.
-import type { VersionFigures } from '../../api/types/analysis';
+import type { VersionFigures } from '../../api/types';
 import { changed, useAddress } from '../../app/address';
 import { Table } from '../../ui/Table';
 import { COLUMNS, FigureCells } from './figures';

@@ -1,10 +1,10 @@
 // The columns that elements and versions share.
-import type { Figures } from '../../api/types/analysis';
+import type { TimeFigures } from '../../api/types';
 import { count, span } from '../../ui/format';
 
 export const duration = (ms: number | null | undefined) => (ms === null || ms === undefined ? '–' : span(ms));
 
-export const COLUMNS: [keyof Figures, string][] = [
+export const COLUMNS: [keyof TimeFigures, string][] = [
   ['medianMs', 'Median'],
   ['p95Ms', 'p95'],
   ['maxMs', 'Longest'],
@@ -14,7 +14,7 @@ export const COLUMNS: [keyof Figures, string][] = [
   ['active', 'Active now'],
 ];
 
-export const FigureCells = ({ figures }: { figures: Figures }) => (
+export const FigureCells = ({ figures }: { figures: TimeFigures }) => (
   <>
     {COLUMNS.map(([name]) => {
       const value = figures[name];

@@ -1,5 +1,5 @@
 // What the colours of a diagram stand for.
-import type { ElementFigures } from '../../api/types/analysis';
+import type { ElementFigures } from '../../api/types';
 import type { Heat } from '../../diagram/looks';
 import { count, span } from '../../ui/format';
 

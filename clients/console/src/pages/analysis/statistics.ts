@@ -1,6 +1,6 @@
 // Reads the figures. They are scans, so they follow the clock and not each change.
 import { post } from '../../api/client';
-import type { Durations, Throughput, TimeFilter } from '../../api/types/analysis';
+import type { Durations, Throughput, TimeFilter } from '../../api/types';
 import { useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
 import { zone } from '../../app/preferences';

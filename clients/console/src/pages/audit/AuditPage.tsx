@@ -1,7 +1,7 @@
 // Who changed what and when, and who was refused.
 import '../../audit/audit.css';
 import { search } from '../../api/client';
-import type { AuditEntry } from '../../api/types/audit';
+import type { AuditLog } from '../../api/types';
 import { changed, to, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
 import { user } from '../../app/user';
@@ -20,7 +20,7 @@ import { Time } from '../../ui/Time';
 import { FIELDS, filterOf, problemOf, VIEWS } from './filter';
 
 const SORT = '-timestamp';
-const COLUMNS: Columns<AuditEntry> = [
+const COLUMNS: Columns<AuditLog> = [
   ['Time', (one) => one.timestamp],
   ['Actor', (one) => one.actorId],
   ['Actor type', (one) => one.actorType],
@@ -50,7 +50,7 @@ export default function AuditPage() {
   });
   const { data, error } = useLive(
     async (signal) =>
-      problem ? null : search<AuditEntry>('audit-logs', { ...source(), limit: PAGE, from: offset(address), signal }),
+      problem ? null : search<AuditLog>('audit-logs', { ...source(), limit: PAGE, from: offset(address), signal }),
     [String(query)],
     { poll: true, keep: true, concerns: () => false },
   );
@@ -96,7 +96,7 @@ export default function AuditPage() {
   );
 }
 
-const EntryTable = ({ entries }: { entries: AuditEntry[] }) => (
+const EntryTable = ({ entries }: { entries: AuditLog[] }) => (
   <Table label="Entries" class="list audit-table">
     <thead>
       <tr>

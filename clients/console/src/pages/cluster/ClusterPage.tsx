@@ -2,7 +2,7 @@
 import './cluster.css';
 import type { ComponentChildren } from 'preact';
 import { get } from '../../api/client';
-import type { Cluster } from '../../api/types/cluster';
+import type { Cluster } from '../../api/types';
 import { useLive } from '../../app/live';
 import { Loading } from '../../ui/Empty';
 import { Health } from './Health';

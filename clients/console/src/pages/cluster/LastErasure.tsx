@@ -1,6 +1,6 @@
 // Where values of the last erasure may still be. Shows nothing if there was none.
 import { get, unlessForbidden } from '../../api/client';
-import type { ErasureStatus } from '../../api/types/erasure';
+import type { ErasureStatus } from '../../api/types';
 import { useLive } from '../../app/live';
 import { ERASE } from '../../app/needs';
 import { may } from '../../app/user';

@@ -1,5 +1,5 @@
 // The parts of a cluster, a table for each kind.
-import type { Cluster, ClusterBackups, ClusterPartition, Replica } from '../../api/types/cluster';
+import type { Cluster, ClusterBackups, ClusterPartition, Replica } from '../../api/types';
 import { count, counted } from '../../ui/format';
 import { Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';

@@ -1,5 +1,5 @@
 // What is wrong with a cluster, in sentences, the worst first.
-import type { Cluster, ClusterBroker, ClusterPartition } from '../../api/types/cluster';
+import type { Cluster, ClusterBroker, ClusterPartition } from '../../api/types';
 import { when, words } from '../../ui/format';
 
 export function troublesOf({ brokers, partitions, exporters, backups }: Cluster) {

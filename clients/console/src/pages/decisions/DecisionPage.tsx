@@ -1,6 +1,6 @@
 // One decision that was made: among the others of its evaluation, with the rules that matched, and its values.
 import { get, searchAll, unlessMissing } from '../../api/client';
-import type { DecisionInstance } from '../../api/types/decisions';
+import type { DecisionInstance } from '../../api/types';
 import { to } from '../../app/address';
 import { useLive } from '../../app/live';
 import type { PageProps } from '../../app/routes';

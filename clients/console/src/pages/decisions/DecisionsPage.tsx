@@ -1,7 +1,7 @@
 // Decisions that were made, the newest first, and those that are deployed.
 import { about } from '../../api/changes';
 import { search, searchAll } from '../../api/client';
-import type { DecisionDefinition, DecisionInstance } from '../../api/types/decisions';
+import type { DecisionDefinition, DecisionInstance } from '../../api/types';
 import { type Address, changed, go, to, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
 import { READ_DECISION } from '../../app/needs';

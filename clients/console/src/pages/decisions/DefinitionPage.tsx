@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import { about } from '../../api/changes';
 import { get, search, searchAll, unlessMissing } from '../../api/client';
-import type { DecisionDefinition } from '../../api/types/decisions';
+import type { DecisionDefinition } from '../../api/types';
 import { go, to, useAddress } from '../../app/address';
 import { act } from '../../app/command';
 import { useLive } from '../../app/live';

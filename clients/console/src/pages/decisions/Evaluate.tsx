@@ -1,6 +1,6 @@
 // The dialogue that tries a decision.
 import { post } from '../../api/client';
-import type { DecisionDefinition } from '../../api/types/decisions';
+import type { DecisionDefinition, DecisionEvaluation } from '../../api/types';
 import { go, to } from '../../app/address';
 import { READ_EVALUATION } from '../../app/needs';
 import { notify } from '../../app/notice';
@@ -12,13 +12,6 @@ import { sampleFor } from './sample';
 
 /** What was typed last, by decision: who tries one does so several times. */
 const tried = new Map<string, string>();
-
-interface Evaluated {
-  decisionEvaluationKey: string;
-  decisionDefinitionId: string;
-  output: string;
-  failureMessage: string | null;
-}
 
 export function Evaluate(props: {
   definition: DecisionDefinition;
@@ -32,7 +25,7 @@ export function Evaluate(props: {
     const variables = variablesIn(form);
     tried.set(memory, JSON.stringify(variables, null, 2));
     const body = { decisionDefinitionKey, tenantId, variables };
-    const { decisionEvaluationKey, decisionDefinitionId, output, failureMessage } = await post<Evaluated>(
+    const { decisionEvaluationKey, decisionDefinitionId, output, failureMessage } = await post<DecisionEvaluation>(
       'decision-definitions/evaluation',
       body,
     );

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks';
-import type { DecisionInstance } from '../../api/types/decisions';
+import type { DecisionInstance } from '../../api/types';
 import { go } from '../../app/address';
 import { theme } from '../../app/preferences';
 import { useStore } from '../../app/store';

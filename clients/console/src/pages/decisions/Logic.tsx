@@ -1,5 +1,5 @@
 // How a decision decides. dmn-js draws tables and literal expressions; the boxes that hold them are drawn here.
-import type { DecisionInstance } from '../../api/types/decisions';
+import type { DecisionInstance } from '../../api/types';
 import { Empty } from '../../ui/Empty';
 import { Table } from '../../ui/Table';
 import { childOf, childrenOf, fileOf, type GraphNode, logicOf, textOf } from './model';

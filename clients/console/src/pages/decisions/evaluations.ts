@@ -1,5 +1,5 @@
 // What the pages say of a decision that was made.
-import type { DecisionInstance } from '../../api/types/decisions';
+import type { DecisionInstance } from '../../api/types';
 import { to } from '../../app/address';
 
 export const nameOf = (one: DecisionInstance) => one.decisionDefinitionName || one.decisionDefinitionId;

@@ -7,7 +7,7 @@ import ZoomScroll from 'diagram-js/lib/navigation/zoomscroll';
 import 'dmn-js/dist/assets/dmn-js-decision-table.css';
 import 'dmn-js/dist/assets/dmn-js-literal-expression.css';
 import Viewer from 'dmn-js/lib/Viewer';
-import type { DecisionInstance } from '../../api/types/decisions';
+import type { DecisionInstance } from '../../api/types';
 import { bindGestures, zoomBy } from '../../diagram/gestures';
 import type { GraphNode, Model } from './model';
 

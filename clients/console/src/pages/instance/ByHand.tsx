@@ -1,6 +1,6 @@
 // What an operator does in place of a worker or another system, for a test or in need.
 import { post } from '../../api/client';
-import type { Job, MessageSubscription } from '../../api/types/instances';
+import type { Job, MessageSubscription } from '../../api/types';
 import { Dialog } from '../../ui/Dialog';
 import { VariablesField, variablesIn } from '../../variables/VariablesField';
 

@@ -2,7 +2,8 @@
 import { useState } from 'preact/hooks';
 import { call } from '../../api/client';
 import { parse } from '../../api/json';
-import { isMasked, type Masks, mayReplace } from '../../app/masks';
+import type { Masks } from '../../api/types';
+import { isMasked, mayReplace } from '../../app/masks';
 import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 import { pointAt, VALUE_HINT, ValueField } from '../../variables/ValueField';

@@ -1,7 +1,7 @@
 // Which instance it is, and the commands for the whole of it.
 import type { ComponentChildren } from 'preact';
 import { post, Problem } from '../../api/client';
-import type { ProcessInstance } from '../../api/types/instances';
+import type { ProcessInstance } from '../../api/types';
 import { go, to } from '../../app/address';
 import { useCommand } from '../../app/command';
 import { useNow } from '../../app/live';

@@ -2,7 +2,7 @@
 import './instance.css';
 import { useState } from 'preact/hooks';
 import { explain, Problem } from '../../api/client';
-import type { ElementInstance } from '../../api/types/instances';
+import type { ElementInstance } from '../../api/types';
 import { address as addressNow, changed, go, to, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
 import { notify } from '../../app/notice';

@@ -1,5 +1,5 @@
 // The pauses and limits that may keep the jobs of an instance from workers.
-import type { ProcessInstance } from '../../api/types/instances';
+import type { ProcessInstance } from '../../api/types';
 import { describeLimit, settingOf, useJobSettings } from '../workers/settings';
 
 export function JobHolds({ instance, types }: { instance: ProcessInstance; types: string[] }) {

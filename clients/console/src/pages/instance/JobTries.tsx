@@ -1,6 +1,6 @@
 // The errors of a job so far, and the end of its back-off by hand.
 import { post } from '../../api/client';
-import type { Job } from '../../api/types/instances';
+import type { Job } from '../../api/types';
 import { useCommand } from '../../app/command';
 import { REPAIR_INSTANCE } from '../../app/needs';
 import { lacks } from '../../app/user';

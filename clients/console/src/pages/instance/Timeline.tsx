@@ -2,8 +2,7 @@
 import { useState } from 'preact/hooks';
 import { about } from '../../api/changes';
 import { search, searchAll, unlessMissing } from '../../api/client';
-import type { BatchItem } from '../../api/types/batches';
-import type { ElementInstance, Incident, Job } from '../../api/types/instances';
+import type { BatchOperationItem, ElementInstance, Incident, Job } from '../../api/types';
 import { changed, to, useAddress } from '../../app/address';
 import { useLive, useNow } from '../../app/live';
 import { Loading } from '../../ui/Empty';
@@ -39,7 +38,7 @@ async function read({ instance: { processInstanceKey }, model }: Standing, limit
   const [jobs, incidents, operations, items] = await Promise.all([
     searchAll<Job>('jobs', theirs, 5 * limit),
     searchAll<Incident>('incidents', theirs, 5 * limit),
-    unlessMissing(searchAll<BatchItem>('batch-operation-items', done, MORE), []),
+    unlessMissing(searchAll<BatchOperationItem>('batch-operation-items', done, MORE), []),
     readItems(steps, model, signal),
   ]);
   return {
@@ -66,15 +65,15 @@ export function Timeline({ standing }: { standing: Standing }) {
   if (!data) return <Loading />;
 
   // A history that was built from the state may not know when an instance began.
-  const startMs = Date.parse(instance.startDate ?? data.steps.find((one) => one.startDate)?.startDate) || nowMs;
+  const startMs = Date.parse(instance.startDate ?? data.steps.find((one) => one.startDate)?.startDate ?? '') || nowMs;
   const wholeMs = Math.max(1, (instance.endDate ? Date.parse(instance.endDate) : nowMs) - startMs);
   const share = (ms: number) => Math.min(0.995, Math.max(0, (ms - startMs) / wholeMs));
   const percent = (part: number) => `${(part * 100).toFixed(2)}%`;
 
-  const operation = (item: BatchItem) => {
+  const operation = (item: BatchOperationItem) => {
     const { batchOperationKey, operationType: type, processedDate } = item;
     const hasFailed = item.state === 'FAILED';
-    const atMs = Date.parse(processedDate);
+    const atMs = Date.parse(processedDate ?? '');
     const row = (
       <li key={`${batchOperationKey} ${item.itemKey}`}>
         <div class="step">
@@ -96,7 +95,7 @@ export function Timeline({ standing }: { standing: Standing }) {
 
   const step = (one: ElementInstance) => {
     const { elementInstanceKey: key, state } = one;
-    const atMs = Date.parse(one.startDate) || startMs;
+    const atMs = Date.parse(one.startDate ?? '') || startMs;
     const [from, until] = [share(atMs), share(one.endDate ? Date.parse(one.endDate) : nowMs)];
     const kind = one.hasIncident
       ? 'stopped'

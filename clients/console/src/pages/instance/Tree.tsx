@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { search } from '../../api/client';
-import type { ElementInstance } from '../../api/types/instances';
+import type { ElementInstance } from '../../api/types';
 import { changed, useAddress } from '../../app/address';
 import { useLive, useNow } from '../../app/live';
 import { Empty } from '../../ui/Empty';

@@ -1,6 +1,6 @@
 // The values that a variable had before, with the time and the element that has changed it.
 import { explain, search } from '../../api/client';
-import type { FormerValue, Variable } from '../../api/types/instances';
+import type { Variable, VariableValue } from '../../api/types';
 import { useLive } from '../../app/live';
 import { type Model, nameIn } from '../../diagram/model';
 import { Dialog } from '../../ui/Dialog';
@@ -13,7 +13,7 @@ export function VariableHistory({ variable, model }: { variable: Variable; model
   const filter = { variableKey: variable.variableKey };
   const sort = [{ field: 'replacedDate', order: 'DESC' as const }];
   const { data, error } = useLive(
-    (signal) => search<FormerValue>('variable-values', { filter, sort, limit: MOST, signal }),
+    (signal) => search<VariableValue>('variable-values', { filter, sort, limit: MOST, signal }),
     [],
     { quiet: true, concerns: () => false, everyMs: 3_600_000 },
   );

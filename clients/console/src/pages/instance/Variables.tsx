@@ -1,7 +1,7 @@
 // Variables of an instance or of one element in it. Long values are read when somebody wants them.
 import { useState } from 'preact/hooks';
 import { explain, get, search, searchAll } from '../../api/client';
-import type { ElementInstance, Variable } from '../../api/types/instances';
+import type { ElementInstance, Variable } from '../../api/types';
 import { to } from '../../app/address';
 import { useLive } from '../../app/live';
 import { readMasks } from '../../app/masks';

@@ -1,6 +1,6 @@
 // What an instance is doing: what has stopped, what its elements wait for, and what can be done about it.
 import { post } from '../../api/client';
-import type { ElementInstance } from '../../api/types/instances';
+import type { ElementInstance } from '../../api/types';
 import { changed, to, useAddress } from '../../app/address';
 import { useCommand } from '../../app/command';
 import { mayOpen } from '../../app/entrance';

@@ -1,6 +1,6 @@
 // What is around element instances, and so which item of a multi-instance each belongs to.
 import { search, searchAll } from '../../api/client';
-import type { ElementInstance, Variable } from '../../api/types/instances';
+import type { ElementInstance, Variable } from '../../api/types';
 import { ancestors, type Model } from '../../diagram/model';
 import { count } from '../../ui/format';
 

@@ -1,7 +1,14 @@
 // Says in words what an active element waits for, and what else can move it.
-import type { ElementInstance, Incident, Job, MessageSubscription, ProcessInstance } from '../../api/types/instances';
-import type { UserTask } from '../../api/types/tasks';
-import type { Timer } from '../../api/types/timers';
+import type {
+  ElementInstance,
+  Incident,
+  Job,
+  MessageSubscription,
+  ProcessInstance,
+  Timer,
+  UserTask,
+  WaitState,
+} from '../../api/types';
 import type { ModelNode } from '../../diagram/model';
 import { counted, fromNow, span, when } from '../../ui/format';
 
@@ -11,20 +18,13 @@ export const USER_TASK_JOB = 'io.camunda.zeebe:userTask';
 /** `at` is the key of the element of this instance that it stops; `within` the called instance that has it. */
 export type PlacedIncident = Incident & { at: string; within?: ProcessInstance };
 
-interface AtEvent {
-  elementInstanceKey: string | null;
-  elementId: string;
-}
-
 export interface Waits {
   incidents: PlacedIncident[];
   jobs: Job[];
   tasks: UserTask[];
   messages: MessageSubscription[];
   timers: Timer[];
-  states: (AtEvent & {
-    details: { waitStateType?: string; dueDate?: number | string; signalName?: string; expression?: string } | null;
-  })[];
+  states: WaitState[];
   called: ProcessInstance[];
 }
 
@@ -86,7 +86,7 @@ export function reasonsOf(waiter: Waiter, waits: Waits, around: Surroundings): R
     if (type === 'SIGNAL') found.push(event(elementId, `signal “${signalName}”`));
     if (type === 'CONDITION') found.push(event(elementId, `condition ${expression}`));
     if (type === 'TIMER' && dueDate && !timers.some((one) => one.elementId === elementId))
-      found.push(event(elementId, time(new Date(dueDate).toISOString())));
+      found.push(event(elementId, time(new Date(dueDate as number).toISOString())));
     if (type === 'AD_HOC_ACTIVATION')
       found.push({ kind: 'event', text: 'Waits for somebody to activate one of its activities' });
   }

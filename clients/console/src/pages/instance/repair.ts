@@ -1,6 +1,6 @@
 // Retrying what has stopped.
 import { call, post, search } from '../../api/client';
-import type { Incident } from '../../api/types/instances';
+import type { Incident } from '../../api/types';
 
 /** Gives the job another try if it has none left, then lets the element go on. Throws if it stops again at once. */
 export async function retry({ incidentKey, jobKey, errorType, processInstanceKey, elementInstanceKey }: Incident) {

@@ -1,7 +1,6 @@
 // Reads the element that the user looks at.
 import { search, unlessMissing } from '../../api/client';
-import type { DecisionInstance } from '../../api/types/decisions';
-import type { ElementInstance, Incident, Job, ProcessInstance } from '../../api/types/instances';
+import type { DecisionInstance, ElementInstance, Incident, Job, ProcessInstance } from '../../api/types';
 import { ancestors } from '../../diagram/model';
 import { readElements, readItems, withScopes } from './lineage';
 import type { Standing } from './standing';

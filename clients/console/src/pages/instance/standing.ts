@@ -1,9 +1,14 @@
 // Reads how an instance stands. It may have any number of elements: what has stopped is asked for by itself, and of
 // each element of the model only the first few instances are read.
-import type { Change } from '../../api/changes';
+import type {
+  ChangeEvent,
+  ElementInstance,
+  ElementStatistics,
+  Incident,
+  ProcessInstance,
+  SequenceFlow,
+} from '../../api/types';
 import { type Found, get, post, Problem, search, unlessMissing } from '../../api/client';
-import type { ElementInstance, Incident, ProcessInstance } from '../../api/types/instances';
-import type { ElementStatistics } from '../../api/types/processes';
 import type { Model } from '../../diagram/model';
 import { modelOf } from '../../diagram/models';
 import { type Elements, readElements, readItems, withScopes } from './lineage';
@@ -40,7 +45,7 @@ const ENDED: Now = { active: [], troubled: new Map(), incidentCount: 0, items: n
 export const runs = ({ state }: ProcessInstance) => state === 'ACTIVE' || state === 'SUSPENDED';
 
 /** Whether a change may be seen on the instance's page. An incident may come in whatever it has called. */
-export const concernsInstance = (key: string, standing?: Standing | null) => (change: Change) =>
+export const concernsInstance = (key: string, standing?: Standing | null) => (change: ChangeEvent) =>
   change.processInstanceKeys.includes(key) ||
   (Boolean(standing?.waits.called.length) && change.entities.includes('incidents'));
 
@@ -57,7 +62,7 @@ export async function readStanding(key: string, signal: AbortSignal): Promise<St
   const [model, statistics, flows] = await Promise.all([
     modelOf(instance.processDefinitionKey, instance.processDefinitionId),
     itemsOf<ElementStatistics>('statistics/element-instances'),
-    itemsOf<{ elementId: string }>('sequence-flows'),
+    itemsOf<SequenceFlow>('sequence-flows'),
   ]);
   const [now, counts] = await Promise.all([
     runs(instance) ? readNow(instance, model, statistics, signal) : ENDED,

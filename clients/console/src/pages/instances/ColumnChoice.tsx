@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import { search } from '../../api/client';
-import type { Variable } from '../../api/types/instances';
+import type { Variable } from '../../api/types';
 import { address, changed, go } from '../../app/address';
 import { useLive } from '../../app/live';
 import { Dialog } from '../../ui/Dialog';

@@ -1,7 +1,7 @@
 // The filters of a list of instances. What is chosen goes into the address, and the address says what is shown.
 import { useState } from 'preact/hooks';
 import { explain } from '../../api/client';
-import type { ProcessDefinition } from '../../api/types/processes';
+import type { ProcessDefinition } from '../../api/types';
 import { address, changed, go, type Query, to, useAddress } from '../../app/address';
 import { EXAMPLES, readTerm, variableFilter } from '../../search/grammar';
 import { Button } from '../../ui/Button';

@@ -1,7 +1,7 @@
 // A page of instances. Its rows are drawn at once; errors and variables follow.
 import { about } from '../../api/changes';
 import { search } from '../../api/client';
-import type { Incident, ProcessInstance } from '../../api/types/instances';
+import type { Incident, ProcessInstance } from '../../api/types';
 import { to, useAddress } from '../../app/address';
 import { useLive, useNow } from '../../app/live';
 import { OfTenant } from '../../ui/Exact';

@@ -2,8 +2,8 @@
 import './instances.css';
 import { useMemo, useState } from 'preact/hooks';
 import { about } from '../../api/changes';
-import { explain, search, searchAll, type Sort } from '../../api/client';
-import type { ProcessInstance } from '../../api/types/instances';
+import { explain, search, searchAll } from '../../api/client';
+import type { ProcessInstance, SortOrder } from '../../api/types';
 import { type Address, changed, useAddress } from '../../app/address';
 import { mayOpen } from '../../app/entrance';
 import { useLive } from '../../app/live';
@@ -36,10 +36,10 @@ function understood(query: string): { filter?: Filter; fault?: string } {
 }
 
 /** What runs has no duration yet, and has lasted the longer the earlier it began. */
-function orderOf(address: Address, filter: Filter): Sort[] {
+function orderOf(address: Address, filter: Filter): SortOrder[] {
   return sortOf(address, NEWEST_FIRST).flatMap((sort) => {
     if (sort.field !== 'duration') return [sort];
-    const byStart: Sort = { field: 'startDate', order: sort.order === 'DESC' ? 'ASC' : 'DESC' };
+    const byStart: SortOrder = { field: 'startDate', order: sort.order === 'DESC' ? 'ASC' : 'DESC' };
     return isOfRunning(filter) ? [byStart] : [sort, byStart];
   });
 }

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { about } from '../../api/changes';
 import { type Found, post } from '../../api/client';
-import type { ElementStatistics, ProcessDefinition } from '../../api/types/processes';
+import type { ElementStatistics, ProcessDefinition } from '../../api/types';
 import { changed, go, to, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
 import { type Counts, Diagram } from '../../diagram/Diagram';

@@ -1,6 +1,7 @@
 // What can be done with the instances that are selected in a list.
 import { useState } from 'preact/hooks';
-import { explain, type PageInfo } from '../../api/client';
+import { explain } from '../../api/client';
+import type { FoundPage } from '../../api/types';
 import {
   CANCEL_INSTANCE,
   createBatch,
@@ -71,7 +72,7 @@ const NEEDS: Record<string, [whole: Need, each: Need]> = {
   Erase: [ERASE, DELETE_INSTANCE],
 };
 
-export const totalOf = (page: PageInfo) => `${count(page.totalItems)}${page.hasMoreTotalItems ? '+' : ''}`;
+export const totalOf = (page: FoundPage) => `${count(page.totalItems)}${page.hasMoreTotalItems ? '+' : ''}`;
 
 export interface SelectionBarProps {
   filter: Selected['filter'];
@@ -79,7 +80,7 @@ export interface SelectionBarProps {
   processId?: string;
   /** How many rows are selected, or all that the list has. */
   chosen: number | 'all';
-  page: PageInfo;
+  page: FoundPage;
   onAll: () => void;
   onClear: () => void;
 }

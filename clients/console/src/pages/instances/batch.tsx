@@ -1,7 +1,7 @@
 // One command for many instances: what it will touch is counted before, and its progress is shown while it runs.
 import { about } from '../../api/changes';
 import { get, post, search, unlessForbidden } from '../../api/client';
-import type { Batch } from '../../api/types/batches';
+import type { BatchOperation, CreatedBatchOperation } from '../../api/types';
 import { to } from '../../app/address';
 import { useLive } from '../../app/live';
 import { READ_BATCH } from '../../app/needs';
@@ -51,7 +51,7 @@ export interface BatchCommand {
 const begun = store<string | null>(null);
 
 /** Has `Progress` show a batch, to those who may see it. */
-export function follow(batch: Batch) {
+export function follow(batch: CreatedBatchOperation) {
   if (may(READ_BATCH)) begun.set(batch.batchOperationKey);
 }
 
@@ -64,7 +64,7 @@ export async function askForMany(
   if (!page.totalItems) throw new Error(NOTHING_TO_DO);
   const number = counted(page.totalItems, 'instance');
   async function begin() {
-    follow(await post<Batch>(`process-instances/${path}`, { filter: within(filter, only), ...more }));
+    follow(await post<CreatedBatchOperation>(`process-instances/${path}`, { filter: within(filter, only), ...more }));
     onBegun();
   }
   show(
@@ -86,7 +86,7 @@ export async function askForMany(
 export function Progress() {
   const key = useStore(begun);
   const { data: batch } = useLive(
-    async (signal) => (key ? unlessForbidden(get<Batch>(`batch-operations/${key}`, signal), null) : null),
+    async (signal) => (key ? unlessForbidden(get<BatchOperation>(`batch-operations/${key}`, signal), null) : null),
     [key],
     { concerns: about('batch-operations'), everyMs: 500 },
   );

@@ -1,7 +1,7 @@
 // The variables that a list shows as columns, and the list as a file.
 import { searchAll } from '../../api/client';
 import { isLongNumber, parse } from '../../api/json';
-import type { ProcessInstance, Variable } from '../../api/types/instances';
+import type { ProcessInstance, Variable } from '../../api/types';
 import type { Columns } from '../../ui/csv';
 
 /** By the keys of instances, then by the names of columns. */

@@ -1,6 +1,6 @@
 // The deployed versions that a list of instances can be narrowed to.
 import { searchAll } from '../../api/client';
-import type { ProcessDefinition } from '../../api/types/processes';
+import type { ProcessDefinition } from '../../api/types';
 import { DEFAULT_TENANT } from '../../ui/TenantChoice';
 
 const MOST = 10_000;

@@ -1,6 +1,6 @@
 // Erases the selected instances, after the server has said what that takes and leaves.
 import { post } from '../../api/client';
-import type { Erasure, ErasureExtent } from '../../api/types/erasure';
+import type { Erasure, ErasureExtent } from '../../api/types';
 import { notify } from '../../app/notice';
 import { FilterReading } from '../../search/FilterReading';
 import { Dialog, show } from '../../ui/Dialog';

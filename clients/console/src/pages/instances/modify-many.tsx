@@ -1,6 +1,6 @@
 // Moves many instances from one element to another.
 import { type Found, post } from '../../api/client';
-import type { ElementStatistics, ProcessDefinition } from '../../api/types/processes';
+import type { ElementStatistics, ProcessDefinition } from '../../api/types';
 import { elementsOf, nameIn } from '../../diagram/model';
 import { modelOf } from '../../diagram/models';
 import { Dialog, show } from '../../ui/Dialog';

@@ -1,17 +1,11 @@
 // Ids of elements mean something in one version only: asks which, if a selection has several.
 import { type Found, post } from '../../api/client';
-import type { ProcessDefinition } from '../../api/types/processes';
+import type { ProcessDefinition, VersionStatistics } from '../../api/types';
 import { Dialog, show } from '../../ui/Dialog';
 import { counted } from '../../ui/format';
 import { NOTHING_TO_DO } from './batch';
 import { readDefinitions, versionName } from './definitions';
 import type { Filter } from './filters';
-
-interface VersionStatistics {
-  processDefinitionKey: string;
-  activeInstancesWithoutIncidentCount: number;
-  activeInstancesWithIncidentCount: number;
-}
 
 export async function withOneVersion(filter: Filter, next: (version: ProcessDefinition) => unknown) {
   const [{ items }, deployed] = await Promise.all([

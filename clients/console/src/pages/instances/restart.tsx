@@ -1,6 +1,6 @@
 // Begins ended instances anew: one, at an element of the user's choice, or all that are selected.
 import { post, search, unlessForbidden } from '../../api/client';
-import type { ProcessInstance } from '../../api/types/instances';
+import type { ProcessInstance, Restart, Restarts } from '../../api/types';
 import { go, to } from '../../app/address';
 import { notify } from '../../app/notice';
 import { elementsOf, nameIn } from '../../diagram/model';
@@ -12,12 +12,6 @@ import { count, counted } from '../../ui/format';
 import { NOTHING_TO_DO, type Selected } from './batch';
 import { within } from './filters';
 import { CAN_BEGIN } from './modify-many';
-
-interface Restart {
-  status: 'RESTARTED' | 'ALREADY_RESTARTED' | 'REFUSED' | 'FAILED';
-  processInstanceKey?: string;
-  message?: string;
-}
 
 /** How many the server restarts in one call. */
 const MOST = 1000;
@@ -81,7 +75,7 @@ export async function askToRestartMany({ filter, onBegun }: Selected) {
     throw new Error(`Select at most ${count(MOST)} instances, or use “skep restart”, which takes any number.`);
   const number = counted(page.totalItems, 'instance');
   async function restart(form: HTMLFormElement) {
-    const { results } = await post<{ results: Restart[] }>('process-instances/restart', { filter, ...planOf(form) });
+    const { results } = await post<Restarts>('process-instances/restart', { filter, ...planOf(form) });
     const having = (status: Restart['status']) => results.filter((one) => one.status === status).length;
     const failed = results.filter((one) => one.message);
     const said = [`${counted(having('RESTARTED'), 'instance')} restarted`];

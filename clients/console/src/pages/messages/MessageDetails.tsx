@@ -1,6 +1,6 @@
 // One message: who has had it, or why nobody has.
 import { explain, get } from '../../api/client';
-import type { Diagnosis } from '../../api/types/messages';
+import type { MessageDiagnosis } from '../../api/types';
 import { to } from '../../app/address';
 import { useLive } from '../../app/live';
 import { Empty, Loading } from '../../ui/Empty';
@@ -13,7 +13,7 @@ import './messages.css';
 
 export function MessageDetails({ messageKey }: { messageKey: string }) {
   const { data, error } = useLive(
-    (signal) => get<Diagnosis>(`messages/${encodeURIComponent(messageKey)}/diagnosis`, signal),
+    (signal) => get<MessageDiagnosis>(`messages/${encodeURIComponent(messageKey)}/diagnosis`, signal),
     [messageKey],
     { poll: true, everyMs: 10_000, concerns: () => false, quiet: true },
   );
@@ -55,7 +55,7 @@ export function MessageDetails({ messageKey }: { messageKey: string }) {
   );
 }
 
-const Correlations = ({ message, correlations }: Diagnosis) => (
+const Correlations = ({ message, correlations }: MessageDiagnosis) => (
   <>
     <h2>Went to</h2>
     {correlations.length ? (
@@ -73,7 +73,7 @@ const Correlations = ({ message, correlations }: Diagnosis) => (
   </>
 );
 
-const Miss = ({ message, nearest }: Diagnosis) => (
+const Miss = ({ message, nearest }: MessageDiagnosis) => (
   <>
     <section class="card message-miss">
       <h2>{message.state === 'KEPT' ? 'Why nobody has had it yet' : 'Why it met nobody'}</h2>

@@ -1,4 +1,4 @@
-import type { Message } from '../../api/types/messages';
+import type { Message } from '../../api/types';
 import { State, type StateKind } from '../../ui/State';
 
 const KINDS: Record<Message['state'], StateKind> = { KEPT: 'running', CORRELATED: 'ended', EXPIRED: 'stopped' };

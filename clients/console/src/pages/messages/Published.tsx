@@ -1,6 +1,6 @@
 // The list of messages, the newest first.
 import { search } from '../../api/client';
-import type { Message } from '../../api/types/messages';
+import type { Message } from '../../api/types';
 import { changed, to, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
 import { Empty, Loading } from '../../ui/Empty';

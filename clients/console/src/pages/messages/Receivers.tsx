@@ -1,4 +1,4 @@
-import type { Receiver } from '../../api/types/messages';
+import type { MessageSubscription } from '../../api/types';
 import { to } from '../../app/address';
 import { Exact, OfTenant } from '../../ui/Exact';
 import { PageLink } from '../../ui/PageLink';
@@ -6,9 +6,13 @@ import { tenantInLink } from '../../ui/TenantChoice';
 import { Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
 
+/** An event that waits for a message, or has had one. A start event has no instance and no correlation key. */
+type Receiver = Pick<MessageSubscription, 'messageName' | 'processDefinitionId' | 'elementId' | 'tenantId'> &
+  Partial<Pick<MessageSubscription, 'correlationKey' | 'processInstanceKey'>>;
+
 interface Props {
   label: string;
-  rows: (Receiver & { time?: string })[];
+  rows: (Receiver & { time?: string | null })[];
   /** Without it there is no column of times. */
   timeHead?: string;
 }

@@ -1,6 +1,6 @@
 // What waits for messages: subscriptions of instances, or start events.
 import { search } from '../../api/client';
-import type { Receiver } from '../../api/types/messages';
+import type { MessageStart, MessageSubscription } from '../../api/types';
 import { useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
 import { Empty, Loading } from '../../ui/Empty';
@@ -14,7 +14,7 @@ export function Waiting({ areStarts }: { areStarts: boolean }) {
   const correlationKey = typedFilter(address.query.get('key'));
   const { data, error } = useLive(
     (signal) =>
-      search<Receiver & { lastUpdatedDate?: string }>(areStarts ? 'message-start-events' : 'message-subscriptions', {
+      search<MessageStart | MessageSubscription>(areStarts ? 'message-start-events' : 'message-subscriptions', {
         filter: areStarts ? { messageName } : { messageName, correlationKey, isOpen: true },
         sort: [areStarts ? { field: 'messageName' } : { field: 'lastUpdatedDate', order: 'DESC' }],
         limit: PAGE,
@@ -25,7 +25,7 @@ export function Waiting({ areStarts }: { areStarts: boolean }) {
     { keep: true },
   );
   if (!data) return error ? null : <Loading />;
-  const rows = data.items.map((item) => ({ ...item, time: item.lastUpdatedDate }));
+  const rows = data.items.map((item) => ({ ...item, time: 'lastUpdatedDate' in item ? item.lastUpdatedDate : null }));
   return (
     <>
       {rows.length ? (

@@ -2,7 +2,7 @@
 import './operations.css';
 import { about } from '../../api/changes';
 import { post, type Search, search } from '../../api/client';
-import type { Batch, BatchItem } from '../../api/types/batches';
+import type { BatchOperation, BatchOperationItem } from '../../api/types';
 import { to, useAddress } from '../../app/address';
 import { useCommand } from '../../app/command';
 import { useLive } from '../../app/live';
@@ -19,7 +19,7 @@ import { SaveButton } from '../../ui/SaveButton';
 import { offset, PAGE, Pager } from '../../ui/Table';
 import { Time } from '../../ui/Time';
 
-const COLUMNS: Columns<Batch> = [
+const COLUMNS: Columns<BatchOperation> = [
   ['Key', (one) => one.batchOperationKey],
   ['Operation', (one) => one.batchOperationType],
   ['State', (one) => one.state],
@@ -30,7 +30,7 @@ const COLUMNS: Columns<Batch> = [
   ['Done', (one) => one.operationsCompletedCount],
   ['Failed', (one) => one.operationsFailedCount],
 ];
-const ITEM_COLUMNS: Columns<BatchItem> = [
+const ITEM_COLUMNS: Columns<BatchOperationItem> = [
   ['Item', (one) => one.itemKey],
   ['Instance', (one) => one.processInstanceKey],
   ['State', (one) => one.state],
@@ -49,7 +49,7 @@ export default function OperationsPage() {
     sort: [{ field: 'startDate', order: 'DESC' }],
   };
   const { data, error, isStale } = useLive(
-    (signal) => search<Batch>('batch-operations', { ...query, limit: PAGE, from, signal }),
+    (signal) => search<BatchOperation>('batch-operations', { ...query, limit: PAGE, from, signal }),
     [key, from],
     LIVE,
   );
@@ -88,7 +88,7 @@ export default function OperationsPage() {
   );
 }
 
-function Operation({ batch, isAlone }: { batch: Batch; isAlone: boolean }) {
+function Operation({ batch, isAlone }: { batch: BatchOperation; isAlone: boolean }) {
   const { batchOperationKey: key, state, operationsFailedCount: failed } = batch;
   const { run, busy } = useCommand();
   const isRunning = state === 'ACTIVE' || state === 'CREATED';
@@ -158,7 +158,7 @@ function Operation({ batch, isAlone }: { batch: Batch; isAlone: boolean }) {
 function Failures({ batchKey, total }: { batchKey: string; total: number }) {
   const filter = { batchOperationKey: batchKey, state: 'FAILED' };
   const { data } = useLive(
-    (signal) => search<BatchItem>('batch-operation-items', { filter, limit: PAGE, signal }),
+    (signal) => search<BatchOperationItem>('batch-operation-items', { filter, limit: PAGE, signal }),
     [batchKey],
     LIVE,
   );

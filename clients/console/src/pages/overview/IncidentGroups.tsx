@@ -1,6 +1,6 @@
 import { about } from '../../api/changes';
 import { type Found, post } from '../../api/client';
-import type { Incident } from '../../api/types/instances';
+import type { ErrorElementStatistics, ErrorPatternStatistics, Incident } from '../../api/types';
 import { changed, to, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
 import type { Columns } from '../../ui/csv';
@@ -10,10 +10,7 @@ import { SaveButton } from '../../ui/SaveButton';
 import { Tabs } from '../../ui/Tabs';
 import { DEFAULT_TENANT } from '../../ui/TenantChoice';
 
-type Group = { activeInstancesWithErrorCount: number } & (
-  | { errorPattern: string }
-  | { processDefinitionId: string; tenantId: string; elementId: string; elementName: string | null }
-);
+type Group = ErrorPatternStatistics | ErrorElementStatistics;
 
 const COLUMNS: Columns<Incident> = [
   ['Key', (one) => one.incidentKey],

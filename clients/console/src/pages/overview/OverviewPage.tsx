@@ -2,8 +2,7 @@
 import './overview.css';
 import { about } from '../../api/changes';
 import { type Found, get, post, search, unlessMissing } from '../../api/client';
-import type { ProcessInstance } from '../../api/types/instances';
-import type { ProcessStatistics } from '../../api/types/processes';
+import type { ProcessInstance, ProcessStatistics, Topology } from '../../api/types';
 import { to } from '../../app/address';
 import { mayOpen } from '../../app/entrance';
 import { useLive, useNow } from '../../app/live';
@@ -90,12 +89,6 @@ const Figure = ({ value, label, href, isMore, isTrouble }: FigureProps) => (
     <span>{label}</span>
   </a>
 );
-
-interface Topology {
-  brokers: { partitions: { health: string; role: string }[] }[];
-  clusterSize: number;
-  partitionsCount: number;
-}
 
 function Health() {
   const { data } = useLive((signal) => unlessMissing(get<Topology>('topology', signal), null), [], {

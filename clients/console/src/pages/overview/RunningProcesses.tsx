@@ -1,4 +1,4 @@
-import type { ProcessStatistics } from '../../api/types/processes';
+import type { ProcessStatistics } from '../../api/types';
 import { to } from '../../app/address';
 import { mayOpen } from '../../app/entrance';
 import type { Columns } from '../../ui/csv';

@@ -1,5 +1,5 @@
 import { get } from '../../api/client';
-import type { Workers } from '../../api/types/workers';
+import type { Workers } from '../../api/types';
 import { to } from '../../app/address';
 import { useLive } from '../../app/live';
 import { OfTenant } from '../../ui/Exact';

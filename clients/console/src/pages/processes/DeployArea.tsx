@@ -1,24 +1,19 @@
 import { useState } from 'preact/hooks';
 import { call } from '../../api/client';
+import type { Deployment, DeploymentWarning } from '../../api/types';
 import { act } from '../../app/command';
 import { DEPLOY } from '../../app/needs';
 import { lacks } from '../../app/user';
 import { chosenTenant, TenantChoice } from '../../ui/TenantChoice';
 
-interface Warning {
-  processDefinitionId: string;
-  elementId: string;
-  message: string;
-}
-
-async function deploy(files: File[], warn: (warnings: Warning[]) => void) {
+async function deploy(files: File[], warn: (warnings: DeploymentWarning[]) => void) {
   if (!files.length) return;
   const body = new FormData();
   for (const file of files) body.append('resources', file, file.name);
   body.append('tenantId', chosenTenant());
   warn([]);
   await act(`${files.map((file) => file.name).join(', ')} deployed`, async () => {
-    const { warnings } = await call<{ warnings?: Warning[] }>('POST', 'deployments', { body });
+    const { warnings } = await call<Deployment>('POST', 'deployments', { body });
     warn(warnings ?? []);
   });
 }
@@ -26,7 +21,7 @@ async function deploy(files: File[], warn: (warnings: Warning[]) => void) {
 /** Takes files that are dropped on it or chosen, as one deployment. */
 export function DeployArea() {
   const [isOver, setIsOver] = useState(false);
-  const [warnings, setWarnings] = useState<Warning[]>([]);
+  const [warnings, setWarnings] = useState<DeploymentWarning[]>([]);
   const reason = lacks(DEPLOY, '*');
   if (reason) return <p class="quiet">You cannot deploy files. {reason}</p>;
 

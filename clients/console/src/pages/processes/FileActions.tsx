@@ -1,6 +1,6 @@
 // What can be done with one deployed version.
 import { explain, get, post, request, search } from '../../api/client';
-import type { ProcessDefinition } from '../../api/types/processes';
+import type { DecisionDefinition, DeployedFile, ProcessDefinition } from '../../api/types';
 import { go, to } from '../../app/address';
 import { CREATE_INSTANCE, deleteResource, READ_DECISION, READ_PROCESS, READ_RESOURCE } from '../../app/needs';
 import { notify } from '../../app/notice';
@@ -11,14 +11,14 @@ import { Button } from '../../ui/Button';
 import { download } from '../../ui/csv';
 import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
-import { type DeployedFile, isDeleted, type Kind, nameOf } from './files';
+import { isDeleted, type Kind, nameOf } from './files';
 
 const titleOf = (file: DeployedFile) => `${nameOf(file)}, version ${file.version}`;
 
 async function look(file: DeployedFile) {
   const key = file.resourceKey;
   if (file.kind === 'DECISIONS') {
-    const { items } = await search<{ decisionDefinitionKey: string }>('decision-definitions', {
+    const { items } = await search<DecisionDefinition>('decision-definitions', {
       filter: { decisionRequirementsKey: key },
       limit: 1,
     });

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import type { DeployedFile } from '../../api/types';
 import { to } from '../../app/address';
 import { Button } from '../../ui/Button';
 import { counted } from '../../ui/format';
@@ -8,7 +9,7 @@ import { Table } from '../../ui/Table';
 import { DEFAULT_TENANT } from '../../ui/TenantChoice';
 import { Time } from '../../ui/Time';
 import { FileActions } from './FileActions';
-import { type DeployedFile, isDeleted, nameOf, type Versions } from './files';
+import { isDeleted, nameOf, type Versions } from './files';
 
 /** A row for the current version of each, and on demand for its others. */
 export const FileTable = ({ what, all }: { what: string; all: Versions[] }) => (

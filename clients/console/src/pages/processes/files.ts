@@ -1,26 +1,11 @@
 // What is deployed, as the versions of each process, form and so on.
 import { searchAll } from '../../api/client';
-import type { ProcessDefinition } from '../../api/types/processes';
+import type { DeployedFile, ProcessDefinition } from '../../api/types';
 import { READ_RESOURCE } from '../../app/needs';
 import { may } from '../../app/user';
 import type { Columns } from '../../ui/csv';
 
-export type Kind = 'PROCESS' | 'DECISIONS' | 'FORM' | 'OTHER';
-
-export interface DeployedFile {
-  resourceKey: string;
-  kind: Kind;
-  resourceId: string;
-  name: string | null;
-  version: number;
-  versionTag: string | null;
-  resourceName: string;
-  /** A process that was deleted is `DRAINING` while instances of it run. */
-  state: 'ACTIVE' | 'DRAINING' | 'DELETED';
-  deploymentTime: string | null;
-  deployedBy: string | null;
-  tenantId: string;
-}
+export type Kind = DeployedFile['kind'];
 
 export interface Versions {
   id: string;

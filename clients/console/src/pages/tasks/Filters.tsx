@@ -1,8 +1,7 @@
 // The controls that narrow the inbox, and what they have narrowed it by.
 import { useRef, useState } from 'preact/hooks';
 import { explain, search, searchAll } from '../../api/client';
-import type { ProcessDefinition } from '../../api/types/processes';
-import type { Task } from '../../api/types/tasks';
+import type { ProcessDefinition, Task } from '../../api/types';
 import { about } from '../../api/changes';
 import { address, changed, go, type Query, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';

@@ -1,6 +1,6 @@
 // Who has a task, and when it is due.
 import { call, post } from '../../api/client';
-import type { Task } from '../../api/types/tasks';
+import type { Task } from '../../api/types';
 import { useCommand } from '../../app/command';
 import { zone } from '../../app/preferences';
 import { Button } from '../../ui/Button';

@@ -1,7 +1,7 @@
 // One task: what it is about, who has it, and the work on it.
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import type { Task } from '../../api/types/tasks';
+import type { Task } from '../../api/types';
 import { changed, to, useAddress } from '../../app/address';
 import { removeDraft } from '../../app/drafts';
 import { mayOpen } from '../../app/entrance';

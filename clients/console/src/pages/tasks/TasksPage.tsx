@@ -3,7 +3,7 @@ import './tasks.css';
 import { useEffect } from 'preact/hooks';
 import { about } from '../../api/changes';
 import { explain, search } from '../../api/client';
-import type { Task } from '../../api/types/tasks';
+import type { Task } from '../../api/types';
 import { type Address, changed, useAddress } from '../../app/address';
 import { tidyDrafts } from '../../app/drafts';
 import { mayOpen } from '../../app/entrance';

@@ -1,7 +1,7 @@
 // Filling in an open task, with a draft, and completing it.
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { post } from '../../api/client';
-import type { Task } from '../../api/types/tasks';
+import type { Task } from '../../api/types';
 import { useCommand } from '../../app/command';
 import { draftOf, removeDraft, saveDraft } from '../../app/drafts';
 import { notify } from '../../app/notice';

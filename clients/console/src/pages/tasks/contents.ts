@@ -2,9 +2,9 @@
 import { useRef } from 'preact/hooks';
 import { call, get, searchAll } from '../../api/client';
 import { parse } from '../../api/json';
-import type { Task } from '../../api/types/tasks';
+import type { Masks, Task, TaskDocumentation, TaskForm, Variable } from '../../api/types';
 import { useLive } from '../../app/live';
-import { type Masks, readMasks } from '../../app/masks';
+import { readMasks } from '../../app/masks';
 import type { Variables } from '../../form/values';
 
 const MOST_VARIABLES = 10_000;
@@ -26,8 +26,8 @@ export interface Contents extends Seen {
 
 async function readModel(path: string, signal: AbortSignal) {
   const [{ documentation }, form] = await Promise.all([
-    get<{ documentation: string | null }>(`${path}/documentation`, signal),
-    get<{ schema: string } | null>(`${path}/form`, signal),
+    get<TaskDocumentation>(`${path}/documentation`, signal),
+    get<TaskForm | null>(`${path}/form`, signal),
   ]);
   return { documentation, schema: form?.schema ?? null };
 }
@@ -36,7 +36,7 @@ async function readModel(path: string, signal: AbortSignal) {
 export async function readSeen(path: string, signal?: AbortSignal): Promise<Seen> {
   const query = { whole: true, sort: [{ field: 'name' }], signal };
   const [all, masks] = await Promise.all([
-    searchAll<{ name: string; value: string }>(`${path}/effective-variables`, query, MOST_VARIABLES),
+    searchAll<Variable>(`${path}/effective-variables`, query, MOST_VARIABLES),
     readMasks(signal),
   ]);
   return { variables: Object.fromEntries(all.map(({ name, value }) => [name, parse(value)])), masks };

@@ -1,7 +1,7 @@
 // Reads lists of tasks.
-import { type Found, post, search, searchAll, type Sort } from '../../api/client';
+import { type Found, post, search, searchAll } from '../../api/client';
 import { parse } from '../../api/json';
-import type { Task } from '../../api/types/tasks';
+import type { SortOrder, Task, TaskVariable, TaskVariables } from '../../api/types';
 import { notify } from '../../app/notice';
 import type { Columns } from '../../ui/csv';
 import { counted } from '../../ui/format';
@@ -18,21 +18,14 @@ export interface Row extends Task {
 
 export interface Wanted {
   filter: Record<string, unknown>;
-  sort: Sort[];
+  sort: SortOrder[];
   columns: string[];
-}
-
-interface Seen {
-  userTaskKey: string;
-  name: string;
-  value: string;
-  isTruncated: boolean;
 }
 
 /** The searches whose results follow each other. The server sorts tasks without a date before those that are due. */
 function searches({ filter, sort }: Wanted) {
   const { field = '', order } = sort[0] ?? {};
-  const oldest: Sort = { field: 'creationDate', order: 'ASC' };
+  const oldest: SortOrder = { field: 'creationDate', order: 'ASC' };
   if (field === 'priority') return [{ filter, sort: [...sort, oldest] }];
   if (order !== 'ASC' || !['dueDate', 'followUpDate'].includes(field) || field in filter) return [{ filter, sort }];
   return [
@@ -73,13 +66,13 @@ async function withVariables(tasks: Task[], names: string[], signal?: AbortSigna
   const rows = new Map(tasks.map((task): [string, Row] => [task.userTaskKey, { ...task, shown: new Map() }]));
   for (let from = 0; names.length && from < tasks.length; from += TASKS_AT_ONCE) {
     const userTaskKeys = tasks.slice(from, from + TASKS_AT_ONCE).map((task) => task.userTaskKey);
-    const { items } = await post<{ items: Seen[] }>('tasks/variables', { userTaskKeys, names }, signal);
+    const { items } = await post<TaskVariables>('tasks/variables', { userTaskKeys, names }, signal);
     for (const one of items) rows.get(one.userTaskKey)?.shown.set(one.name, readable(one));
   }
   return [...rows.values()];
 }
 
-function readable({ value, isTruncated }: Seen) {
+function readable({ value, isTruncated }: TaskVariable) {
   if (isTruncated) return `${value}…`;
   return value.startsWith('"') ? parse<string>(value) : value;
 }

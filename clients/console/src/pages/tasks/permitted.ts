@@ -1,5 +1,5 @@
 // What the user may do with a task. The server says so with each.
-import type { Task, TaskAction } from '../../api/types/tasks';
+import type { Task, TaskAction } from '../../api/types';
 import { goesByRoles, lacks } from '../../app/user';
 
 const REFUSALS: Record<TaskAction, string> = {

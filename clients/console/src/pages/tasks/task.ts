@@ -1,5 +1,5 @@
 // What follows from a task's fields.
-import type { Task } from '../../api/types/tasks';
+import type { Task } from '../../api/types';
 import { user } from '../../app/user';
 import { fromNow } from '../../ui/format';
 import { DEFAULT_TENANT } from '../../ui/TenantChoice';

@@ -1,8 +1,7 @@
 // What can be done to timers: fire them, change their dates, and pause those that start a process.
 import { useState } from 'preact/hooks';
 import { post } from '../../api/client';
-import type { Batch } from '../../api/types/batches';
-import type { Timer } from '../../api/types/timers';
+import type { CreatedBatchOperation, Timer } from '../../api/types';
 import { createBatch, MODIFY_INSTANCE, SUSPEND_INSTANCE } from '../../app/needs';
 import { lacks } from '../../app/user';
 import { FilterReading } from '../../search/FilterReading';
@@ -17,7 +16,7 @@ type Target = { timer: Timer } | { filter: object; number: string };
 
 async function send(target: Target, path: string, body: object) {
   if ('timer' in target) await post(`timers/${target.timer.timerKey}/${path}`, body);
-  else follow(await post<Batch>(`timers/${path}`, { filter: target.filter, ...body }));
+  else follow(await post<CreatedBatchOperation>(`timers/${path}`, { filter: target.filter, ...body }));
 }
 
 const nameOf = (target: Target) =>

@@ -1,6 +1,6 @@
 // Timers that are set, the next one first.
 import { search } from '../../api/client';
-import type { Timer } from '../../api/types/timers';
+import type { Timer } from '../../api/types';
 import { changed, to, useAddress } from '../../app/address';
 import { useLive, useNow } from '../../app/live';
 import { Empty, Loading } from '../../ui/Empty';

@@ -1,14 +1,13 @@
 // The retry policy that is set for a job type.
 import { call } from '../../api/client';
-import type { NamedType, TypeSetting } from '../../api/types/job-types';
-import type { RetryPolicy } from '../../api/types/workers';
+import type { JobTypeSetting, RetryPolicy } from '../../api/types';
 import { useCommand } from '../../app/command';
 import { SUSPEND_INSTANCE } from '../../app/needs';
 import { lacks } from '../../app/user';
 import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
-import { pathOf } from './settings';
+import { pathOf, type NamedType } from './settings';
 
 function describePolicy({ backoff, multiplier, maxBackoff, jitter, noRetryOn }: RetryPolicy) {
   return [
@@ -22,7 +21,7 @@ function describePolicy({ backoff, multiplier, maxBackoff, jitter, noRetryOn }: 
     .join('; ');
 }
 
-export function RetryPolicyOfType({ type, setting }: { type: NamedType; setting: TypeSetting | undefined }) {
+export function RetryPolicyOfType({ type, setting }: { type: NamedType; setting: JobTypeSetting | undefined }) {
   const { run, busy } = useCommand();
   const policy = setting?.retryPolicy;
   const lack = lacks(SUSPEND_INSTANCE, '*');

@@ -1,10 +1,10 @@
 // Whether somebody asks for a type of job, and what may be the reason if nobody does.
-import type { JobType, Likeness } from '../../api/types/workers';
+import type { JobTypeWorkers, NearestJobType } from '../../api/types';
 import { Exact, OfTenant } from '../../ui/Exact';
 import { counted } from '../../ui/format';
 import { isForPeople } from './unserved';
 
-const DIFFERENCES: Record<Likeness, string> = {
+const DIFFERENCES: Record<NearestJobType['likeness'], string> = {
   SAME: ', in another tenant',
   BLANKS: ', which differs only in blanks',
   CASE: ', which differs in upper and lower case',
@@ -12,14 +12,14 @@ const DIFFERENCES: Record<Likeness, string> = {
   OTHER: ', which is not similar: is the worker running?',
 };
 
-export function Served({ type, isComplete }: { type: JobType; isComplete: boolean }) {
+export function Served({ type, isComplete }: { type: JobTypeWorkers; isComplete: boolean }) {
   if (type.isAskedFor) return <span class="state running">Asked for</span>;
   if (isForPeople(type)) return <span class="state running">For people</span>;
   if (!isComplete) return <span class="state canceled">Not known</span>;
   return <span class={`state ${type.backlog ? 'stopped' : 'canceled'}`}>Nobody asks</span>;
 }
 
-export function Unasked({ type }: { type: JobType }) {
+export function Unasked({ type }: { type: JobTypeWorkers }) {
   const { nearest } = type;
   return (
     <p class="problem unasked">

@@ -1,6 +1,6 @@
 // All job types that have a setting, also those without jobs, and the processes whose jobs are paused.
 import { call } from '../../api/client';
-import type { JobSettings, PausedProcess } from '../../api/types/job-types';
+import type { JobTypeSettings, PausedProcess } from '../../api/types';
 import { to } from '../../app/address';
 import { useCommand } from '../../app/command';
 import { SUSPEND_INSTANCE } from '../../app/needs';
@@ -18,7 +18,7 @@ import { Held } from './TypeLimit';
 const pathOf = ({ processDefinitionId, tenantId }: PausedProcess) =>
   `paused-processes/${encodeURIComponent(processDefinitionId)}?tenantId=${encodeURIComponent(tenantId)}`;
 
-export function SettingList({ settings: { items, pausedProcesses, isComplete } }: { settings: JobSettings }) {
+export function SettingList({ settings: { items, pausedProcesses, isComplete } }: { settings: JobTypeSettings }) {
   const { run, busy } = useCommand();
   return (
     <>

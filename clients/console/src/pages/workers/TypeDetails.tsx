@@ -1,7 +1,6 @@
 // The workers and the open jobs of one type.
 import { search } from '../../api/client';
-import type { Job } from '../../api/types/instances';
-import type { JobType } from '../../api/types/workers';
+import type { Job, JobTypeWorkers } from '../../api/types';
 import { to } from '../../app/address';
 import { useLive } from '../../app/live';
 import { OfTenant } from '../../ui/Exact';
@@ -11,28 +10,15 @@ import { Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
 import { JobTries } from '../instance/JobTries';
 
-interface OpenJob extends Pick<Job, 'nextRetryTime' | 'failureCount' | 'failures'> {
-  jobKey: string;
-  creationTime: string | null;
-  processDefinitionId: string;
-  elementId: string;
-  processInstanceKey: string;
-  worker: string;
-  retries: number;
-  priority: number;
-  isLeased: boolean;
-  errorMessage: string | null;
-}
-
 const SHOWN_JOBS = 20;
 
-export function TypeDetails({ type }: { type: JobType }) {
+export function TypeDetails({ type }: { type: JobTypeWorkers }) {
   const { jobType, tenantId, pollers } = type;
   const filter = { type: jobType, tenantId, endTime: { $exists: false } };
   // Those with the fewest retries left are in trouble.
   const sort = [{ field: 'retries' }];
   const { data } = useLive(
-    (signal) => search<OpenJob>('jobs', { filter, sort, limit: SHOWN_JOBS, signal }),
+    (signal) => search<Job>('jobs', { filter, sort, limit: SHOWN_JOBS, signal }),
     [jobType, tenantId],
   );
   return (

@@ -1,6 +1,6 @@
 // The limit and the pause of one job type.
 import { call } from '../../api/client';
-import type { JobLimit, NamedType, TypeSetting } from '../../api/types/job-types';
+import type { JobLimit, JobTypeSetting } from '../../api/types';
 import { useCommand } from '../../app/command';
 import { SUSPEND_INSTANCE } from '../../app/needs';
 import { lacks } from '../../app/user';
@@ -9,16 +9,16 @@ import { Dialog, show } from '../../ui/Dialog';
 import { OfTenant } from '../../ui/Exact';
 import { Field } from '../../ui/Field';
 import { count, counted } from '../../ui/format';
-import { describeLimit, pathOf } from './settings';
+import { describeLimit, pathOf, type NamedType } from './settings';
 
-export function Held({ setting }: { setting: TypeSetting }) {
+export function Held({ setting }: { setting: JobTypeSetting }) {
   if (setting.isPaused) return <span class="state paused">Paused</span>;
   if (setting.isHeldBack) return <span class="state paused">At its limit</span>;
   if (!setting.heldBackKeys) return <span class="state running">Open</span>;
   return <span class="state paused">{counted(setting.heldBackKeys, 'key at its limit', 'keys at their limit')}</span>;
 }
 
-export function TypeLimit({ type, setting }: { type: NamedType; setting: TypeSetting | undefined }) {
+export function TypeLimit({ type, setting }: { type: NamedType; setting: JobTypeSetting | undefined }) {
   const { run, busy } = useCommand();
   const lack = lacks(SUSPEND_INSTANCE, '*');
   const limit = setting?.limit;

@@ -1,6 +1,6 @@
 // The webhooks that listen at this gateway, and why others do not. Nothing where there are none.
 import { get } from '../../api/client';
-import type { Webhook } from '../../api/types/workers';
+import type { Webhook, Webhooks } from '../../api/types';
 import { useLive } from '../../app/live';
 import { OfTenant } from '../../ui/Exact';
 import { count } from '../../ui/format';
@@ -16,7 +16,7 @@ function guards({ authentication, isSigned }: Webhook) {
 }
 
 export function WebhookList() {
-  const { data } = useLive((signal) => get<{ items: Webhook[] }>('webhooks', signal), [], {
+  const { data } = useLive((signal) => get<Webhooks>('webhooks', signal), [], {
     poll: true,
     everyMs: 5000,
     concerns: () => false,

@@ -1,7 +1,6 @@
 // How each type of job is served. `type` in the address opens one.
 import { get } from '../../api/client';
-import type { JobSettings } from '../../api/types/job-types';
-import type { JobType, Workers } from '../../api/types/workers';
+import type { JobTypeSettings, JobTypeWorkers, Workers } from '../../api/types';
 import { changed, useAddress } from '../../app/address';
 import { useLive, useNow } from '../../app/live';
 import { Empty, Loading } from '../../ui/Empty';
@@ -63,7 +62,15 @@ export default function WorkersPage() {
 }
 
 /** A type can have settings before it has jobs or workers, and keeps them afterwards. */
-function WithoutJobs({ jobType, listed, settings }: { jobType: string; listed: JobType[]; settings: JobSettings }) {
+function WithoutJobs({
+  jobType,
+  listed,
+  settings,
+}: {
+  jobType: string;
+  listed: JobTypeWorkers[];
+  settings: JobTypeSettings;
+}) {
   const set = settings.items.filter((one) => one.jobType === jobType);
   const types = listed.length || set.length ? set : [{ jobType, tenantId: chosenTenant() }];
   return (
@@ -80,7 +87,7 @@ function WithoutJobs({ jobType, listed, settings }: { jobType: string; listed: J
   );
 }
 
-function Answer({ workers, settings, isOne }: { workers: Workers; settings?: JobSettings; isOne: boolean }) {
+function Answer({ workers, settings, isOne }: { workers: Workers; settings?: JobTypeSettings; isOne: boolean }) {
   const { items, minutes, isComplete } = workers;
   const from = offset(useAddress());
   if (!items.length)
@@ -101,7 +108,7 @@ function Answer({ workers, settings, isOne }: { workers: Workers; settings?: Job
         <Unasked key={keyOf(one)} type={one} />
       ))}
       <TypeList types={items.slice(from, from + PAGE)} minutes={minutes} isComplete={isComplete} />
-      <Pager page={{ totalItems: items.length }} />
+      <Pager page={{ totalItems: items.length, hasMoreTotalItems: false }} />
       {isOne &&
         items.map((one) => (
           <section key={keyOf(one)}>
@@ -114,12 +121,12 @@ function Answer({ workers, settings, isOne }: { workers: Workers; settings?: Job
   );
 }
 
-const keyOf = (type: JobType) => `${type.tenantId} ${type.jobType}`;
+const keyOf = (type: JobTypeWorkers) => `${type.tenantId} ${type.jobType}`;
 
 const rate = (jobs: number, minutes: number) =>
   jobs && jobs / minutes < 0.05 ? '< 0.1' : count(Math.round((10 * jobs) / minutes) / 10);
 
-function TypeList({ types, minutes, isComplete }: { types: JobType[]; minutes: number; isComplete: boolean }) {
+function TypeList({ types, minutes, isComplete }: { types: JobTypeWorkers[]; minutes: number; isComplete: boolean }) {
   const address = useAddress();
   const nowMs = useNow();
   return (

@@ -1,18 +1,20 @@
 // Reads what is set for job types and processes, and says it in words.
 import { get } from '../../api/client';
-import type { JobLimit, JobSettings, NamedType } from '../../api/types/job-types';
+import type { JobLimit, JobTypeSetting, JobTypeSettings } from '../../api/types';
 import { useLive } from '../../app/live';
 import { count, span } from '../../ui/format';
 
+export type NamedType = Pick<JobTypeSetting, 'jobType' | 'tenantId'>;
+
 export const useJobSettings = (quiet = false) =>
-  useLive((signal) => get<JobSettings>('job-types', signal), [], {
+  useLive((signal) => get<JobTypeSettings>('job-types', signal), [], {
     poll: true,
     everyMs: 5000,
     concerns: () => false,
     quiet,
   }).data;
 
-export const settingOf = (settings: JobSettings | undefined, { jobType, tenantId }: NamedType) =>
+export const settingOf = (settings: JobTypeSettings | undefined, { jobType, tenantId }: NamedType) =>
   settings?.items.find((one) => one.jobType === jobType && one.tenantId === tenantId);
 
 export const pathOf = ({ jobType, tenantId }: NamedType, what: 'limit' | 'pause' | 'retry-policy') =>
