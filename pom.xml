@@ -108,6 +108,7 @@
     <re2j.version>1.9</re2j.version>
     <reactor.version>3.9.0</reactor.version>
     <sbe.version>1.38.1</sbe.version>
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <slf4j.version>2.0.20</slf4j.version>
     <sqlite.version>3.55.0.0</sqlite.version>
@@ -371,6 +372,19 @@
         <groupId>io.skep</groupId>
         <artifactId>adapters-rest</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>adapters-rest</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${json-schema-validator.version}</version>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>io.skep</groupId>

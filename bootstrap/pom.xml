@@ -132,6 +132,16 @@
       <groupId>io.opentelemetry.proto</groupId>
       <artifactId>opentelemetry-proto</artifactId>
     </dependency>
+    <!-- Validates every REST response of a broker in the tests' JVM against openapi.yaml. -->
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-rest</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -3594,7 +3594,7 @@ components:
       type: object
       required: [type, id]
       properties:
-        type: {type: string}
+        type: {$ref: '#/components/schemas/OwnerType'}
         id: {type: string}
     ExplanationReason:
       type: object
@@ -4841,7 +4841,7 @@ components:
         state: {type: string, enum: [LISTENING, BROKEN, CONTEXT_TAKEN]}
         problem: {type: [string, 'null'], description: Why it does not listen.}
         methods: {type: array, items: {type: string}}
-        authentication: {type: [string, 'null'], description: 'NONE, BASIC, APIKEY or JWT; null if the properties cannot be read.'}
+        authentication: {type: [string, 'null'], enum: [NONE, BASIC, APIKEY, JWT, null], description: Null if the properties cannot be read.}
         isSigned: {type: boolean, description: Whether requests need an HMAC.}
         processDefinitionId: {type: string}
         processDefinitionVersion: {type: integer}

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the handler for a request's method and path. A path such as `/v2/jobs/{jobKey}` has names
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// before other names.
 public final class RouteTable {
   private static final String DIGITS = ".digits}";
+  private static final List<Decorator> DECORATORS =
+      ServiceLoader.load(Decorator.class).stream().map(ServiceLoader.Provider::get).toList();
 
   private final List<Route> routes = new ArrayList<>();
   private final Node root = new Node();
@@ -25,6 +28,11 @@ public final class RouteTable {
   @FunctionalInterface
   public interface Source {
     void addTo(RouteTable table);
+  }
+
+  /// Wraps the handler of each route. Only tests provide one, to validate the responses.
+  public interface Decorator {
+    Handler decorate(String method, String path, Handler handler);
   }
 
   /// One call.
@@ -157,6 +165,7 @@ public final class RouteTable {
     }
 
     private Routes built(String method, String path, Handler handler) {
+      for (Decorator each : DECORATORS) handler = each.decorate(method, path, handler);
       add(new Route(method, path, operation, handler, true));
       return this;
     }

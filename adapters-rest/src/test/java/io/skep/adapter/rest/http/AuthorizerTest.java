@@ -42,8 +42,8 @@ class AuthorizerTest {
 
   private static RouteTable routes() {
     var table = new RouteTable();
-    table.requiring(Operation.DEPLOY).post("/v2/deployments", DONE);
-    table.requiring(Operation.OPEN).get("/v2/topology", DONE);
+    table.requiring(Operation.DEPLOY).post("/v2/uploads", DONE);
+    table.requiring(Operation.OPEN).get("/v2/status", DONE);
     for (Operation each : Operation.values()) table.requiring(each).get("/" + each, DONE);
     return table;
   }
@@ -69,11 +69,11 @@ class AuthorizerTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "/v2/deployments",
-        "v2/deployments",
-        "/v2/deployments/",
-        "http://host:1/v2/deployments",
-        "/%762/deployments?a=b"
+        "/v2/uploads",
+        "v2/uploads",
+        "/v2/uploads/",
+        "http://host:1/v2/uploads",
+        "/%762/uploads?a=b"
       })
   void shouldAskWhoItIsHoweverThePathIsWritten(String target) {
     assertEquals("401", answer("POST", target, Map.of()));
@@ -103,7 +103,7 @@ class AuthorizerTest {
 
   @Test
   void shouldLetEverybodySeeTheTopology() {
-    assertEquals("204", answer("GET", "/v2/topology", Map.of()));
-    assertEquals("204", answer("HEAD", "/v2/topology", Map.of()));
+    assertEquals("204", answer("GET", "/v2/status", Map.of()));
+    assertEquals("204", answer("HEAD", "/v2/status", Map.of()));
   }
 }

@@ -8,6 +8,7 @@ import io.skep.adapter.rest.batch.BatchRoutes;
 import io.skep.adapter.rest.batch.BatchStart;
 import io.skep.adapter.rest.batch.DeletionRoutes;
 import io.skep.adapter.rest.batch.RecordedBatches;
+import io.skep.adapter.rest.contract.ResponseValidation;
 import io.skep.adapter.rest.definition.DefinitionRoutes;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
@@ -54,6 +55,7 @@ public final class SearchFixture {
   private TenantScope tenants = TenantScope.OFF;
 
   public SearchFixture() {
+    ResponseValidation.allowIncompleteItems();
     var recorded = new RecordedBatches(batches);
     var start = new BatchStart(cluster.selection, recorded);
     for (RouteTable.Source source :

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.rest.http.RouteTable.Route;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.WaitStateFields;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldType;
 import io.skep.http.Problem;
@@ -34,6 +35,8 @@ class TenantSearchTest {
     for (Field field : entity.fields()) {
       if (field.type() == FieldType.TEXT) values.addAll(List.of(field.name(), tenantId));
       if (field.type() == FieldType.TEXTS) values.addAll(List.of(field.name(), List.of(tenantId)));
+      if (field.equals(WaitStateFields.DETAILS))
+        values.addAll(List.of(field.name(), "{\"waitStateType\":\"JOB\"}"));
       boolean isOuter = field.name().startsWith("parent") || field.name().contains("Scope");
       if (field.type() == FieldType.KEY && !isOuter) values.addAll(List.of(field.name(), key));
     }
