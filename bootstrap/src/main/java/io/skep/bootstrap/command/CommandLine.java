@@ -51,43 +51,7 @@ public record CommandLine(Task task, Role role, Path configFile, List<String> se
         convert FILE..    Converts models of Camunda 7 and Operaton, and says what is left to do
         version           Shows the version
 
-      Work with processes, over the REST API of a gateway (--address URL, else http://127.0.0.1:8080):
-        deploy FILE..     Deploys processes, decisions and forms
-        start PROCESS     Starts an instance
-        instances         Lists instances
-        instance KEY      Shows one: what it waits for, its incidents and variables
-        set KEY           Sets variables; business-id KEY ID gives it a business id
-        history KEY       Shows what has happened in it, in order
-        cancel KEY..      Cancels instances; likewise suspend, resume, and delete for those that have ended
-        operations        Lists and steers what acts on many instances: cancel, suspend, resume, delete,
-                          retry, migrate and modify take a filter in place of keys
-        fail KEY          Fails a job, or has it throw a BPMN error
-        evaluate WHAT     Evaluates a decision or a FEEL expression; decisions lists evaluations
-        migrate KEY       Has an instance go on by another version; --dry-run tells what would happen
-        modify KEY        Moves, activates and terminates elements; likewise
-        export [KEY..]    Writes running instances with their models to a file
-        import FILE       Installs them; --from takes them from another Skep, Camunda 8, Camunda 7 or Operaton
-        jobs, incidents   List jobs and what went wrong
-        workers           Lists job types with their backlog, and who asks for them
-        limit [TYPE]      Lists or sets limits of job types; pause-jobs and resume-jobs hold jobs back
-        messages          Lists published messages; --why KEY tells why one met nobody
-        timers            Lists timers that are set
-        audit             Lists who changed what and when, and who was refused
-        retry KEY         Tries again what went wrong
-        publish MESSAGE   Publishes a message; broadcast SIGNAL broadcasts a signal
-        tasks             Lists tasks for people; claim KEY USER and complete KEY work on them
-        task KEY          Shows a task, or changes its dates; assign KEY USER and unassign KEY
-        processes         Lists what is deployed
-        resources         Lists deployed files with time and author, or downloads one
-        durations PROCESS Shows how long instances and elements take; throughput, how many there are
-        status            Shows brokers and partitions; cluster tells how they, exporters and backups are
-        backup [ID]       Takes a backup, over the Monitoring API of a broker (--monitoring URL, else
-                          http://127.0.0.1:9600); backups lists them
-        scale             Adds and removes brokers, replicas and partitions, likewise
-        reset-time        Sets the time of partitions back after a wrong clock, likewise
-        login, logout     Sign in at the identity provider, and out again
-        completion        Writes a script for the shell, to complete these names
-      Each of these tells more with --help.
+      %s
 
       Options:
         --config FILE     Reads this YAML file; else the one that SKEP_CONFIG names, else
@@ -98,7 +62,8 @@ public record CommandLine(Task task, Role role, Path configFile, List<String> se
       Every key can be an environment variable as well, such as ZEEBE_BROKER_DATA_DIRECTORY. Environment
       goes over file, and --KEY=VALUE over both. SKEP_LOG_LEVEL sets what is logged: error, warn, info
       (the default), debug or trace.
-      """;
+      """
+          .formatted(CommandNames.HELP.strip());
 
   /// Options of `restore`, whose values may be words of their own.
   private static final Set<String> TWO_WORDS = Set.of("--backup", "--backupId", "--to");
