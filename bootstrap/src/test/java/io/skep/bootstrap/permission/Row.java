@@ -10,8 +10,9 @@ import java.util.stream.Stream;
 /// A line of `calls.txt`, which says how it is written.
 ///
 /// @param need what stands in the brackets above it
+/// @param role a constant of `Clearance` for a route under `/v2`, otherwise empty
 /// @param call such as `GET /v2/forms/{form}` or `gRPC CompleteJob`
-public record Row(String need, String call, String body, String outcome) {
+public record Row(String need, String role, String call, String body, String outcome) {
 
   public static List<Row> all() {
     var rows = new ArrayList<Row>();
@@ -23,7 +24,9 @@ public record Row(String need, String call, String body, String outcome) {
         continue;
       }
       String[] cells = (line + "||").split("\\|", -1);
-      rows.add(new Row(need, cells[0].strip(), cells[1].strip(), cells[2].strip()));
+      String role = line.matches("[A-Z_]+ [A-Z]+ /.*") ? line.substring(0, line.indexOf(' ')) : "";
+      String call = cells[0].substring(role.length()).strip();
+      rows.add(new Row(need, role, call, cells[1].strip(), cells[2].strip()));
     }
     return rows;
   }
