@@ -123,7 +123,7 @@ import java.util.List;
 public final class Engine {
   /// The newest behaviour that this program knows. Commands in a log of before run as they ran
   /// then: where that differs, deciders ask [Turn#has].
-  public static final int LOGIC_VERSION = 10;
+  public static final int LOGIC_VERSION = Feature.newestLogic();
 
   /// How many follow-ups one turn may do. What exceeds them goes on in a later log entry. In the
   /// worst case each third of them reads an instance from the disk, which takes 0.06 ms there, and

@@ -290,6 +290,13 @@ public enum Feature {
     this.sinceLogic = sinceLogic;
   }
 
+  /// The highest logic version of any feature.
+  static int newestLogic() {
+    int newest = 1;
+    for (Feature feature : values()) newest = Math.max(newest, feature.sinceLogic);
+    return newest;
+  }
+
   /// The first logic version that behaves so.
   public int sinceLogic() {
     return sinceLogic;

@@ -1,7 +1,5 @@
 package io.skep.domain.engine;
 
-import static io.skep.domain.engine.EngineFixture.TENANT;
-import static io.skep.domain.engine.EngineFixture.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -11,26 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.SettingSample.Purge;
+import io.skep.domain.engine.SettingSample.Reach;
 import io.skep.domain.engine.admin.backup.BackupCommand.SkipKeys;
-import io.skep.domain.engine.admin.clock.ClockCommand.MoveClock;
-import io.skep.domain.engine.admin.clock.ClockSetting;
-import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.domain.engine.admin.purge.PurgeCommand.PurgePartition;
 import io.skep.domain.engine.admin.scale.ScaleCommand.SetPartitionCount;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import io.skep.domain.engine.kernel.store.Archive;
-import io.skep.domain.engine.process.businessid.BusinessIdCommand.ConfigureUniqueness;
-import io.skep.domain.engine.process.jobtype.JobTypeCommand.PauseJobType;
-import io.skep.domain.engine.process.listener.GlobalListener;
-import io.skep.domain.engine.process.listener.GlobalListenerCommand.CreateGlobalListener;
-import io.skep.domain.engine.process.listener.ListenerSource;
-import io.skep.domain.engine.process.listener.TaskStep;
-import io.skep.domain.engine.process.trace.ConfigureTracing;
-import io.skep.domain.engine.process.trace.Sampling;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -39,44 +27,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Takes every declared setting through distribution, restart, scaling, purge and restore.
 class ClusterSettingsTest {
-  private static final GlobalListener LISTENER =
-      new GlobalListener("audit", List.of(TaskStep.ALL), "audit", 3, false, 50, ListenerSource.API);
-
-  private static final Map<String, Sample> SAMPLES =
-      Map.ofEntries(
-          sample("uniqueness", new ConfigureUniqueness(true), Reach.CLUSTER, Purge.KEEPS),
-          sample("job-types", new PauseJobType(TENANT, "pack", true), Reach.CLUSTER, Purge.RESETS),
-          sample("clock", new MoveClock(new ClockSetting(false, 7)), Reach.ADDED, Purge.KEEPS),
-          sample(
-              "global-listeners", new CreateGlobalListener(LISTENER), Reach.CLUSTER, Purge.RESETS),
-          sample(
-              "cluster-variables",
-              new CreateClusterVariable("limit", new byte[] {'5'}, "", true, json("{\"a\":1}")),
-              Reach.CLUSTER,
-              Purge.RESETS),
-          sample("tracing", new ConfigureTracing(Sampling.of(true, 1)), Reach.OWN, Purge.KEEPS));
-
   private final Partitions partitions = new Partitions(2);
   private final EngineFixture first = partitions.get(1);
-
-  /// The partitions to which partition 1 sends a setting.
-  private enum Reach {
-    CLUSTER,
-    ADDED,
-    OWN
-  }
-
-  private enum Purge {
-    KEEPS,
-    RESETS
-  }
-
-  private record Sample(Command change, Reach reach, Purge purge) {}
-
-  private static Map.Entry<String, Sample> sample(
-      String id, Command change, Reach reach, Purge purge) {
-    return Map.entry(id, new Sample(change, reach, purge));
-  }
 
   static Stream<Named<ClusterSetting<?>>> settings() {
     return ClusterSettings.ALL.stream().map(setting -> Named.of(setting.id(), setting));
@@ -173,6 +125,18 @@ class ClusterSettingsTest {
     assertEquals(initial(setting), stored(setting, state));
   }
 
+  /// `docs/engine.md` gives the reason for each exception. Do not add to them.
+  @Test
+  void shouldDistributeEveryOtherSettingByTheCommonMessage() {
+    assertEquals(
+        List.of("uniqueness", "job-types", "clock", "cluster-variables", "tracing"),
+        ClusterSettings.ALL.stream()
+            .filter(each -> each.feature() == null)
+            .map(ClusterSetting::id)
+            .toList(),
+        "Declare a new setting with .since(feature)");
+  }
+
   @Test
   void shouldGiveEachSectionItsOwnTag() {
     assertEquals(
@@ -191,10 +155,11 @@ class ClusterSettingsTest {
         failure.getMessage());
   }
 
-  private static Sample sampleOf(ClusterSetting<?> setting) {
-    Sample sample = SAMPLES.get(setting.id());
-    assertNotNull(sample, () -> "Add a sample of '%s' to SAMPLES".formatted(setting.id()));
-    return sample;
+  private static SettingSample sampleOf(ClusterSetting<?> setting) {
+    return SettingSample.ALL.stream()
+        .filter(sample -> sample.id().equals(setting.id()))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("Add '%s' to SettingSample".formatted(setting.id())));
   }
 
   /// Runs the sample on partition 1, and returns the value that it has there afterwards.

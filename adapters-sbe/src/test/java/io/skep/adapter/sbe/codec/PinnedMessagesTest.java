@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.sbe.codec.Message.Origin;
+import io.skep.domain.encoding.PinnedLines;
 import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.Command;
@@ -22,24 +23,21 @@ import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.out.LogCodec.Batch;
 import io.skep.port.out.LogCodec.MalformedCommandException;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Holds the bytes of one message of each kind, as logs and other members may have them. If a line
-/// of the file has to change, old logs can no longer be read; see the rules in the schema. New
+/// of the files has to change, old logs can no longer be read; see the rules in the schema. New
 /// kinds get a new line, and so do kinds that have got more fields.
 class PinnedMessagesTest {
-  private static final String FILE = "/pinned-messages.txt";
-  private static final Map<String, String> PINNED = pinned();
+  private static final String DIRECTORY = "/pinned-messages";
+  private static final Map<String, String> PINNED =
+      PinnedLines.read(PinnedMessagesTest.class, DIRECTORY);
 
   private final SbeLogCodec codec = new SbeLogCodec();
   private final MadeUpMessages counted = new MadeUpMessages(MadeUpValues.counted());
@@ -293,7 +291,8 @@ class PinnedMessagesTest {
 
   private static void assertPinned(String name, byte[] bytes) {
     String hex = HexFormat.of().formatHex(bytes);
-    assertNotNull(PINNED.get(name), () -> "Add to " + FILE + ": " + name + " " + hex);
+    assertNotNull(
+        PINNED.get(name), () -> "Add to a new file in " + DIRECTORY + ": " + name + " " + hex);
     assertEquals(withoutVersion(PINNED.get(name)), withoutVersion(hex));
   }
 
@@ -301,20 +300,6 @@ class PinnedMessagesTest {
   /// version changed anything about it.
   private static String withoutVersion(String hex) {
     return hex.replaceAll("(?<=5a0a)0[1-8]00", "....");
-  }
-
-  private static Map<String, String> pinned() {
-    var lines = new TreeMap<String, String>();
-    var stream = PinnedMessagesTest.class.getResourceAsStream(FILE);
-    try (var reader = new BufferedReader(new InputStreamReader(stream, UTF_8))) {
-      for (String line; (line = reader.readLine()) != null; ) {
-        if (line.isEmpty() || line.startsWith("#")) continue;
-        lines.put(line.substring(0, line.indexOf(' ')), line.substring(line.indexOf(' ') + 1));
-      }
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
-    return lines;
   }
 
   static List<Class<?>> otherRequestKinds() {

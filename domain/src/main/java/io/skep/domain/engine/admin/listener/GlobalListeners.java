@@ -42,11 +42,8 @@ public final class GlobalListeners {
         all.add(listener);
     }
     all.sort(GlobalListener.ORDER);
-    if (all.equals(table.all())) return;
-    change(-1, all, turn);
-    for (int partition = 1; partition <= turn.partitionCount(); partition++)
-      if (partition != turn.state().partitionId())
-        ClusterSettings.send(GlobalListenerTable.SETTING, partition, turn);
+    if (!all.equals(table.all()))
+      ClusterSettings.publish(GlobalListenerTable.SETTING, List.copyOf(all), turn);
   }
 
   private static void create(GlobalListener listener, Turn turn) {

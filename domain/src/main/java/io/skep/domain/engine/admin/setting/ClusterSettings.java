@@ -47,13 +47,18 @@ public final class ClusterSettings {
     Distributions.begin(key, answer, messages(setting, value, turn), turn);
   }
 
+  /// Like [#change], for a change that no client waits for.
+  public static <T> void publish(ClusterSetting<T> setting, T value, Turn turn) {
+    turn.append(new SettingChanged<>(-1, setting, value));
+    Mail.broadcast(messages(setting, value, turn), turn);
+  }
+
   /// Sends all settings to a partition that was added.
   public static void share(int partitionId, Turn turn) {
     for (ClusterSetting<?> setting : ALL) send(setting, partitionId, turn);
   }
 
-  /// Sends the current value of a setting to another partition.
-  public static <T> void send(ClusterSetting<T> setting, int partitionId, Turn turn) {
+  private static <T> void send(ClusterSetting<T> setting, int partitionId, Turn turn) {
     for (Command message : messages(setting, turn.state().settings().get(setting), turn))
       Mail.send(partitionId, message, turn);
   }

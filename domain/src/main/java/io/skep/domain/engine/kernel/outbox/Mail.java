@@ -54,6 +54,18 @@ public final class Mail {
     return number;
   }
 
+  /// Leaves messages for every other partition.
+  ///
+  /// @return the number of the last message, by partition id; 0 where none was sent
+  public static long[] broadcast(List<? extends Command> messages, Turn turn) {
+    long[] last = new long[turn.partitionCount() + 1];
+    for (int partition = 1; partition <= turn.partitionCount(); partition++) {
+      if (partition == turn.state().partitionId()) continue;
+      for (Command message : messages) last[partition] = send(partition, message, turn);
+    }
+    return last;
+  }
+
   /// What is new of a delivery: each is to be a turn of its own, so that a bug in one keeps none of
   /// the others from taking effect.
   public static List<TakeMessage> taken(ReceiveMessages delivery, State state) {

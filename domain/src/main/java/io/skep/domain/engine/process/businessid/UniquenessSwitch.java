@@ -33,7 +33,7 @@ public final class UniquenessSwitch {
     Uniqueness known = turn.state().claims().uniqueness();
     if (known.isOn() == isOn) return;
     var change = new SwitchUniqueness(isOn, known.epoch() + 1, turn.partitionCount());
-    for (int other = 2; other <= turn.partitionCount(); other++) Mail.send(other, change, turn);
+    Mail.broadcast(List.of(change), turn);
     take(change, turn);
   }
 

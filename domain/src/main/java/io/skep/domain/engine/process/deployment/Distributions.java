@@ -62,11 +62,7 @@ public final class Distributions {
       turn.answer(answer);
       return;
     }
-    long[] last = new long[turn.partitionCount() + 1];
-    for (int partition = 1; partition <= turn.partitionCount(); partition++) {
-      if (partition == turn.state().partitionId()) continue;
-      for (Command message : messages) last[partition] = Mail.send(partition, message, turn);
-    }
+    long[] last = Mail.broadcast(messages, turn);
     turn.append(
         new DistributionStarted(key, turn.request(), answer, last, turn.after(MAX_WAIT_MS)));
     turn.answerLater();

@@ -1,6 +1,5 @@
 package io.skep.domain.engine.kernel.store;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.function.Predicate.not;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.directory.Identity;
 import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.encoding.Numbered;
+import io.skep.domain.encoding.PinnedLines;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
@@ -16,7 +16,6 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.PartitionResponse;
-import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -28,14 +27,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Commands and answers stay readable as long as their records keep their names and only grow at
-/// their end. The file holds each as it may be in states, in logs and at other members.
+/// their end. The files hold each as it may be in states, in logs and at other members.
 class SealedFormsTest {
-  private static final String FILE = "sealed-forms.txt";
+  private static final String DIRECTORY = "sealed-forms";
 
   @Test
-  void shouldKeepCommandsAndAnswersAsTheyAreButForNewFieldsAtTheEnd() throws IOException {
+  void shouldKeepCommandsAndAnswersAsTheyAreButForNewFieldsAtTheEnd() {
     // given
-    Map<String, String> known = known();
+    Map<String, String> known = PinnedLines.read(SealedFormsTest.class, DIRECTORY);
 
     // when
     Map<String, String> forms = forms();
@@ -53,7 +52,10 @@ class SealedFormsTest {
                     no other may change; enums keep their numbers."""
                         .formatted(name, form)));
     forms.entrySet().removeAll(known.entrySet());
-    assertEquals("", text(forms), "There are new records or fields. Write these into " + FILE);
+    assertEquals(
+        "",
+        text(forms),
+        "There are new records or fields. Write these into a new file in " + DIRECTORY);
   }
 
   @Test
@@ -68,20 +70,6 @@ class SealedFormsTest {
     // then
     assertEquals(
         "Expected a Command that this version knows, but it is 'MakeCoffee'", failure.getMessage());
-  }
-
-  private static Map<String, String> known() throws IOException {
-    try (var in = SealedFormsTest.class.getResourceAsStream(FILE)) {
-      return new String(in.readAllBytes(), UTF_8)
-          .lines()
-          .filter(not(String::isBlank))
-          .collect(
-              Collectors.toMap(
-                  line -> line.substring(0, line.indexOf(' ')),
-                  line -> line.substring(line.indexOf(' ') + 1),
-                  (_, line) -> line,
-                  TreeMap::new));
-    }
   }
 
   private static Map<String, String> forms() {

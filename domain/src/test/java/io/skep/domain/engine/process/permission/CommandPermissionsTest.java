@@ -36,6 +36,7 @@ import io.skep.domain.engine.FakeDecisions;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.SettingSample;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.DeleteClusterVariable;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.UpdateClusterVariable;
@@ -137,6 +138,9 @@ class CommandPermissionsTest {
     var cases = new ArrayList<>(ofInstances());
     cases.addAll(ofResources());
     cases.addAll(ofTimers());
+    for (SettingSample sample : SettingSample.ALL)
+      if (sample.need() instanceof Need(List<Permit> permits, String resourceId))
+        cases.add(new Case(sample.change(), permits.getFirst(), resourceId));
     return cases;
   }
 
@@ -349,10 +353,9 @@ class CommandPermissionsTest {
     // given
     var known = new TreeSet<String>();
     cases().forEach(each -> known.add(each.command().getClass().getSimpleName()));
-    // TaskPermissionsTest has these; the rule of the next two is that of the other listener
-    // commands.
+    // TaskPermissionsTest has these; the rule of the next is that of the other listener commands.
     known.addAll(List.of("AssignUserTask", "UpdateUserTask", "CompleteUserTask", "SaveTaskDraft"));
-    known.addAll(List.of("CreateGlobalListener", "UpdateGlobalListener"));
+    known.add("UpdateGlobalListener");
     // It needs two: see ImportsTest.
     known.add("ImportInstance");
     // Gateways send these in their own name.

@@ -1,0 +1,75 @@
+package io.skep.domain.engine;
+
+import static io.skep.domain.engine.EngineFixture.TENANT;
+import static io.skep.domain.engine.EngineFixture.json;
+
+import io.skep.domain.access.PermissionType;
+import io.skep.domain.access.Permit;
+import io.skep.domain.access.ResourceType;
+import io.skep.domain.engine.admin.clock.ClockCommand.MoveClock;
+import io.skep.domain.engine.admin.clock.ClockSetting;
+import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
+import io.skep.domain.engine.process.businessid.BusinessIdCommand.ConfigureUniqueness;
+import io.skep.domain.engine.process.jobtype.JobTypeCommand.PauseJobType;
+import io.skep.domain.engine.process.listener.GlobalListener;
+import io.skep.domain.engine.process.listener.GlobalListenerCommand.CreateGlobalListener;
+import io.skep.domain.engine.process.listener.ListenerSource;
+import io.skep.domain.engine.process.listener.TaskStep;
+import io.skep.domain.engine.process.permission.Need;
+import io.skep.domain.engine.process.trace.ConfigureTracing;
+import io.skep.domain.engine.process.trace.Sampling;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A change of a cluster setting and its expected effects. `ClusterSettingsTest` needs one for each
+/// setting, and `CommandPermissionsTest` checks its permission.
+///
+/// @param need the permission for the change; `null` if clients cannot send it
+public record SettingSample(
+    String id, Command change, Reach reach, Purge purge, @Nullable Need need) {
+  private static final GlobalListener LISTENER =
+      new GlobalListener("audit", List.of(TaskStep.ALL), "audit", 3, false, 50, ListenerSource.API);
+
+  public static final List<SettingSample> ALL =
+      List.of(
+          new SettingSample(
+              "uniqueness", new ConfigureUniqueness(true), Reach.CLUSTER, Purge.KEEPS, null),
+          new SettingSample(
+              "job-types",
+              new PauseJobType(TENANT, "pack", true),
+              Reach.CLUSTER,
+              Purge.RESETS,
+              need(ResourceType.PROCESS_DEFINITION, PermissionType.SUSPEND_PROCESS_INSTANCE, "*")),
+          new SettingSample(
+              "clock", new MoveClock(new ClockSetting(false, 7)), Reach.ADDED, Purge.KEEPS, null),
+          new SettingSample(
+              "global-listeners",
+              new CreateGlobalListener(LISTENER),
+              Reach.CLUSTER,
+              Purge.RESETS,
+              need(ResourceType.GLOBAL_LISTENER, PermissionType.CREATE_TASK_LISTENER, "*")),
+          new SettingSample(
+              "cluster-variables",
+              new CreateClusterVariable("limit", new byte[] {'5'}, "", true, json("{\"a\":1}")),
+              Reach.CLUSTER,
+              Purge.RESETS,
+              need(ResourceType.CLUSTER_VARIABLE, PermissionType.CREATE, "limit")),
+          new SettingSample(
+              "tracing", new ConfigureTracing(Sampling.of(true, 1)), Reach.OWN, Purge.KEEPS, null));
+
+  /// The partitions to which partition 1 sends a setting.
+  enum Reach {
+    CLUSTER,
+    ADDED,
+    OWN
+  }
+
+  enum Purge {
+    KEEPS,
+    RESETS
+  }
+
+  private static Need need(ResourceType type, PermissionType permission, String resourceId) {
+    return new Need(new Permit(type, permission), resourceId);
+  }
+}
