@@ -31,6 +31,7 @@ import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
 import io.skep.port.in.query.HistoryMoves.MoveReport;
+import io.skep.port.out.Reply;
 import io.skep.port.out.history.HistoryException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -281,7 +282,8 @@ class MovedInstancesTest {
         fixture.all(Entity.PROCESS_INSTANCE, isRunning).getFirst().get("processInstanceKey"));
     var thrown =
         assertThrows(CompletionException.class, () -> fixture.all(Entity.PROCESS_INSTANCE));
-    assertTrue(assertInstanceOf(HistoryException.class, thrown.getCause()).isAway());
+    assertEquals(
+        Reply.Reason.TIMEOUT, assertInstanceOf(HistoryException.class, thrown.getCause()).reason());
 
     // and when
     server.away(false);

@@ -1,5 +1,6 @@
 package io.skep.adapter.sbe;
 
+import static io.skep.domain.engine.EngineFixture.withLease;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -37,7 +38,7 @@ class LeasedMessagesTest {
     var codec = new SbeLogCodec();
     for (Command command :
         List.of(
-            POLL.leasing(),
+            withLease(POLL),
             POLL.renewing(),
             new StreamJobs(1, "work", "w", 2, List.of(), List.of(), 3, List.of(4L), null, true),
             new CompleteJob(1, NONE, null, "t", ""),

@@ -22,6 +22,7 @@ import io.skep.port.out.RecordSink;
 import io.skep.port.out.Scheduler;
 import io.skep.port.out.history.HistoryFeed;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 
 /// In place of all adapters that do I/O. The codec and the languages are functions and stay.
 @Module
@@ -61,7 +62,7 @@ interface MemoryModule {
 
   @Provides
   static DiskSettings diskSettings() {
-    return DiskSettings.unwatched();
+    return new DiskSettings(false, Duration.ZERO, 1, 0);
   }
 
   @Provides

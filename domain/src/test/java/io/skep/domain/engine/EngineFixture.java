@@ -463,4 +463,18 @@ public final class EngineFixture {
   public static void assertRejected(Rejection.Reason reason, Answer answer) {
     assertEquals(reason, assertInstanceOf(Rejection.class, answer).reason(), answer::toString);
   }
+
+  /// The same request with leases.
+  public static ActivateJobs withLease(ActivateJobs poll) {
+    return new ActivateJobs(
+        poll.type(),
+        poll.worker(),
+        poll.timeoutMs(),
+        poll.maxJobs(),
+        poll.fetchVariables(),
+        poll.tenantIds(),
+        poll.maxBytes(),
+        poll.processes(),
+        true);
+  }
 }

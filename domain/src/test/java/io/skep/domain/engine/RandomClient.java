@@ -2,6 +2,7 @@ package io.skep.domain.engine;
 
 import static io.skep.domain.engine.EngineFixture.TENANT;
 import static io.skep.domain.engine.EngineFixture.json;
+import static io.skep.domain.engine.EngineFixture.withLease;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.engine.operation.dryrun.DryRun;
@@ -301,7 +302,7 @@ final class RandomClient {
     var poll =
         new ActivateJobs(
             type, "worker", timeoutMs, 1 + random.nextInt(5), fetch, List.of(TENANT), maxBytes);
-    return timeoutMs % 4 == 0 ? poll.leasing() : poll;
+    return timeoutMs % 4 == 0 ? withLease(poll) : poll;
   }
 
   /// With the token of an activation that may be over.

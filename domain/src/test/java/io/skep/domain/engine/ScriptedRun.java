@@ -1,6 +1,7 @@
 package io.skep.domain.engine;
 
 import static io.skep.domain.engine.EngineFixture.TENANT;
+import static io.skep.domain.engine.EngineFixture.withLease;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.engine.Answer.InstanceImported;
@@ -208,8 +209,8 @@ final class ScriptedRun {
     if (queues.isEmpty()) return;
     Job job = engine.state().jobs().nextActivatable(List.of(oneOf(queues)));
     process(
-        new ActivateJobs(job.type(), "w", 1_000, 1, List.of(), List.of(TENANT), 1_000_000)
-            .leasing());
+        withLease(
+            new ActivateJobs(job.type(), "w", 1_000, 1, List.of(), List.of(TENANT), 1_000_000)));
     process(JobChanges.NONE.withPriority(random.nextInt(-1, 2)).of(job.key(), ""));
     for (long key : jobsWithWorkers())
       process(new YieldJobs(List.of(new Activation(key, Activation.ANY))));

@@ -1,5 +1,6 @@
 package io.skep.partition.jobs;
 
+import static io.skep.domain.engine.EngineFixture.withLease;
 import static io.skep.partition.replica.SimulatedPartition.TENANT;
 import static io.skep.partition.replica.SimulatedPartition.activate;
 import static io.skep.partition.replica.SimulatedPartition.oneTask;
@@ -50,14 +51,14 @@ class LeasedJobsTest {
     partition.elect(0);
     partition.deploy(oneTask());
     partition.run(SimulatedPartition.create("order"));
-    leased = ask(0, activate("work").leasing(), leasing).getFirst();
+    leased = ask(0, withLease(activate("work")), leasing).getFirst();
   }
 
   @Test
   void shouldWakeOnlyGatewaysThatCanTakeALeasedJob() {
     // given
     ask(0, activate("work"), plain);
-    ask(0, activate("work").leasing(), leasing);
+    ask(0, withLease(activate("work")), leasing);
 
     // when
     giveUp();
@@ -99,7 +100,7 @@ class LeasedJobsTest {
     // then
     assertEquals(List.of(), ask(1, activate("work"), plain));
     assertEquals(List.of("work"), skipped);
-    assertEquals(leased.key(), ask(1, activate("work").leasing(), leasing).getFirst().key());
+    assertEquals(leased.key(), ask(1, withLease(activate("work")), leasing).getFirst().key());
   }
 
   @Test
@@ -122,7 +123,7 @@ class LeasedJobsTest {
   void shouldLeaveALeasedJobToPollsIfNoStreamTakesLeases() {
     // given
     Asker without = partition.submit(0, stream(false), plain);
-    ask(0, activate("work").leasing(), leasing);
+    ask(0, withLease(activate("work")), leasing);
 
     // when
     giveUp();
@@ -145,7 +146,7 @@ class LeasedJobsTest {
     partition.submit(0, new EndJobStream(1, "work"), streaming);
 
     // then
-    assertEquals(leased.key(), ask(0, activate("work").leasing(), leasing).getFirst().key());
+    assertEquals(leased.key(), ask(0, withLease(activate("work")), leasing).getFirst().key());
   }
 
   @Test

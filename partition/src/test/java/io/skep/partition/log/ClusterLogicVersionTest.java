@@ -1,5 +1,6 @@
 package io.skep.partition.log;
 
+import static io.skep.domain.engine.EngineFixture.withLease;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -131,7 +132,7 @@ class ClusterLogicVersionTest {
 
     // then
     assertNull(refusal(PermittedCommand.of(JobChanges.NONE.withRetries(1).of(1, ""), Grants.NONE)));
-    assertNotNull(refusal(poll.leasing()));
+    assertNotNull(refusal(withLease(poll)));
     assertNotNull(refusal(new CreateBatch(1, 0, BatchWork.updating(priority), List.of())));
     for (Command command :
         List.of(

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.port.in.DiskSettings;
 import io.skep.port.out.SimulatedTime;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -132,7 +133,8 @@ class DiskRoomTest {
   void shouldFindRoomOnADiskThatNobodyLooksAt() {
     // given
     disk.freeBytes = 0;
-    var unwatched = new DiskRoomUseCase(DiskSettings.unwatched(), disk, time, told);
+    var unwatched =
+        new DiskRoomUseCase(new DiskSettings(false, Duration.ZERO, 1, 0), disk, time, told);
 
     // when
     unwatched.start();

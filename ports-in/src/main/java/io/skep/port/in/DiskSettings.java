@@ -24,9 +24,4 @@ public record DiskSettings(
               .formatted(interval));
     }
   }
-
-  /// For a disk that nobody looks at.
-  public static DiskSettings unwatched() {
-    return new DiskSettings(false, Duration.ZERO, 1, 0);
-  }
 }

@@ -66,11 +66,6 @@ public final class HistoryException extends RuntimeException {
     return new HistoryException(message, null, true, Reply.Reason.ANSWER_TOO_LARGE);
   }
 
-  /// Whether it did not answer in time, and may do so later.
-  public boolean isAway() {
-    return reason == Reply.Reason.TIMEOUT;
-  }
-
   /// How the client is refused; [Reply.Reason#INTERNAL] for a fault of the broker.
   public Reply.Reason reason() {
     return reason;

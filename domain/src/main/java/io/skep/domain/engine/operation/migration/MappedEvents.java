@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Applies the mapping instructions of a migration to the events that elements wait for.
 final class MappedEvents {
@@ -40,7 +41,7 @@ final class MappedEvents {
   }
 
   /// Why the events of an instance cannot become those that they are mapped to, `null` if they can.
-  String problemOf(ElementInstance instance, Element to) {
+  @Nullable String problemOf(ElementInstance instance, Element to) {
     var sources = new HashMap<Integer, String>();
     for (AwaitedEvent awaited : Subscriptions.awaitedEvents(instance)) {
       AwaitedEvent moved = targetOf(awaited, instance, to);
@@ -65,7 +66,8 @@ final class MappedEvents {
 
   /// `null` if it is mapped to nothing that the new element waits for.
   @SuppressWarnings("ReferenceEquality") // a model has one object for each element
-  private AwaitedEvent targetOf(AwaitedEvent awaited, ElementInstance instance, Element to) {
+  private @Nullable AwaitedEvent targetOf(
+      AwaitedEvent awaited, ElementInstance instance, Element to) {
     Element event = instance.definition().model().element(awaited.index());
     String id = event == instance.element() ? to.id() : targets.get(event.id());
     for (AwaitedEvent each : Subscriptions.awaitedEvents(to, target))

@@ -8,6 +8,7 @@ import io.skep.domain.engine.process.element.model.Flow;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Applies the mapping instructions of a migration to the tokens that wait at joins.
 final class MappedTokens {
@@ -24,7 +25,7 @@ final class MappedTokens {
   /// @param to what takes the place of the scope's element
   /// @param counted takes flows of the target and how many tokens wait on them, in pairs
   /// @return why the tokens cannot be migrated, `null` if they can
-  String map(ElementInstance scope, Element to, List<Long> counted) {
+  @Nullable String map(ElementInstance scope, Element to, List<Long> counted) {
     if (!scope.hasOnlyCountedTokens() && !turn.has(Feature.MIGRATION_AT_ANY_STEP))
       return "a token is on its way in element with id '%s'. Try again."
           .formatted(scope.element().id());
@@ -46,7 +47,7 @@ final class MappedTokens {
   }
 
   /// @param taken indexes of the flows that other tokens of the scope go to
-  private String problemOf(
+  private @Nullable String problemOf(
       ElementInstance scope, Element to, Flow flow, Flow moved, Set<Integer> taken) {
     Element join = counterparts.target().element(moved.target());
     String before = scope.definition().model().element(flow.target()).id();

@@ -26,7 +26,6 @@ import io.skep.domain.engine.process.element.event.definition.CompensationDefini
 import io.skep.domain.engine.process.element.lifecycle.DeferredEvents;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Flow;
-import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
 import io.skep.domain.engine.process.element.task.ConvertedUserTask;
 import io.skep.domain.engine.process.element.task.NativeUserTask;
 import io.skep.domain.engine.process.element.task.UserJobTask;
@@ -44,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /// The plan for each element instance of a process instance that is migrated to another definition.
 final class MigrationPlan {
@@ -92,7 +92,7 @@ final class MigrationPlan {
       Place before,
       Element to,
       int after,
-      ConvertedUserTask converted,
+      @Nullable ConvertedUserTask converted,
       List<MovedEvent> kept,
       List<Element> keptBefore,
       List<Part> closed,
@@ -108,7 +108,7 @@ final class MigrationPlan {
   /// Plans for the process instance and all that lives in it. Changes nothing.
   ///
   /// @return why it cannot be migrated, `null` if it can
-  String prepare() {
+  @Nullable String prepare() {
     String problem = add(root, target.model().root());
     if (problem == null && turn.has(Feature.MIGRATED_MESSAGES))
       problem = MigratedMessages.problemOf(root.key(), target.bpmnProcessId(), turn);
@@ -123,7 +123,7 @@ final class MigrationPlan {
     return next.problem();
   }
 
-  private String add(ElementInstance instance, Element to) {
+  private @Nullable String add(ElementInstance instance, Element to) {
     if ((instance.endedBy() >= 0 || instance.isInterrupted())
         && !turn.has(Feature.MIGRATION_AT_ANY_STEP))
       return "element with id '%s' is about to end. Try again.".formatted(instance.element().id());
@@ -155,14 +155,14 @@ final class MigrationPlan {
     return null;
   }
 
-  private ConvertedUserTask converted(ElementInstance instance, Element to) {
+  private @Nullable ConvertedUserTask converted(ElementInstance instance, Element to) {
     boolean hasJob = instance.isActive() && instance.part(PartKind.JOB) != 0;
     return hasJob && instance.element() instanceof UserJobTask && to instanceof NativeUserTask task
         ? new ConvertedUserTask(instance, task, target, turn)
         : null;
   }
 
-  private String problemOfListeners(ElementInstance instance, Element to) {
+  private @Nullable String problemOfListeners(ElementInstance instance, Element to) {
     if (!turn.has(Feature.LISTENERS_MIGRATED_BY_TYPE)) return null;
     String problem = MigratedListeners.problemOf(instance, to, turn);
     return problem != null ? problem : MigratedTaskListeners.problemOf(instance, to, turn);
@@ -170,14 +170,14 @@ final class MigrationPlan {
 
   /// @param around what takes the place of its scope
   /// @return `null` if nothing is to take its place
-  private Element targetOf(ElementInstance child, Element around) {
+  private @Nullable Element targetOf(ElementInstance child, Element around) {
     int implicit = around.implicitTargetOf(child.element());
     if (implicit >= 0) return target.model().element(implicit);
     String id = targets.get(child.element().id());
     return id == null ? null : target.model().find(id);
   }
 
-  private String problemOf(ElementInstance child, Element to, Element around) {
+  private @Nullable String problemOf(ElementInstance child, Element to, Element around) {
     Element from = child.element();
     if (to == null)
       return "no mapping instruction defined for active element with id '%s'. Elements cannot be migrated without a mapping."
@@ -192,10 +192,8 @@ final class MigrationPlan {
     if (from.getClass() != to.getClass() && !becomesNative)
       return "active element with id '%s' is mapped to an element with id '%s' that is implemented in another way. Elements must be mapped to elements with the same implementation."
           .formatted(from.id(), to.id());
-    if (from instanceof MultiInstance loop
-        && loop.sequential() != ((MultiInstance) to).sequential())
-      return "active element with id '%s' runs its activities %s, and the element with id '%s' does not. That cannot be changed."
-          .formatted(from.id(), loop.sequential() ? "one after the other" : "at once", to.id());
+    String problem = from.problemOfMigrationTo(to);
+    if (problem != null) return problem;
     if (around instanceof CompensationThrowEvent && turn.has(Feature.MIGRATION_AT_ANY_STEP))
       return problemOfHandler(from, to);
     if (to.node().scope() != around.index())
@@ -205,7 +203,7 @@ final class MigrationPlan {
   }
 
   /// What undoes an activity lives in the event that has asked for it, wherever it is drawn.
-  private String problemOfHandler(Element from, Element to) {
+  private @Nullable String problemOfHandler(Element from, Element to) {
     boolean undoes =
         from instanceof BoundaryEvent
             ? isCompensation(to)
@@ -215,12 +213,12 @@ final class MigrationPlan {
         .formatted(from.id(), to.id());
   }
 
-  private static boolean isCompensation(Element event) {
+  private static boolean isCompensation(@Nullable Element event) {
     return event instanceof BoundaryEvent boundary
         && boundary.event() instanceof CompensationDefinition;
   }
 
-  private String mapEvents(ElementInstance instance, Move move) {
+  private @Nullable String mapEvents(ElementInstance instance, Move move) {
     for (int i = 0; i < instance.partCount(); i++) {
       Part part = turn.state().elements().parts(instance.partKind(i)).get(instance.partKey(i));
       String problem =
@@ -234,7 +232,7 @@ final class MigrationPlan {
     return subscribedTwice(move);
   }
 
-  private String mapSubscription(Move move, Subscription<?> awaited) {
+  private @Nullable String mapSubscription(Move move, Subscription<?> awaited) {
     Element event = source.model().element(awaited.event());
     boolean isOwn = event.index() == move.before().element().index();
     String to = isOwn ? move.to().id() : targets.get(event.id());
@@ -252,7 +250,7 @@ final class MigrationPlan {
 
   /// An activity was completed that can be undone. Nobody has to say what becomes of its event if
   /// that has the same id, or is gone.
-  private String mapCompensation(Move move, Compensation completed) {
+  private @Nullable String mapCompensation(Move move, Compensation completed) {
     String holder = move.before().element().id();
     if (!turn.has(Feature.MIGRATED_COMPENSATION))
       return "element with id '%s' holds completed activities that can be undone, which cannot be migrated yet."
@@ -273,7 +271,7 @@ final class MigrationPlan {
   }
 
   /// The partition of the correlation key could mistake one waiting for the other.
-  private String subscribedTwice(Move move) {
+  private @Nullable String subscribedTwice(Move move) {
     for (AwaitedEvent awaited : added(move)) {
       String name = Subscriptions.staticMessageName(awaited);
       for (Part closed : move.closed()) {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Migrates process instances to another definition, all or nothing.
 public final class Migrations {
@@ -82,7 +83,7 @@ public final class Migrations {
     return targets;
   }
 
-  private static String problemOf(
+  private static @Nullable String problemOf(
       MigrateProcessInstance command, ProcessModel source, ProcessModel target, Turn turn) {
     Set<String> sourceFlows = flowIds(source);
     Set<String> targetFlows = flowIds(target);

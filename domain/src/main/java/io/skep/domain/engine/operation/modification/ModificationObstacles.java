@@ -4,6 +4,7 @@ import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementState;
 import io.skep.domain.engine.process.element.PartKind;
+import org.jspecify.annotations.Nullable;
 
 /// Finds reasons to reject a valid modification in the present state of an instance. Each reason
 /// names what has to happen first.
@@ -11,7 +12,7 @@ final class ModificationObstacles {
   private ModificationObstacles() {}
 
   /// Why nothing can be activated in a scope, `null` if something can.
-  static String toActivationIn(ElementInstance scope, Turn turn) {
+  static @Nullable String toActivationIn(ElementInstance scope, Turn turn) {
     for (ElementInstance at = scope; at != null; at = turn.state().elements().get(at.aroundKey())) {
       String name = "instance '%d' of element '%s'".formatted(at.key(), at.element().id());
       if (at.isTerminating() || at.endedBy() >= 0)

@@ -27,6 +27,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Activates and terminates elements of a process instance on request, all or nothing.
 public final class Modifications {
@@ -87,7 +88,7 @@ public final class Modifications {
   }
 
   /// `null` if there is none.
-  private static String obstacleTo(
+  private static @Nullable String obstacleTo(
       ModifyProcessInstance command, ElementInstance root, Set<Long> ending, Turn turn) {
     if (!turn.has(Feature.CHECKED_ACTIVATIONS)) return null;
     for (Activation activation : command.activations()) {
@@ -147,7 +148,7 @@ public final class Modifications {
                     other.scopeKey() == enter.scopeKey() && other.element() == enter.element());
   }
 
-  private static String problemOf(
+  private static @Nullable String problemOf(
       ModifyProcessInstance command, ElementInstance root, Set<Long> ending, Turn turn) {
     ProcessModel model = root.definition().model();
     var unknown = new ArrayList<String>();
@@ -191,7 +192,7 @@ public final class Modifications {
     return FlowScopes.of(root, element.index(), activation.ancestorKey(), ending, turn);
   }
 
-  private static String problemOf(
+  private static @Nullable String problemOf(
       Activation activation, ElementInstance root, Set<Long> ending, Turn turn) {
     ProcessModel model = root.definition().model();
     Element element = model.find(activation.elementId());

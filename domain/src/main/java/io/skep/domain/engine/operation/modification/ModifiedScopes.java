@@ -5,7 +5,6 @@ import io.skep.domain.engine.process.element.AfterEndings;
 import io.skep.domain.engine.process.element.ElementCommand.TerminateElement;
 import io.skep.domain.engine.process.element.ElementCommand.TerminateEmptied;
 import io.skep.domain.engine.process.element.ElementInstance;
-import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
 import io.skep.domain.engine.process.element.lifecycle.Endings;
 import io.skep.domain.engine.process.instance.Children;
 import java.util.LinkedHashMap;
@@ -65,19 +64,8 @@ final class ModifiedScopes {
       else if (!child.isTerminating()) keeps = true;
     }
     if (!loses) return false;
-    AfterEndings then = after(instance, keeps);
+    AfterEndings then = instance.element().afterModification(instance.key(), keeps, gaining);
     afterEndings.put(instance.key(), then);
     return then == AfterEndings.TERMINATE;
-  }
-
-  /// @param keeps whether something lives on in the scope
-  private AfterEndings after(ElementInstance scope, boolean keeps) {
-    if (!(scope.element() instanceof AdHocSubProcess adHoc))
-      return keeps ? AfterEndings.CONTINUE : AfterEndings.TERMINATE;
-    // Its last token has moved out. To complete as well would make a second token behind it.
-    if (!keeps && !gaining.isEmpty()) return AfterEndings.TERMINATE;
-    // The worker hears of an activity that takes the place of another when that one ends.
-    boolean asks = adHoc.work() != null && !gaining.contains(scope.key());
-    return asks ? AfterEndings.ASK_WORKER : AfterEndings.CONTINUE;
   }
 }

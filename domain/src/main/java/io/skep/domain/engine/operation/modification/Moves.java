@@ -15,12 +15,13 @@ import io.skep.domain.engine.process.instance.Children;
 import io.skep.domain.engine.process.instance.FlowScopes;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Resolves the element ids that a modification names to element instances.
 ///
 /// @param command says the same by keys only
 /// @param problem why it cannot be said, `null` if it can
-record Moves(ModifyProcessInstance command, String problem) {
+record Moves(@Nullable ModifyProcessInstance command, @Nullable String problem) {
 
   static Moves resolve(ModifyProcessInstance command, ElementInstance root, Turn turn) {
     if (command.terminatedElementIds().isEmpty() && command.moves().isEmpty())

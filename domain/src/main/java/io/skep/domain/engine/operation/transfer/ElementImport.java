@@ -10,9 +10,7 @@ import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.ElementEvent.Cause;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.adhoc.AdHocActivation;
-import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
 import io.skep.domain.engine.process.element.adhoc.AdHocSubProcesses;
-import io.skep.domain.engine.process.element.container.EventSubProcess;
 import io.skep.domain.engine.process.element.event.BoundaryEvent;
 import io.skep.domain.engine.process.element.event.CompensationThrowEvent;
 import io.skep.domain.engine.process.element.event.LinkThrowEvent;
@@ -24,7 +22,6 @@ import io.skep.domain.engine.process.element.lifecycle.Scopes;
 import io.skep.domain.engine.process.element.model.Container;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ElementType;
-import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstances;
 import io.skep.domain.engine.process.element.task.CallActivity;
 import io.skep.domain.engine.process.secret.Secrets;
@@ -42,7 +39,6 @@ final class ElementImport {
 
   private final Installation in;
   private final Turn turn;
-  private final LoopImport loops;
   private final TokenImport tokens;
   private final EventImport events;
   private final JobImport jobs;
@@ -52,7 +48,6 @@ final class ElementImport {
   ElementImport(Installation in) {
     this.in = in;
     turn = in.turn;
-    loops = new LoopImport(in);
     tokens = new TokenImport(in);
     events = new EventImport(in);
     jobs = new JobImport(in);
@@ -103,9 +98,10 @@ final class ElementImport {
   void fill(Imported it, @Nullable Imported scope) {
     setVariables(it, scope);
     become(it);
-    loops.prepare(it);
+    boolean hasBegun = it.stage != Stage.BEFORE && it.stage != Stage.ACTIVATING;
+    if (hasBegun) it.container.beforeChildren(it);
     if (it.stage == Stage.ACTIVE || it.stage == Stage.TERMINATING) fillScope(it);
-    loops.count(it);
+    if (hasBegun) it.container.afterChildren(it);
     readEndings(it);
     tasks.install(it);
     jobs.install(it);
@@ -116,8 +112,7 @@ final class ElementImport {
   private void setVariables(Imported it, @Nullable Imported scope) {
     JsonObject variables = it.given.get("variables").object();
     if (!in.hasRoom(variables.size())) return;
-    boolean isIteration = scope != null && scope.element() instanceof MultiInstance;
-    if (scope != null && isIteration) loops.place(it, scope, variables);
+    if (scope != null) scope.container.placeChild(it, variables);
     // As at the source, the mappings do not see the variables that they make.
     placeSecrets(it);
     Variables.setLocal(it.key(), it.place.processInstanceKey(), variables, turn);
@@ -187,8 +182,8 @@ final class ElementImport {
       given.skip();
       return;
     }
-    if (around instanceof AdHocSubProcess adHoc && around.wrapsActivity(element)) {
-      wrap(given, scope, scope.model().element(adHoc.inner()));
+    if (around.wrapsActivity(element)) {
+      wrap(given, scope, scope.model().element(element.node().scope()));
       return;
     }
     Stage stage = stageOf(given, element);
@@ -198,7 +193,7 @@ final class ElementImport {
       tokens.leave(given, element, scope);
     } else {
       Place place = Elements.placeIn(scope.self(), element, turn);
-      var it = new Imported(given, place, stage, scope.lookups, turn);
+      var it = new Imported(given, place, stage, scope.lookups, in);
       scope.inner.add(it);
       begin(it);
       fill(it, scope);
@@ -207,7 +202,7 @@ final class ElementImport {
 
   private void wrap(Given activity, Imported adHoc, Element inner) {
     Place place = Elements.placeIn(adHoc.self(), inner, turn);
-    var it = new Imported(activity, place, Stage.ACTIVE, adHoc.lookups, turn);
+    var it = new Imported(activity, place, Stage.ACTIVE, adHoc.lookups, in);
     adHoc.inner.add(it);
     turn.append(new ElementEvent.ElementActivating(place, Cause.START, startOf(activity)));
     turn.append(new ElementEvent.ElementActivated(place));
@@ -242,11 +237,7 @@ final class ElementImport {
   }
 
   private void readAfterEndings(Imported it) {
-    List<AfterEndings> possible =
-        it.element() instanceof AdHocSubProcess
-            ? List.of(AfterEndings.CONTINUE, AfterEndings.TERMINATE, AfterEndings.ASK_WORKER)
-            : List.of(AfterEndings.CONTINUE, AfterEndings.TERMINATE);
-    AfterEndings then = it.given.get("afterEndings").oneOf(possible);
+    AfterEndings then = it.given.get("afterEndings").oneOf(it.container.possibleAfterEndings());
     if (then != null && it.stage == Stage.ACTIVATING && turn.has(Feature.IMPORTED_HOLDS))
       it.given.get("afterEndings").expected("none for an element that is not active yet");
     else if (then != null) turn.append(new ElementEvent.EndingsAwaited(it.key(), then));
@@ -270,11 +261,7 @@ final class ElementImport {
   private static boolean interrupts(Element event, Imported scope) {
     boolean isBeginning = scope.stage == Stage.BEFORE || scope.stage == Stage.ACTIVATING;
     if (event.type() == ElementType.START_EVENT) return scope.stage != Stage.ACTIVE;
-    return !isBeginning
-        && (event.endsScope()
-            || event instanceof EventSubProcess
-            || event instanceof AdHocActivation
-            || scope.element() instanceof MultiInstance);
+    return !isBeginning && scope.container.isInterruptedBy(event);
   }
 
   private static boolean ends(Element event, Element element) {

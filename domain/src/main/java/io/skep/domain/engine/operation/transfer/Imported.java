@@ -5,6 +5,9 @@ import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ProcessModel;
+import io.skep.domain.engine.process.variable.VariableScope;
+import io.skep.domain.engine.process.variable.Variables;
+import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,14 +34,21 @@ final class Imported {
   /// Whether something in this scope was given that has left it for good.
   boolean hasLeftChild;
 
-  private final Turn turn;
+  final Turn turn;
 
-  Imported(Given given, Place place, Stage stage, Lookups lookups, Turn turn) {
+  /// See [Installation#isExact].
+  final boolean isExact;
+
+  final ContainerTransfer container;
+
+  Imported(Given given, Place place, Stage stage, Lookups lookups, Installation in) {
     this.given = given;
     this.place = place;
     this.stage = stage;
     this.lookups = lookups;
-    this.turn = turn;
+    turn = in.turn;
+    isExact = in.isExact;
+    container = ContainerTransfer.of(place.element());
   }
 
   long key() {
@@ -82,5 +92,14 @@ final class Imported {
           "Expected a value here or from the model, but: %s",
           turn.state().incidents().get(turn.lastKey()).created().message());
     return value;
+  }
+
+  /// Sets a variable that the element lacks.
+  void addVariable(String name, byte[] value) {
+    VariableScope there = turn.state().variables().get(key());
+    if (there != null && there.indexOf(name) >= 0) return;
+    var variable = JsonObject.of(List.of(name), List.of(value));
+    Variables.setLocal(key(), place.processInstanceKey(), variable, turn);
+    given.get("variables").workedOut("the variable '%s'".formatted(name));
   }
 }

@@ -135,7 +135,7 @@ final class Installation {
     var place = new Place(key, key, 0, process, process.model().root());
     Stage stage = elements.stageOf(given, place.element());
     Lookups names = lookups.computeIfAbsent(process.key(), _ -> new Lookups(process.model()));
-    var imported = new Imported(given, place, stage, names, turn);
+    var imported = new Imported(given, place, stage, names, this);
     processes.add(imported);
     InstanceDetails details = details(given, process, caller == null && isBusinessIdUnique);
     if (caller == null)

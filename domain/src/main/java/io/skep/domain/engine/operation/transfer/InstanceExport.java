@@ -10,7 +10,6 @@ import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.element.Iterations;
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.element.model.ProcessModel;
-import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstances;
 import io.skep.domain.engine.process.message.StartLockTable;
 import io.skep.domain.engine.process.trace.InstanceTrace;
@@ -185,19 +184,8 @@ public final class InstanceExport {
     if (loop == null) return;
     var progress = new Members().number("completed", loop.completed());
     progress.flag("conditionMet", loop.ends());
-    if (!(self.element() instanceof MultiInstance body)) {
-      out.members("adHoc", progress);
-      return;
-    }
     if (loop.items() != null) count(loop.items().length);
-    out.members(
-        "multiInstance",
-        progress
-            .number("size", loop.size())
-            .number("started", loop.started())
-            .number("terminated", loop.terminated())
-            .flag("readsAgain", loop.readsAgain() && body.sequential())
-            .json("items", loop.items()));
+    ContainerTransfer.of(self.element()).export(loop, progress, out);
   }
 
   private static void endings(ElementInstance self, Members out) {

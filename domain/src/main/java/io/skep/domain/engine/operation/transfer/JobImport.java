@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.PartKind;
-import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
 import io.skep.domain.engine.process.element.lifecycle.Extraction;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Listener;
@@ -71,10 +70,9 @@ final class JobImport {
   private boolean isMissing(Imported it) {
     if (in.isExact || it.stage != Stage.ACTIVE || in.steps.ends(it) || it.self().endedBy() >= 0)
       return false;
-    if (!(it.element() instanceof AdHocSubProcess adHoc))
+    if (it.container.work() == null)
       return it.element() instanceof JobTask || it.element() instanceof UserJobTask;
-    return adHoc.work() != null
-        && it.self().isEmpty()
+    return it.self().isEmpty()
         && !it.self().iterations().ends()
         && it.given.get("incidents").items().isEmpty();
   }
@@ -84,7 +82,7 @@ final class JobImport {
     Element element = it.element();
     UserTask task = taskOf(it);
     if (task != null) return task.waiting() == null ? List.of() : List.of(task.waiting().event());
-    boolean isChosen = element instanceof AdHocSubProcess adHoc && adHoc.work() != null;
+    boolean isChosen = it.container.work() != null;
     return switch (it.stage) {
       case ACTIVATING -> List.of(element.firstListenerKind());
       case ACTIVE -> {
@@ -111,9 +109,9 @@ final class JobImport {
     if (kind.isListener()) return reach(kind, given, it);
     UserTask task = taskOf(it);
     if (task != null) return TaskListeners.asked(task, requireNonNull(task.waiting()));
+    if (kind == JobKind.AD_HOC_SUB_PROCESS) return it.container.work();
     return switch (it.element()) {
       case JobTask work -> new Listener(kind, work.jobType(), work.retries(), work.headers());
-      case AdHocSubProcess adHoc -> adHoc.work();
       default ->
           new Listener(
               kind, StaticText.string(UserJobTask.JOB_TYPE), StaticText.of("1"), Turn.nothing());

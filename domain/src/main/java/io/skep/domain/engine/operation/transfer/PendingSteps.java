@@ -6,7 +6,6 @@ import io.skep.domain.engine.process.condition.ConditionCommand.CheckCondition;
 import io.skep.domain.engine.process.element.ElementCommand.ActivateElement;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueListeners;
-import io.skep.domain.engine.process.element.ElementCommand.ContinueLoop;
 import io.skep.domain.engine.process.element.ElementCommand.EnterElement;
 import io.skep.domain.engine.process.element.ElementCommand.EnterEvent;
 import io.skep.domain.engine.process.element.ElementCommand.ResumeElement;
@@ -15,15 +14,10 @@ import io.skep.domain.engine.process.element.ElementCommand.TerminateEmptied;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.adhoc.AdHocActivation;
-import io.skep.domain.engine.process.element.adhoc.AdHocCommand.Activity;
-import io.skep.domain.engine.process.element.adhoc.AdHocCommand.ContinueAdHoc;
-import io.skep.domain.engine.process.element.adhoc.AdHocJobs;
-import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
 import io.skep.domain.engine.process.element.model.Container;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ElementType;
 import io.skep.domain.engine.process.element.model.Flow;
-import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
 import io.skep.domain.engine.process.job.JobResult;
 import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.process.usertask.TaskListeners;
@@ -142,16 +136,15 @@ final class PendingSteps {
     return switch (kind) {
       case TAKE_FLOW, BEGIN_SCOPE, ENTER_EVENT, ENTER_ELEMENT ->
           ElementImport.isScope(at.element())
-                  && !(at.element() instanceof MultiInstance)
+                  && at.container.hasEntrySteps()
                   && at.stage == Stage.ACTIVE
               ? entry(given, kind, at)
               : null;
       case COMPLETE -> mayComplete(at) ? new CompleteElement(key, variables(given)) : null;
       case CONTINUE_LISTENERS -> new ContinueListeners(key, variables(given));
       case CONTINUE_TASK -> taskResult(given, at);
-      case CONTINUE_AD_HOC -> adHocResult(given, at);
       case CHECK_CONDITION -> check(given.get("eventId").text(""), at);
-      case CONTINUE_LOOP -> at.element() instanceof MultiInstance ? new ContinueLoop(key) : null;
+      case CONTINUE_LOOP, CONTINUE_AD_HOC -> at.container.readStep(given, kind, at);
       case RETRY -> new ResumeElement(key);
       case TERMINATE -> new TerminateElement(key);
       case TERMINATE_EMPTIED -> new TerminateEmptied(key);
@@ -226,21 +219,7 @@ final class PendingSteps {
         : null;
   }
 
-  private @Nullable Command adHocResult(Given given, Imported at) {
-    if (!(at.element() instanceof AdHocSubProcess)) return null;
-    List<Activity> activities =
-        given.get("activities").items().stream()
-            .map(each -> new Activity(each.get("elementId").text(""), variables(each)))
-            .toList();
-    var result =
-        new JobResult(
-            activities, given.get("conditionMet").flag(), given.get("cancelRemaining").flag());
-    return isPossible(given, AdHocJobs.problemOf(result, at.key(), turn))
-        ? new ContinueAdHoc(at.key(), result)
-        : null;
-  }
-
-  private static boolean isPossible(Given step, @Nullable String problem) {
+  static boolean isPossible(Given step, @Nullable String problem) {
     if (problem != null) step.fault("Expected what a worker can have answered, but %s", problem);
     return problem == null;
   }

@@ -4,20 +4,16 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementCommand.ActivateElement;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
-import io.skep.domain.engine.process.element.ElementCommand.ContinueLoop;
 import io.skep.domain.engine.process.element.ElementCommand.TerminateElement;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementState;
-import io.skep.domain.engine.process.element.Iterations;
 import io.skep.domain.engine.process.element.PartKind;
-import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
 import io.skep.domain.engine.process.element.event.Subscription;
 import io.skep.domain.engine.process.element.gateway.ParallelGateway;
 import io.skep.domain.engine.process.element.model.Container;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.element.model.Listener;
-import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
 import io.skep.domain.engine.process.element.task.CallActivity;
 import io.skep.domain.engine.process.element.task.JobTask;
 import io.skep.domain.engine.process.element.task.NativeUserTask;
@@ -75,7 +71,7 @@ final class Viability {
     for (Imported inner : it.inner) check(inner, isDoomed, endsAll);
   }
 
-  private void add(Imported it, StepKind kind, Command step, String what) {
+  void add(Imported it, StepKind kind, Command step, String what) {
     if (in.isExact) it.given.fault("Expected a step for %s, but there is none", what);
     it.given.workedOut("a step for " + what);
     in.steps.add(it, kind, step);
@@ -86,8 +82,10 @@ final class Viability {
     return key == 0 ? null : turn.state().jobs().get(key);
   }
 
+  /// Counts the jobs, incidents and steps that an element waits for.
+  ///
   /// @param answer the step by which the answer of a listener comes
-  private int listenersAwaited(Imported it, StepKind answer) {
+  int listenersAwaited(Imported it, StepKind answer) {
     Job job = jobOf(it);
     boolean isAsked = job != null && job.origin().kind() != JobKind.AD_HOC_SUB_PROCESS;
     // One of them may be for deferred events.
@@ -189,7 +187,7 @@ final class Viability {
     }
     if (self.isEmptied()) return;
     if (ElementImport.isScope(it.element())) checkJoins(it);
-    if (it.element() instanceof MultiInstance loop) checkLoop(it, loop);
+    it.container.addMissingStep(it, this);
     if (!waits(it) && !(it.has(StepKind.COMPLETE) && self.isEmpty())) {
       if (it.hasLeftChild)
         add(it, StepKind.COMPLETE, new CompleteElement(it.key(), Turn.nothing()), "its completion");
@@ -207,17 +205,11 @@ final class Viability {
       case CallActivity _ -> self.calledKey() != 0;
       case NativeUserTask _ -> self.part(PartKind.USER_TASK) != 0;
       case JobTask _, UserJobTask _ -> self.part(PartKind.JOB) != 0;
-      case MultiInstance _ -> !self.isEmpty() || (!self.iterations().ends() && goesOn(it));
-      case AdHocSubProcess _ -> !self.isEmpty() || !self.iterations().ends();
       default -> {
         if (!ElementImport.isScope(element)) yield self.endedBy() < 0 && waitsForItsEvent(it);
-        yield !self.isEmpty() || it.has(StepKind.BEGIN_SCOPE) || it.has(StepKind.ENTER_EVENT);
+        yield !self.isEmpty() || it.container.waitsWhenEmpty(it, this);
       }
     };
-  }
-
-  private boolean goesOn(Imported loop) {
-    return loop.has(StepKind.CONTINUE_LOOP) || listenersAwaited(loop, StepKind.CONTINUE_LOOP) > 0;
   }
 
   private boolean waitsForItsEvent(Imported it) {
@@ -235,14 +227,6 @@ final class Viability {
 
   private static boolean isOwn(int event, Imported it) {
     return event == it.element().index() || it.element().isLeftByEvents();
-  }
-
-  private void checkLoop(Imported it, MultiInstance loop) {
-    Iterations state = it.self().iterations();
-    boolean hasItems = !loop.sequential() && state.started() < state.size();
-    boolean isIdle = it.self().isEmpty() && !it.has(StepKind.COMPLETE);
-    if ((hasItems || isIdle) && !state.ends() && !goesOn(it))
-      add(it, StepKind.CONTINUE_LOOP, new ContinueLoop(it.key()), "its next item or its end");
   }
 
   /// Has each join look whether it can go on. In an exact instance they have.

@@ -150,11 +150,6 @@ public sealed interface JobCommand extends Command {
       return withLease && (!renewsOnly || job.isLeased());
     }
 
-    /// The same request with leases.
-    public ActivateJobs leasing() {
-      return copy(maxJobs, maxBytes, processes, true, false);
-    }
-
     @Override
     public CommandKind kind() {
       if (withLease) return LEASING;

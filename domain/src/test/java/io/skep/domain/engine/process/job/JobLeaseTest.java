@@ -2,6 +2,7 @@ package io.skep.domain.engine.process.job;
 
 import static io.skep.domain.engine.EngineFixture.TENANT;
 import static io.skep.domain.engine.EngineFixture.assertRejected;
+import static io.skep.domain.engine.EngineFixture.withLease;
 import static io.skep.domain.engine.Rejection.Reason.INVALID_STATE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -98,7 +99,7 @@ class JobLeaseTest {
 
     // when
     for (int i = 0; i < 10; i++) {
-      List<ActivatedJob> jobs = jobs(POLL.leasing());
+      List<ActivatedJob> jobs = jobs(withLease(POLL));
       jobs.forEach(job -> tokens.add(job.leaseToken()));
       run(YieldJobs.of(jobs));
     }
@@ -122,8 +123,8 @@ class JobLeaseTest {
     String token = lease().leaseToken();
 
     // then
-    assertEquals(token, jobs(replica, POLL.leasing()).getFirst().leaseToken());
-    assertNotEquals(token, jobs(restored, POLL.leasing()).getFirst().leaseToken());
+    assertEquals(token, jobs(replica, withLease(POLL)).getFirst().leaseToken());
+    assertNotEquals(token, jobs(restored, withLease(POLL)).getFirst().leaseToken());
   }
 
   @Test
@@ -182,7 +183,7 @@ class JobLeaseTest {
     // then
     assertEquals(
         List.of(others.getLast().key(), oldest.key(), others.getFirst().key()),
-        jobs(POLL.leasing()).stream().map(ActivatedJob::key).toList());
+        jobs(withLease(POLL)).stream().map(ActivatedJob::key).toList());
   }
 
   @Test
@@ -214,7 +215,7 @@ class JobLeaseTest {
   }
 
   private ActivatedJob lease() {
-    return jobs(POLL.leasing()).getFirst();
+    return jobs(withLease(POLL)).getFirst();
   }
 
   private List<ActivatedJob> jobs(Command request) {

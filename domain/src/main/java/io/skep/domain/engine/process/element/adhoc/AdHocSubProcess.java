@@ -1,6 +1,7 @@
 package io.skep.domain.engine.process.element.adhoc;
 
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.AfterEndings;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.container.MigratedContainers;
 import io.skep.domain.engine.process.element.model.Container;
@@ -10,6 +11,7 @@ import io.skep.domain.engine.process.element.model.Node;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
+import java.util.Set;
 
 /// A sub-process whose activities are activated on request, in any order and any number of times.
 ///
@@ -72,6 +74,15 @@ public record AdHocSubProcess(
   @Override
   public void prepare(ElementInstance self, Turn turn) {
     AdHocSubProcesses.prepare(self, this, turn);
+  }
+
+  @Override
+  public AfterEndings afterModification(long key, boolean keeps, Set<Long> activating) {
+    // Its last token has moved out. To complete as well would make a second token behind it.
+    if (!keeps && !activating.isEmpty()) return AfterEndings.TERMINATE;
+    // The worker hears of an activity that takes the place of another when that one ends.
+    boolean asks = work != null && !activating.contains(key);
+    return asks ? AfterEndings.ASK_WORKER : AfterEndings.CONTINUE;
   }
 
   @Override

@@ -1,10 +1,13 @@
 package io.skep.domain.engine.process.element.model;
 
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.AfterEndings;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.lifecycle.Scopes;
 import io.skep.domain.json.JsonObject;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The behaviour of an element as a flow scope, when the state of its children changes. The
 /// defaults are those of an embedded sub-process. They also serve the one scope that is no
@@ -42,6 +45,19 @@ public sealed interface ScopeBehavior permits Element {
 
   /// Sets up an instance that a modification has made, which does not begin with anything itself.
   default void prepare(ElementInstance self, Turn turn) {}
+
+  /// Why an instance cannot be migrated to another element of the same class; `null` if it can.
+  default @Nullable String problemOfMigrationTo(Element target) {
+    return null;
+  }
+
+  /// What it does once the children that a modification terminates have ended.
+  ///
+  /// @param keeps whether something remains in it
+  /// @param activating keys of the scopes in which, or further inside, the modification activates
+  default AfterEndings afterModification(long key, boolean keeps, Set<Long> activating) {
+    return keeps ? AfterEndings.CONTINUE : AfterEndings.TERMINATE;
+  }
 
   /// Gives a migrated instance what this element would have given it at its beginning.
   ///

@@ -9,6 +9,7 @@ import io.skep.domain.engine.process.element.model.Node;
 import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.expression.Expression;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Runs an activity once for each item of a list. It has the flows and boundary events of the
 /// activity, which lies in it and is called the same.
@@ -68,6 +69,13 @@ public record MultiInstance(
   @Override
   public int implicitTargetOf(Element child) {
     return inner;
+  }
+
+  @Override
+  public @Nullable String problemOfMigrationTo(Element target) {
+    if (sequential == ((MultiInstance) target).sequential) return null;
+    return "active element with id '%s' runs its activities %s, and the element with id '%s' does not. That cannot be changed."
+        .formatted(id(), sequential ? "one after the other" : "at once", target.id());
   }
 
   @Override

@@ -2,40 +2,36 @@ package io.skep.domain.engine.operation.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.process.element.ElementCommand.ContinueLoop;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.Iterations;
-import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
-import io.skep.domain.engine.process.element.adhoc.AdHocSubProcesses;
 import io.skep.domain.engine.process.element.lifecycle.Completions;
 import io.skep.domain.engine.process.element.lifecycle.Extraction;
+import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
-import io.skep.domain.engine.process.variable.VariableScope;
 import io.skep.domain.engine.process.variable.Variables;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonArray;
 import io.skep.domain.json.JsonObject;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/// Installs the progress of multi-instance bodies and ad-hoc sub-processes.
-final class LoopImport {
+/// Exports and imports the progress of one multi-instance body.
+final class MultiInstanceTransfer implements ContainerTransfer {
   private static final String COUNTER = "loopCounter";
 
   /// More items than a variable has room for.
   private static final int MAX_SIZE = 4 << 20;
 
-  private final Installation in;
-  private final Turn turn;
+  private final MultiInstance loop;
 
-  /// The input collections that are known, by the keys of their bodies.
-  private final Map<Long, Items> items = new HashMap<>();
+  /// The input collection; `null` if it is not known.
+  private @Nullable Items items;
 
-  LoopImport(Installation in) {
-    this.in = in;
-    turn = in.turn;
+  MultiInstanceTransfer(MultiInstance loop) {
+    this.loop = loop;
   }
 
   /// A list with the place where each of its items ends.
@@ -55,43 +51,40 @@ final class LoopImport {
     }
   }
 
-  /// Before the children of an element are installed.
-  void prepare(Imported it) {
-    if (it.stage == Stage.BEFORE || it.stage == Stage.ACTIVATING) return;
-    if (it.element() instanceof AdHocSubProcess adHoc) prepare(it, adHoc);
-    if (!(it.element() instanceof MultiInstance loop)) return;
+  @Override
+  public void export(Iterations progress, Members members, Members out) {
+    out.members(
+        "multiInstance",
+        members
+            .number("size", progress.size())
+            .number("started", progress.started())
+            .number("terminated", progress.terminated())
+            .flag("readsAgain", progress.readsAgain() && loop.sequential())
+            .json("items", progress.items()));
+  }
+
+  @Override
+  public void beforeChildren(Imported it) {
     Given given = it.given.get("multiInstance");
     byte[] list = given.get("items").array();
-    if (list == null && it.stage == Stage.ACTIVE && needsItems(given, loop)) {
-      list = it.evaluated(given.get("items"), Extraction.list(it.self(), loop.items(), turn));
+    if (list == null && it.stage == Stage.ACTIVE && needsItems(given)) {
+      list = it.evaluated(given.get("items"), Extraction.list(it.self(), loop.items(), it.turn));
       if (list != null)
         given.get("items").workedOut(JsonArray.size(list) + " items, from the model");
     }
-    if (list != null) items.put(it.key(), new Items(list));
+    if (list != null) items = new Items(list);
   }
 
-  private static boolean needsItems(Given given, MultiInstance loop) {
+  private boolean needsItems(Given given) {
     if (given.get("readsAgain").flag() && loop.sequential()) return !given.has("size");
     int size = given.get("size").integer(-1, 0, MAX_SIZE);
     return size < 0
         || given.get("started").integer(loop.sequential() ? 0 : size, 0, MAX_SIZE) < size;
   }
 
-  private void prepare(Imported it, AdHocSubProcess adHoc) {
-    Given given = it.given.get("adHoc");
-    int completed = given.get("completed").integer(0, 0, Integer.MAX_VALUE - 1);
-    boolean ends = given.get("conditionMet").flag();
-    var progress = new Iterations(0, 0, completed, ends, null, 0, 0, true);
-    turn.append(new ElementEvent.LoopImported(it.key(), progress));
-    if (it.stage != Stage.ACTIVE) return;
-    if (!in.isExact) AdHocSubProcesses.describeActivities(it.self(), adHoc, turn);
-    // The engine relies on it, so it is made also for an exact instance.
-    if (!adHoc.results().isEmpty()) add(it, adHoc.results(), JsonArray.ofNulls(0));
-  }
-
   /// Gives a child of a body its number, and the variables that the loop has given it.
-  void place(Imported it, Imported body, JsonObject variables) {
-    var loop = (MultiInstance) body.element();
+  @Override
+  public void placeChild(Imported it, JsonObject variables) {
     Given counter = it.given.get(COUNTER);
     int at = variables.indexOf(COUNTER);
     boolean isNumber = at >= 0 && Given.isNumber((char) variables.value(at)[0]);
@@ -100,66 +93,54 @@ final class LoopImport {
       counter.expected("the number of its item, from 1, here or as a variable");
       return;
     }
-    turn.append(new ElementEvent.IterationImported(it.key(), number - 1));
+    it.turn.append(new ElementEvent.IterationImported(it.key(), number - 1));
     List<String> own = List.of(loop.item(), COUNTER);
     for (int i = 0; i < variables.size(); i++)
       if (own.contains(variables.name(i)))
-        Variables.setLocal(it.key(), it.place.processInstanceKey(), variables, i, turn);
-    if (in.isExact) return;
-    Items known = items.get(body.key());
-    if (!loop.item().isEmpty() && known != null && number <= known.size())
-      add(it, loop.item(), JsonArray.next(known.text, known.ends[number - 1]));
-    add(it, COUNTER, Integer.toString(number).getBytes(UTF_8));
+        Variables.setLocal(it.key(), it.place.processInstanceKey(), variables, i, it.turn);
+    if (it.isExact) return;
+    if (!loop.item().isEmpty() && items != null && number <= items.size())
+      it.addVariable(loop.item(), JsonArray.next(items.text, items.ends[number - 1]));
+    it.addVariable(COUNTER, Integer.toString(number).getBytes(UTF_8));
     String result = loop.resultVariable();
-    if (!result.isEmpty() && variables.indexOf(result) < 0) add(it, result, Json.nullValue());
+    if (!result.isEmpty() && variables.indexOf(result) < 0)
+      it.addVariable(result, Json.nullValue());
   }
 
-  /// Sets a variable that the element lacks.
-  private void add(Imported it, String name, byte[] value) {
-    VariableScope there = turn.state().variables().get(it.key());
-    if (there != null && there.indexOf(name) >= 0) return;
-    var variable = JsonObject.of(List.of(name), List.of(value));
-    Variables.setLocal(it.key(), it.place.processInstanceKey(), variable, turn);
-    it.given.get("variables").workedOut("the variable '%s'".formatted(name));
-  }
-
-  /// After the children of an element are installed.
-  void count(Imported it) {
-    if (!(it.element() instanceof MultiInstance loop)) return;
-    if (it.stage == Stage.BEFORE || it.stage == Stage.ACTIVATING) return;
+  @Override
+  public void afterChildren(Imported it) {
     Given given = it.given.get("multiInstance");
     if (given.isAbsent() && it.stage != Stage.ACTIVE) return;
-    Items known = items.remove(it.key());
     boolean readsAgain = given.get("readsAgain").flag() && loop.sequential();
-    int highest = highestCounter(it, loop);
-    int size = given.get("size").integer(known == null ? highest : known.size(), 0, MAX_SIZE);
+    int highest = highestCounter(it);
+    int size = given.get("size").integer(items == null ? highest : items.size(), 0, MAX_SIZE);
     int terminated = given.get("terminated").integer(0, 0, MAX_SIZE);
-    int open = (int) it.inner.stream().filter(LoopImport::isOpen).count();
+    int open = (int) it.inner.stream().filter(MultiInstanceTransfer::isOpen).count();
     int begun = given.get("completed").integer(0, 0, MAX_SIZE) + terminated + open;
     int started = number(given.get("started"), loop.sequential() ? Math.max(highest, begun) : size);
     int completed = number(given.get("completed"), Math.max(0, started - terminated - open));
     boolean ends = given.get("conditionMet").flag();
     boolean keepsItems = started < size && !readsAgain;
 
-    if (known != null && known.size() != size)
-      given.get("size").expected(known.size() + ", the number of the items");
+    if (items != null && items.size() != size)
+      given.get("size").expected(items.size() + ", the number of the items");
     else if (started > size && !readsAgain) given.get("started").expected("at most the size");
     else if (highest > started || completed + terminated + open > started)
       given.fault(
           "Expected the children, the completed and the terminated among the %d items that have begun, but they are more",
           started);
-    else if (known == null && keepsItems && it.stage == Stage.ACTIVE)
+    else if (items == null && keepsItems && it.stage == Stage.ACTIVE)
       given.get("items").expected("the input collection");
     else {
-      byte[] text = known != null && keepsItems ? known.text : null;
-      int nextAt = known != null && keepsItems ? known.ends[started] : 0;
-      turn.append(
+      byte[] text = items != null && keepsItems ? items.text : null;
+      int nextAt = items != null && keepsItems ? items.ends[started] : 0;
+      it.turn.append(
           new ElementEvent.LoopImported(
               it.key(),
               new Iterations(
                   size, started, completed, ends, text, nextAt, terminated, readsAgain)));
-      if (!in.isExact && !loop.results().isEmpty() && it.stage == Stage.ACTIVE)
-        add(it, loop.results(), JsonArray.ofNulls(size));
+      if (!it.isExact && !loop.results().isEmpty() && it.stage == Stage.ACTIVE)
+        it.addVariable(loop.results(), JsonArray.ofNulls(size));
     }
   }
 
@@ -173,7 +154,7 @@ final class LoopImport {
     return child.self().isActive() || !Completions.isCounted(child.self());
   }
 
-  private static int highestCounter(Imported body, MultiInstance loop) {
+  private int highestCounter(Imported body) {
     var seen = new BitSet();
     for (Imported child : body.inner) {
       int index = child.self().iterationIndex();
@@ -184,5 +165,39 @@ final class LoopImport {
       seen.set(index);
     }
     return seen.length();
+  }
+
+  @Override
+  public boolean isInterruptedBy(Element event) {
+    return true;
+  }
+
+  @Override
+  public boolean hasEntrySteps() {
+    return false;
+  }
+
+  @Override
+  public @Nullable Command readStep(Given given, StepKind kind, Imported at) {
+    return kind == StepKind.CONTINUE_LOOP ? new ContinueLoop(at.key()) : null;
+  }
+
+  @Override
+  public void addMissingStep(Imported it, Viability viability) {
+    Iterations state = it.self().iterations();
+    boolean hasItems = !loop.sequential() && state.started() < state.size();
+    boolean isIdle = it.self().isEmpty() && !it.has(StepKind.COMPLETE);
+    if ((hasItems || isIdle) && !state.ends() && !continues(it, viability))
+      viability.add(
+          it, StepKind.CONTINUE_LOOP, new ContinueLoop(it.key()), "its next item or its end");
+  }
+
+  @Override
+  public boolean waitsWhenEmpty(Imported it, Viability viability) {
+    return !it.self().iterations().ends() && continues(it, viability);
+  }
+
+  private static boolean continues(Imported it, Viability viability) {
+    return viability.listenersAwaited(it, StepKind.CONTINUE_LOOP) > 0;
   }
 }

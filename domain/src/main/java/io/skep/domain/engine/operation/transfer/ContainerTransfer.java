@@ -1,0 +1,82 @@
+package io.skep.domain.engine.operation.transfer;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.process.element.AfterEndings;
+import io.skep.domain.engine.process.element.Iterations;
+import io.skep.domain.engine.process.element.adhoc.AdHocActivation;
+import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
+import io.skep.domain.engine.process.element.container.EventSubProcess;
+import io.skep.domain.engine.process.element.container.ProcessRoot;
+import io.skep.domain.engine.process.element.container.SubProcess;
+import io.skep.domain.engine.process.element.model.Container;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.Listener;
+import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
+import io.skep.domain.json.JsonObject;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// How one type of container is exported and imported. The defaults are those of an embedded
+/// sub-process, and also serve the elements that are no containers.
+interface ContainerTransfer {
+  ContainerTransfer PLAIN = new ContainerTransfer() {};
+
+  /// The transfer for one instance of an element. A new container does not compile without one.
+  static ContainerTransfer of(Element element) {
+    if (!(element instanceof Container container)) return PLAIN;
+    return switch (container) {
+      case ProcessRoot _, SubProcess _, EventSubProcess _, AdHocActivation _ -> PLAIN;
+      case MultiInstance loop -> new MultiInstanceTransfer(loop);
+      case AdHocSubProcess adHoc -> new AdHocTransfer(adHoc);
+    };
+  }
+
+  /// Exports the progress of an instance.
+  ///
+  /// @param members has what all kinds of progress share
+  default void export(Iterations progress, Members members, Members out) {}
+
+  /// Imports what an instance that has begun needs before its children.
+  default void beforeChildren(Imported it) {}
+
+  /// Imports what the container has given to a child, before the child's own variables are set.
+  default void placeChild(Imported child, JsonObject variables) {}
+
+  /// Imports what follows from the children of an instance that has begun.
+  default void afterChildren(Imported it) {}
+
+  /// What it can do once the children that are being terminated have ended.
+  default List<AfterEndings> possibleAfterEndings() {
+    return List.of(AfterEndings.CONTINUE, AfterEndings.TERMINATE);
+  }
+
+  /// Whether one of its elements, other than a start event, can interrupt it.
+  default boolean isInterruptedBy(Element event) {
+    return event.endsScope()
+        || event instanceof EventSubProcess
+        || event instanceof AdHocActivation;
+  }
+
+  /// The job by which a worker chooses its activities; `null` if it has none.
+  default @Nullable Listener work() {
+    return null;
+  }
+
+  /// Whether pending steps can enter its children.
+  default boolean hasEntrySteps() {
+    return true;
+  }
+
+  /// Reads a pending step that only one type of container takes; `null` if this one does not.
+  default @Nullable Command readStep(Given given, StepKind kind, Imported at) {
+    return null;
+  }
+
+  /// Adds the step that an active instance needs to continue, if it is missing.
+  default void addMissingStep(Imported it, Viability viability) {}
+
+  /// Whether an active instance without children waits for something.
+  default boolean waitsWhenEmpty(Imported it, Viability viability) {
+    return it.has(StepKind.BEGIN_SCOPE) || it.has(StepKind.ENTER_EVENT);
+  }
+}
