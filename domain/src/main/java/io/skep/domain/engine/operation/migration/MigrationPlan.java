@@ -148,6 +148,9 @@ final class MigrationPlan {
     moves.add(move);
     for (ElementInstance child : Children.of(instance, turn)) {
       Element childTo = targetOf(child, to);
+      if (childTo == null)
+        return "no mapping instruction defined for active element with id '%s'. Elements cannot be migrated without a mapping."
+            .formatted(child.element().id());
       problem = problemOf(child, childTo, to);
       if (problem == null) problem = add(child, childTo);
       if (problem != null) return problem;
@@ -179,9 +182,6 @@ final class MigrationPlan {
 
   private @Nullable String problemOf(ElementInstance child, Element to, Element around) {
     Element from = child.element();
-    if (to == null)
-      return "no mapping instruction defined for active element with id '%s'. Elements cannot be migrated without a mapping."
-          .formatted(from.id());
     if (from.type() != to.type())
       return "active element with id '%s' and type '%s' is mapped to an element with id '%s' and different type '%s'. Elements must be mapped to elements of the same type."
           .formatted(from.id(), from.type(), to.id(), to.type());
