@@ -213,7 +213,7 @@ final class MigrationPlan {
         .formatted(from.id(), to.id());
   }
 
-  private static boolean isCompensation(@Nullable Element event) {
+  private static boolean isCompensation(Element event) {
     return event instanceof BoundaryEvent boundary
         && boundary.event() instanceof CompensationDefinition;
   }
@@ -257,7 +257,7 @@ final class MigrationPlan {
           .formatted(holder);
     Element event = source.model().element(completed.event());
     Element moved = counterparts.element(event.id());
-    if (isCompensation(moved)) move.keep(completed.key(), event, moved);
+    if (moved != null && isCompensation(moved)) move.keep(completed.key(), event, moved);
     else if (turn.has(Feature.DROPPED_COMPENSATION) && !targets.containsKey(event.id()))
       move.closed().add(completed);
     else

@@ -1,5 +1,7 @@
 package io.skep.domain.engine.operation.modification;
 
+import static java.util.Objects.requireNonNull;
+
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
@@ -50,8 +52,8 @@ public final class Modifications {
       return;
     }
     Moves resolved = Moves.resolve(command, root, turn);
-    if (resolved.problem() == null) modify(resolved.command(), root, turn);
-    else reject(Reason.INVALID_ARGUMENT, root, resolved.problem(), turn);
+    if (resolved.command() != null) modify(resolved.command(), root, turn);
+    else reject(Reason.INVALID_ARGUMENT, root, requireNonNull(resolved.problem()), turn);
   }
 
   private static void reject(Reason reason, ElementInstance root, String problem, Turn turn) {
