@@ -35,6 +35,8 @@ class BenchIT {
     skep.close();
   }
 
+  /// Expects a minimum rate within two seconds from JVMs that have just started.
+  @Tag("timing")
   @ParameterizedTest
   @CsvSource({
     "create, --in-flight=4",
