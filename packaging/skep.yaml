@@ -5,7 +5,7 @@ zeebe:
     # Who may connect: 127.0.0.1 for this machine only.
     # network:
     #   host: 0.0.0.0
-    # Several brokers: docs/cluster.md
+    # Several brokers: docs/operate/cluster.md
     # cluster:
     #   nodeId: 0
     #   clusterSize: 3

@@ -1,5 +1,5 @@
 # Three brokers with a gateway in each: kubectl apply -f skep.yaml
-# To have the brokers prove themselves to each other, before their first start (docs/security.md has the steps for later):
+# To have the brokers prove themselves to each other, before their first start (docs/secure/security.md has the steps for later):
 #   kubectl create secret generic skep-members --from-literal=secret="$(openssl rand -hex 24)"
 apiVersion: v1
 kind: Service

@@ -24,7 +24,7 @@ brokers:
     size: 20Gi
     # Empty: the default class.
     className: ""
-  # Keys of docs/configuration.md. They go into a ConfigMap, so passwords and keys are refused.
+  # Keys of docs/reference/configuration.md. They go into a ConfigMap, so passwords and keys are refused.
   config: {}
   # More variables, also from Secrets, in the form of a container's env.
   env: []

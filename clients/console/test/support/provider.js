@@ -95,7 +95,7 @@ async function interact(provider, request, response) {
 /** Groups whose names cannot be compressed. */
 export const manyGroups = (count) => Array.from({ length: count }, () => randomBytes(18).toString('hex'));
 
-/** Serves a broker below `/skep/` as docs/proxy.md says, on the port after its own. Gives `{url, stop}`. */
+/** Serves a broker below `/skep/` as docs/secure/proxy.md says, on the port after its own. Gives `{url, stop}`. */
 export async function startProxy(broker) {
   const folder = await mkdtemp(join(tmpdir(), 'skep-nginx-'));
   await chmod(folder, 0o755);

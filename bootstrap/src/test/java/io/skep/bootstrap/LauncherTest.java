@@ -247,7 +247,7 @@ class LauncherTest {
     "libs/disk/pom.xml, new",
     "domain/src/test/java/EngineTest.java, old",
     "clients/console/test/run.js, old",
-    "docs/run.md, old",
+    "docs/operate/run.md, old",
   })
   void shouldBuildAgainIfWhatTheJarIsMadeOfHasChanged(String changed, String jarThen)
       throws Exception {

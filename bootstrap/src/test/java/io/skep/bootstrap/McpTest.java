@@ -118,7 +118,7 @@ class McpTest {
     JsonNode tools = ask(admin, "tools/list", "{}").get("tools");
 
     assertEquals("2025-11-25", greeting.get("protocolVersion").asText());
-    String manual = Files.readString(Path.of("../docs/mcp.md"));
+    String manual = Files.readString(Path.of("../docs/develop/mcp.md"));
     var changing = new HashSet<String>();
     for (JsonNode tool : tools) {
       String name = tool.get("name").asText();

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The reference of all keys, as `docs/configuration.md` has it. A test holds the two together.
+/// The reference of all keys, as `docs/reference/configuration.md` has it. A test holds the two together.
 final class Reference {
   private static final String INTRODUCTION =
       """
@@ -64,7 +64,7 @@ final class Reference {
         `zeebe.broker.data.directory` it counts where a broker has kept data; if there are some in both,
         those in the working directory are taken, with a warning.
       - A file `FILE.data-directory` beside the YAML file names the default of `zeebe.broker.data.directory`, as in the
-        [Debian package](install.md#the-debian-package). While there are data in it, it goes over the YAML file, with a warning.
+        [Debian package](../start/install.md#the-debian-package). While there are data in it, it goes over the YAML file, with a warning.
       - Files: YAML in UTF-8, or in UTF-16 or UTF-32, with anchors, merge keys (`<<: *other`) and several
         documents, of which later ones go over earlier ones.
       - A value that cannot be read, and a key under `zeebe.` that nobody knows, stop the start. The message
@@ -104,7 +104,7 @@ final class Reference {
       | `SKEP_LOG_LEVEL`, else `ZEEBE_LOG_LEVEL` | what is logged: `error`, `warn`, `info` (the default), `debug`, `trace` |
       | `ZEEBE_STANDALONE_GATEWAY` | `true` starts a gateway if no command is given |
       | `JAVA_HOME` | the JDK that `bin/skep` takes |
-      | `SKEP_MEMORY` | how much memory the process may take with `bin/skep`, such as `512m` or `2GB`; else the limit of its container or service, else `1g`. See [Sizing](sizing.md#memory) |
+      | `SKEP_MEMORY` | how much memory the process may take with `bin/skep`, such as `512m` or `2GB`; else the limit of its container or service, else `1g`. See [Sizing](../operate/sizing.md#memory) |
       | `JAVA_OPTS`, `JAVA_TOOL_OPTIONS`, `JDK_JAVA_OPTIONS` | further options for the JVM; `bin/skep` leaves out its own where they are the same |
 
       The files of a broker or gateway are readable for their owner only, whatever the umask.
@@ -152,28 +152,28 @@ final class Reference {
             DocumentKeys.ALL),
         keys(
             "Secrets",
-            "Of a gateway, and of a broker with one: see [Secrets](secrets.md).\n",
+            "Of a gateway, and of a broker with one: see [Secrets](../develop/secrets.md).\n",
             SecretKeys.ALL),
         keys(
             "Connectors",
-            "Of a gateway, and of a broker with one: see [Connectors](connectors.md).\n",
+            "Of a gateway, and of a broker with one: see [Connectors](../develop/connectors.md).\n",
             ConnectorKeys.ALL),
-        keys("Traces", "Of brokers and gateways: see [Traces](tracing.md).\n", TracingKeys.ALL),
+        keys("Traces", "Of brokers and gateways: see [Traces](../operate/tracing.md).\n", TracingKeys.ALL),
         keys(
             "Access",
-            "Who may do what, with a gateway and with a broker that has one: see [Security](security.md).\n",
+            "Who may do what, with a gateway and with a broker that has one: see [Security](../secure/security.md).\n",
             AccessKeys.ALL),
         keys(
             "Personal data",
-            "Of brokers and gateways, the same on all: see [Personal data](personal-data.md).\n",
+            "Of brokers and gateways, the same on all: see [Personal data](../secure/personal-data.md).\n",
             PersonalDataKeys.ALL),
         keys(
             "Audit log",
-            "Of a gateway, and of a broker with one: see [Audit log](audit.md).\n",
+            "Of a gateway, and of a broker with one: see [Audit log](../secure/audit.md).\n",
             AuditKeys.ALL),
         keys(
             "Members",
-            "Of brokers and gateways: see [Security](security.md#members-prove-themselves).\n",
+            "Of brokers and gateways: see [Security](../secure/security.md#members-prove-themselves).\n",
             MemberKeys.ALL),
         keys("Endpoints of the Monitoring API", "Of brokers and gateways.\n", ExposureKeys.ALL),
         keys(
@@ -186,7 +186,7 @@ final class Reference {
             AuthenticationKeys.ALL),
         keys(
             "Signing in",
-            "Of brokers and gateways: see [Signing in](sign-in.md). Each key below `authentication.oidc` is also below `skep.access.oidc`, as in `skep.access.oidc.clientId`.\n",
+            "Of brokers and gateways: see [Signing in](../secure/sign-in.md). Each key below `authentication.oidc` is also below `skep.access.oidc`, as in `skep.access.oidc.clientId`.\n",
             SignInKeys.ALL),
         groups(),
         aliases(),
@@ -212,7 +212,7 @@ final class Reference {
             """
             ## Initial entries and further providers
 
-            Of brokers and gateways: see [the first administrator](security.md#the-first-administrator). A list replaces those of weaker
+            Of brokers and gateways: see [the first administrator](../secure/security.md#the-first-administrator). A list replaces those of weaker
             sources. Lists within an entry are written with commas or with indices.
 
             """);

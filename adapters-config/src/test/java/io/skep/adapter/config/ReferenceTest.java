@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class ReferenceTest {
-  private static final Path FILE = Path.of("../docs/configuration.md");
+  private static final Path FILE = Path.of("../docs/reference/configuration.md");
 
   @Test
   void shouldBeTheSameInTheDocumentation() throws Exception {

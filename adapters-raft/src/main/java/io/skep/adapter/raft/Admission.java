@@ -245,7 +245,7 @@ final class Admission {
     return new LogException(
         ("Expected brokers %s to have one history, but the cluster was restored or founded again without some of"
                 + " them, and the new directory '%s' could join either side. Stop the brokers whose history is not"
-                + " to continue, and start this one again. See 'A replica from another history' in docs/cluster.md")
+                + " to continue, and start this one again. See 'A replica from another history' in docs/operate/cluster.md")
             .formatted(heard, settings.dataDirectory()),
         null);
   }
@@ -288,7 +288,7 @@ final class Admission {
                 + " good, see that all other brokers are up, and start this one once with"
                 + " --skep.broker.data.readmit=true (or SKEP_BROKER_DATA_READMIT=true). It then fetches its data from"
                 + " the leaders, and has no vote until it has caught up. If most replicas of a partition are lost, that"
-                + " partition waits: keep the remaining disks, and see 'A lost majority' in docs/cluster.md")
+                + " partition waits: keep the remaining disks, and see 'A lost majority' in docs/operate/cluster.md")
             .formatted(
                 settings.nodeId(), settings.clusterName(), settings.dataDirectory(), witnesses),
         null);

@@ -57,7 +57,7 @@ final class PeerHistories implements Peers {
           LOG.error(
               "Expected brokers {} to have the same history as this one, but the cluster was restored or founded"
                   + " again without one side. No data is exchanged with them. See 'A replica from another history' in"
-                  + " docs/cluster.md",
+                  + " docs/operate/cluster.md",
               foreign);
       }
       case OUTNUMBERED ->
@@ -77,7 +77,7 @@ final class PeerHistories implements Peers {
     String detail =
         ("Expected the data in '%s' to belong to the cluster's history, but %s. This broker's replicas have stopped and"
                 + " keep their files, which may be the only copy of acknowledged data. See 'A replica from another"
-                + " history' in docs/cluster.md")
+                + " history' in docs/operate/cluster.md")
             .formatted(settings.dataDirectory(), cause);
     LOG.error(detail);
     onStop.accept(detail);

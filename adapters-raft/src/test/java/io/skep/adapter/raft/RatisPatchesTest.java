@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Holds `docs/ratis.md` to the code, and to the version of Ratis.
+/// Holds `docs/internals/ratis.md` to the code, and to the version of Ratis.
 class RatisPatchesTest {
-  private static final Path PAGE = Path.of("../docs/ratis.md");
+  private static final Path PAGE = Path.of("../docs/internals/ratis.md");
   private static final Pattern CLASS = Pattern.compile("`([A-Z]\\w+)`");
 
   @Test
@@ -33,7 +33,7 @@ class RatisPatchesTest {
 
     assertTrue(
         Files.readString(PAGE).contains("Reviewed against **Ratis " + version + "**"),
-        "Expected the patches in docs/ratis.md to be reviewed against Ratis %s. That page says how"
+        "Expected the patches in docs/internals/ratis.md to be reviewed against Ratis %s. That page says how"
             .formatted(version));
   }
 

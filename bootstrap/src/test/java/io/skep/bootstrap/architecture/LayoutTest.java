@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Checks that the modules are where `docs/architecture.md` says.
+/// Checks that the modules are where `docs/internals/architecture.md` says.
 class LayoutTest {
   private static final Pattern ALLOWED =
       Pattern.compile(

@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/// The expressions of `docs/feel.md` give the results that stand beside them.
+/// The expressions of `docs/reference/feel.md` give the results that stand beside them.
 class ExpressionsTest {
-  private static final Path PAGE = Path.of("../docs/feel.md");
+  private static final Path PAGE = Path.of("../docs/reference/feel.md");
   private static final Pattern VARIABLES =
       Pattern.compile("^```json\n([^`]+)```", Pattern.MULTILINE);
   private static final Pattern ROW =

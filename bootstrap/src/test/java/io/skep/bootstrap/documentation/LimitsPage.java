@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 
-/// Writes `docs/limits.md`. Every figure of its table comes from where the code declares it.
+/// Writes `docs/reference/limits.md`. Every figure of its table comes from where the code declares it.
 final class LimitsPage {
   private static final String REFUSED = "400";
   private static final String INCIDENT = "an incident";
@@ -47,7 +47,7 @@ final class LimitsPage {
 
       Requests within the limits share the heap. A request counts with what is made of it: copies of its text, rows of
       variables, nodes of a tree. When there is no room, the answer is 503 or RESOURCE_EXHAUSTED, and nothing was run: send
-      the request again. One large request is always admitted, and small ones have a reserve. [Sizing](sizing.md#what-waits-and-how-much-of-it)
+      the request again. One large request is always admitted, and small ones have a reserve. [Sizing](../operate/sizing.md#what-waits-and-how-much-of-it)
       has the shares.
 
       Each partition works on a large request of its own, and keeps the last ones for its replicas. So below
@@ -289,7 +289,7 @@ final class LimitsPage {
   }
 
   private void connectors() {
-    group("[connectors](connectors.md)");
+    group("[connectors](../develop/connectors.md)");
     setting("jobs of one connector at once, at a gateway", "skep.connectors.maxCalls", "they wait");
     setting(
         "body of a call or its response, unless it is a document",

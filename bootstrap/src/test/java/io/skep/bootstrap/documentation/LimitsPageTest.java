@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class LimitsPageTest {
-  private static final Path FILE = Path.of("../docs/limits.md");
+  private static final Path FILE = Path.of("../docs/reference/limits.md");
 
   @Test
   void shouldBeTheSameInTheDocumentation() throws IOException {

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 /// The documentation's links lead somewhere, and its lists of pages are whole.
 class LinksTest {
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-  private static final Path DECISIONS = ROOT.resolve("docs/adr");
+  private static final Path DECISIONS = ROOT.resolve("docs/internals/adr");
+  private static final List<String> PARTS =
+      List.of("start", "develop", "operate", "secure", "migrate", "reference", "internals");
   private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
   private static final Pattern CODE =
       Pattern.compile("^```.*?^```$", Pattern.MULTILINE | Pattern.DOTALL);
@@ -46,8 +48,10 @@ class LinksTest {
 
   @Test
   void shouldListEveryPageAndEveryDecision() throws IOException {
-    assertEquals(
-        filesIn(ROOT.resolve("docs")), linkedFrom(ROOT.resolve("README.md"), ROOT.resolve("docs")));
+    for (String name : PARTS) {
+      Path part = ROOT.resolve("docs").resolve(name);
+      assertEquals(filesIn(part), linkedFrom(part.resolve("README.md"), part), name);
+    }
     assertEquals(filesIn(DECISIONS), linkedFrom(DECISIONS.resolve("README.md"), DECISIONS));
   }
 

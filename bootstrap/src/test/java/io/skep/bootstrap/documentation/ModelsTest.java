@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/// The models of `docs/bpmn.md` can be deployed as they stand there.
+/// The models of `docs/reference/bpmn.md` can be deployed as they stand there.
 class ModelsTest {
-  private static final Path PAGE = Path.of("../docs/bpmn.md");
+  private static final Path PAGE = Path.of("../docs/reference/bpmn.md");
   private static final Pattern BLOCK =
       Pattern.compile("^```xml\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
   private static final Pattern PROCESS = Pattern.compile("<process id=\"([^\"]+)\"");

@@ -125,7 +125,7 @@ class ClusterSettingsTest {
     assertEquals(initial(setting), stored(setting, state));
   }
 
-  /// `docs/engine.md` gives the reason for each exception. Do not add to them.
+  /// `docs/internals/engine.md` gives the reason for each exception. Do not add to them.
   @Test
   void shouldDistributeEveryOtherSettingByTheCommonMessage() {
     assertEquals(

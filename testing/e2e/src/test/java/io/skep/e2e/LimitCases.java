@@ -40,7 +40,7 @@ record LimitCases(RestApi rest, GatewayBlockingStub grpc) {
   /// A row of the manual's table, which a test keeps the same as the code.
   record Limit(String what, int max) {
     static List<Limit> stated() throws IOException {
-      return Files.readAllLines(SkepProcess.home().resolve("docs/limits.md")).stream()
+      return Files.readAllLines(SkepProcess.home().resolve("docs/reference/limits.md")).stream()
           .dropWhile(line -> !line.startsWith("| **counts of a request**"))
           .skip(1)
           .takeWhile(line -> !line.startsWith("| **"))

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The steps of `docs/security.md`. With `-Dskep.withoutSecret=DIRECTORY` the cluster begins as
+/// The steps of `docs/secure/security.md`. With `-Dskep.withoutSecret=DIRECTORY` the cluster begins as
 /// that build, which may be one that knows no secrets.
 @Tag("slow")
 class MemberSecretIT {

@@ -126,7 +126,7 @@ class RestIT {
   @Test
   void shouldDoWhatTheDocumentationShows() throws IOException, InterruptedException {
     // given
-    String page = Files.readString(ROOT.resolve("docs/rest.md"));
+    String page = Files.readString(ROOT.resolve("docs/reference/rest.md"));
     List<String> examples =
         Pattern.compile("(?m)^    curl .*(?:\\n {5,}.*)*$")
             .matcher(page)

@@ -29,7 +29,7 @@ class TourIT {
     try (var broker = SkepProcess.broker(directory).start()) {
 
       // when
-      String output = run(broker, blocksOf("docs/tour.md"));
+      String output = run(broker, blocksOf("docs/start/tour.md"));
 
       // then
       assertTrue(output.contains("Approve expense"), output);

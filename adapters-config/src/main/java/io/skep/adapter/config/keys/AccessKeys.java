@@ -87,7 +87,7 @@ public final class AccessKeys {
           OIDC + "roles",
           text(),
           "work",
-          "Roles of every token, beside those it names; `none` to go by [authorizations](access.md). The defaults of this key and of the two before it do not hold where Camunda's keys turn authorizations on");
+          "Roles of every token, beside those it names; `none` to go by [authorizations](../secure/access.md). The defaults of this key and of the two before it do not hold where Camunda's keys turn authorizations on");
 
   static final Key<String> READ_ROLE =
       Key.of(

@@ -21,7 +21,7 @@ public final class AuditKeys {
           PREFIX + "enabled",
           ValueType.bool(),
           "true",
-          "Whether calls through this gateway leave entries in the [audit log](audit.md)");
+          "Whether calls through this gateway leave entries in the [audit log](../secure/audit.md)");
 
   static final Key<List<AuditCategory>> USER_CATEGORIES =
       Key.of(

@@ -82,7 +82,7 @@ public final class ConnectorKeys {
           WebhookSettings.MAX_BODY_KEY,
           size(1 << 10, 64 << 20),
           "4MB",
-          "The largest body of a request to a [webhook](webhooks.md); a larger one gets 413");
+          "The largest body of a request to a [webhook](../develop/webhooks.md); a larger one gets 413");
   static final Key<Integer> WEBHOOK_RATE =
       Key.of(
           WebhookSettings.MAX_RATE_KEY,

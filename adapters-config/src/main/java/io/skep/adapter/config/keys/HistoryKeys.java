@@ -18,7 +18,7 @@ public final class HistoryKeys {
           ValueType.bool(),
           "true",
           "Whether process instances and what belongs to them can be searched for, see"
-              + " [History](history.md)");
+              + " [History](../operate/history.md)");
 
   static final Key<Boolean> FROM_START =
       Key.of(
@@ -48,7 +48,7 @@ public final class HistoryKeys {
           "skep.broker.history.keepAuditFor",
           ValueType.duration(Duration.ZERO),
           "365d",
-          "How long entries of the [audit log](audit.md) are kept, where there is no PostgreSQL to take them");
+          "How long entries of the [audit log](../secure/audit.md) are kept, where there is no PostgreSQL to take them");
 
   static final Key<Integer> KEEP_AUDIT_ENTRIES =
       Key.of(
@@ -64,7 +64,7 @@ public final class HistoryKeys {
           postgresUrl(),
           "none: they are deleted",
           "A PostgreSQL database that takes process instances when their time here is over, see"
-              + " [History](history.md#more-than-a-machine-holds); the same for all brokers");
+              + " [History](../operate/history.md#more-than-a-machine-holds); the same for all brokers");
 
   static final Key<String> POSTGRES_USER =
       Key.optional(

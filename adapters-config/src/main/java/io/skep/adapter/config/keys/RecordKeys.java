@@ -27,7 +27,7 @@ public final class RecordKeys {
               ExporterTree::show),
           "none",
           "Who is given the records of everything that happens; the same on all brokers. See"
-              + " [Exporters](exporters.md)");
+              + " [Exporters](../operate/exporters.md)");
 
   static final Key<Duration> DISTRIBUTION_INTERVAL =
       Key.of(

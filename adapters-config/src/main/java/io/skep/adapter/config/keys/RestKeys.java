@@ -40,7 +40,7 @@ public final class RestKeys {
           "server.servlet.context-path",
           prefix(),
           "none",
-          "A path below which the REST API and the console are served as well, for a [proxy](proxy.md)");
+          "A path below which the REST API and the console are served as well, for a [proxy](../secure/proxy.md)");
   static final Key<String> MONITORING_PATH =
       Key.optional(
           "management.server.base-path",
@@ -52,7 +52,7 @@ public final class RestKeys {
           RestSettings.HOSTS_KEY,
           ValueType.names(),
           "any name, but straight to loopback only the machine's own",
-          "The [names](proxy.md#names-that-browsers-may-use) by which browsers may reach the REST API and the console, besides the machine's own");
+          "The [names](../secure/proxy.md#names-that-browsers-may-use) by which browsers may reach the REST API and the console, besides the machine's own");
   static final Key<Duration> IDLE_TIMEOUT =
       Key.of(
           "server.tomcat.keep-alive-timeout",
@@ -65,14 +65,14 @@ public final class RestKeys {
           "skep.gateway.formHosts",
           Origins.type(),
           "none",
-          "The hosts from which [forms](console.md#forms) in the console may show images and frames. Such a host learns who opens a form, and what the form puts into the address");
+          "The hosts from which [forms](../operate/console.md#forms) in the console may show images and frames. Such a host learns who opens a form, and what the form puts into the address");
 
   static final Key<Boolean> MCP_ENABLED =
       Key.of(
           RestSettings.MCP_KEY,
           bool(),
           "false",
-          "Whether AI agents can use the [MCP servers](mcp.md) on the port of the REST API");
+          "Whether AI agents can use the [MCP servers](../develop/mcp.md) on the port of the REST API");
 
   static final Key<String> HOST =
       Key.optional(

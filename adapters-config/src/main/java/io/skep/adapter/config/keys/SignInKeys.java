@@ -27,7 +27,7 @@ public final class SignInKeys {
       optional(
           "client-id",
           "browsers do not sign in at the provider",
-          "The client as which gateways [sign browsers in](sign-in.md)");
+          "The client as which gateways [sign browsers in](../secure/sign-in.md)");
   static final Key<String> CLIENT_SECRET =
       optional("client-secret", "the client is public", "Its secret");
   static final Key<String> CLIENT_NAME =
@@ -50,7 +50,7 @@ public final class SignInKeys {
       optional(
           "authorization-uri",
           DISCOVERED,
-          "Where browsers sign in. This and the next three [do not count](sign-in.md#addresses) beside `issuer-uri`");
+          "Where browsers sign in. This and the next three [do not count](../secure/sign-in.md#addresses) beside `issuer-uri`");
   static final Key<String> TOKEN_URI =
       optional("token-uri", DISCOVERED, "Where gateways get tokens");
   static final Key<String> USER_INFO_URI =

@@ -20,7 +20,7 @@ final class CacheEviction {
       eviction.setAccessible(true);
       ((AwaitToRun) eviction.get(log)).close();
     } catch (ReflectiveOperationException e) {
-      throw new LinkageError("Expected the version of Ratis that docs/ratis.md names", e);
+      throw new LinkageError("Expected the version of Ratis that docs/internals/ratis.md names", e);
     }
   }
 }
