@@ -94,7 +94,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: broker
-          image: skep:0.1.0-SNAPSHOT
+          image: skep:0.4.0
           args: [broker]
           env:
             - name: ZEEBE_BROKER_CLUSTER_NODEID
