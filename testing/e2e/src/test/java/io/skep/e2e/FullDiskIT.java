@@ -42,25 +42,26 @@ class FullDiskIT {
   @Test
   void shouldRefuseCommandsBelowTheWatermarkAndGoOnOnceThereIsRoom() throws Exception {
     // given
-    try (var disk = SmallDisk.mount(directory.resolve("disk"), 128);
+    try (var disk = SmallDisk.mount(directory.resolve("disk"), 256);
         var skep =
             broker(disk)
-                .with("ZEEBE_BROKER_DATA_DISK_FREESPACE_PROCESSING", "32MB")
+                .with("ZEEBE_BROKER_DATA_DISK_FREESPACE_PROCESSING", "128MB")
                 .with("ZEEBE_BROKER_DATA_DISK_FREESPACE_REPLICATION", "16MB")
                 .start();
         var client = skep.client();
         var load = new Load(skep).start()) {
       await("instances", () -> load.createdCount() > 20);
 
-      // when
-      disk.fill(30 * MEGABYTE);
+      // when: far below the watermark, because the broker frees several megabytes whenever the
+      // history truncates its write-ahead log
+      disk.fill(32 * MEGABYTE);
       await("to be not well", () -> skep.page("/health").statusCode() == 503);
 
       // then
       var refusal = assertThrows(ClientStatusException.class, () -> Models.create(client, "load"));
       assertEquals(Status.Code.RESOURCE_EXHAUSTED, refusal.getStatusCode());
       assertTrue(
-          skep.page("/health").body().contains("diskSpace: Expected at least 33554432 bytes free"),
+          skep.page("/health").body().contains("diskSpace: Expected at least 134217728 bytes free"),
           skep.page("/health")::body);
       assertEquals(200, skep.page("/ready").statusCode());
       assertTrue(skep.page("/metrics").body().contains("\ndisk_free_bytes{path="));
