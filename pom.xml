@@ -40,6 +40,7 @@
     <module>adapters-rest</module>
     <module>adapters-connectors</module>
     <module>adapters-history</module>
+    <module>clients/api</module>
     <module>clients/converter</module>
     <module>clients/mover</module>
     <module>adapters-tracing</module>
@@ -415,6 +416,11 @@
       <dependency>
         <groupId>io.skep</groupId>
         <artifactId>converter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>api</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -16,6 +16,10 @@
   <dependencies>
     <dependency>
       <groupId>io.skep</groupId>
+      <artifactId>api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
       <artifactId>converter</artifactId>
     </dependency>
     <dependency>

@@ -259,7 +259,10 @@ record Rules(String root) {
         .should()
         .dependOnClassesThat(
             resideInAnyPackage(root + "..")
-                .and(not(resideInAnyPackage(in("cli.."), in("mover.."), in("converter..")))));
+                .and(
+                    not(
+                        resideInAnyPackage(
+                            in("cli.."), in("api.."), in("mover.."), in("converter..")))));
   }
 
   /// It reads and writes by the public APIs, so it works with a cluster of another version.
@@ -270,7 +273,7 @@ record Rules(String root) {
         .should()
         .dependOnClassesThat(
             resideInAnyPackage(root + "..")
-                .and(not(resideInAnyPackage(in("mover.."), in("converter..")))));
+                .and(not(resideInAnyPackage(in("api.."), in("mover.."), in("converter..")))));
   }
 
   /// A broker loads none of its classes.

@@ -1,5 +1,6 @@
 package io.skep.cli;
 
+import io.skep.api.ClientException;
 import io.skep.cli.batch.Batch;
 import io.skep.cli.connection.Monitoring;
 import io.skep.cli.connection.Server;
@@ -87,9 +88,11 @@ public final class Terminal {
     line.setUsageHelpAutoWidth(true);
     line.setExecutionExceptionHandler(
         (failure, _, _) -> {
-          if (!(failure instanceof Problem)) throw failure;
+          if (!(failure instanceof Problem || failure instanceof ClientException)) throw failure;
           err.println(Controls.shown(String.valueOf(failure.getMessage())));
-          return failure instanceof Problem.Misuse ? MISUSED : FAILED;
+          return failure instanceof Problem.Misuse || failure instanceof ClientException.Misuse
+              ? MISUSED
+              : FAILED;
         });
     line.setParameterExceptionHandler(Terminal::explain);
     int code = line.execute(arguments.toArray(String[]::new));

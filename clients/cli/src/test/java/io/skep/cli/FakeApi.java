@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.skep.cli.connection.Api;
+import io.skep.api.Json;
 import io.skep.cli.output.Keyboard;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -24,7 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class FakeApi implements AutoCloseable, Keyboard {
   public record Request(String line, String authorization, String body) {
     public JsonNode json() throws IOException {
-      return body.isEmpty() ? MissingNode.getInstance() : Api.JSON.readTree(body);
+      return body.isEmpty() ? MissingNode.getInstance() : Json.MAPPER.readTree(body);
     }
   }
 

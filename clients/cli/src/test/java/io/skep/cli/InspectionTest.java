@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.Json;
 import io.skep.cli.FakeApi.Result;
-import io.skep.cli.connection.Api;
 import io.skep.cli.output.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -177,7 +177,7 @@ class InspectionTest {
         2026-01-01 00:01:05  element    ship   task, active
         """,
         api.type("history", "9").out());
-    JsonNode all = Api.JSON.readTree(api.type("history", "9", "--json").out());
+    JsonNode all = Json.MAPPER.readTree(api.type("history", "9", "--json").out());
     assertEquals("2", all.at("/items/5/item/newValue").asText());
   }
 

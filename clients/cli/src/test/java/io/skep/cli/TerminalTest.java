@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.api.Json;
 import io.skep.cli.FakeApi.Result;
-import io.skep.cli.connection.Api;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -141,7 +141,7 @@ class TerminalTest {
     // then
     assertEquals(0, result.code(), result.err());
     assertEquals(
-        Api.JSON.readTree("{\"a\":{\"b\":1},\"n\":20,\"t\":\"20 a\"}"),
+        Json.MAPPER.readTree("{\"a\":{\"b\":1},\"n\":20,\"t\":\"20 a\"}"),
         api.requests.getFirst().json().path("variables"));
   }
 
@@ -365,7 +365,7 @@ class TerminalTest {
   void shouldGiveProgramsWhatTheServerSaid() throws IOException {
     api.answers("POST /v2/jobs/search", "{\"items\":[{\"jobKey\":\"1\"}]}");
     Result result = api.type("jobs", "--json", "--type", "pay*");
-    assertEquals("1", Api.JSON.readTree(result.out()).at("/items/0/jobKey").asText());
+    assertEquals("1", Json.MAPPER.readTree(result.out()).at("/items/0/jobKey").asText());
     assertEquals("pay*", api.requests.getFirst().json().at("/filter/type/$like").asText());
   }
 

@@ -1,8 +1,7 @@
 package io.skep.cli.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.cli.connection.ClientCredentials;
-import io.skep.cli.connection.Credentials;
+import io.skep.cli.connection.CredentialVariables;
 import io.skep.cli.connection.DeviceFlow;
 import io.skep.cli.connection.SavedLogin;
 import io.skep.cli.connection.Server;
@@ -57,11 +56,11 @@ public final class Login implements Runnable {
                 provider.path("issuer").asText(),
                 clientId != null ? clientId : provider.path("cliClientId").asText(),
                 scope != null ? scope : String.join(" ", texts(provider.path("scope"))),
-                ClientCredentials.value(server.variables(), "TOKEN_AUDIENCE"))
+                CredentialVariables.value(server.variables(), "TOKEN_AUDIENCE"))
             .run(output::warn);
     JsonNode me = server.getAs(tokens.header(), "/v2/authentication/me");
     login.save(tokens);
-    if (!(Credentials.of(server.variables(), login.server()) instanceof SavedLogin))
+    if (!(CredentialVariables.of(server.variables(), login.server()) instanceof SavedLogin))
       output.warn("The environment has credentials too, and commands take those first");
     if (output.tookJson(me)) return;
     output.say("Signed in at %s as %s", login.server(), me.path("username").asText());
@@ -71,8 +70,8 @@ public final class Login implements Runnable {
   }
 
   private void showToken(SavedLogin login) {
-    String header = login.atHand();
-    if (header == null) header = login.instead(null);
+    String header = login.current();
+    if (header == null) header = login.renew(null);
     if (header == null)
       throw new Problem(
           "Expected a sign-in at %s, but there is none. Run 'skep login'"

@@ -4,9 +4,8 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.cli.connection.Api;
+import io.skep.api.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +27,8 @@ final class JsonText {
   /// Reads exactly one value.
   static JsonNode parse(String text) throws Broken {
     if (text.isBlank()) throw new Broken("it is empty");
-    try (JsonParser parser = Api.JSON.createParser(text)) {
-      JsonNode node =
-          Api.JSON
-              .reader()
-              .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-              .readTree(parser);
+    try (JsonParser parser = Json.MAPPER.createParser(text)) {
+      JsonNode node = Json.MAPPER.reader().readTree(parser);
       if (parser.nextToken() != null)
         throw new Broken(place(parser.currentTokenLocation()) + ": more follows after its end");
       return node;

@@ -2,7 +2,7 @@ package io.skep.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.cli.connection.Api;
+import io.skep.api.Json;
 import io.skep.cli.connection.Monitoring;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -66,7 +66,7 @@ public final class Scale implements Runnable {
   }
 
   private void change() {
-    ObjectNode request = Api.JSON.createObjectNode();
+    ObjectNode request = Json.MAPPER.createObjectNode();
     request.putObject("brokers").putPOJO("add", added).putPOJO("remove", removed);
     request.putObject("partitions").put("count", partitions).put("replicationFactor", replicas);
     JsonNode plan = monitoring.send("PATCH", "/cluster?dryRun=" + dryRun, request);

@@ -1,6 +1,8 @@
 package io.skep.cli.connection;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.Connection;
+import io.skep.api.Request;
 import java.net.URI;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -37,11 +39,14 @@ public final class Monitoring {
     if (api == null) {
       String text = address == null ? variables.get(VARIABLE) : address;
       if (text == null || text.isBlank()) text = DEFAULT;
-      URI base = Server.uri(text, DEFAULT);
+      URI base = Connection.address(text, DEFAULT);
       api =
           new Api(
-              base, "/actuator", "--monitoring or " + VARIABLE, Credentials.of(variables, base));
+              base,
+              "/actuator",
+              "--monitoring or " + VARIABLE,
+              CredentialVariables.of(variables, base));
     }
-    return api.send(method, path, body);
+    return api.send(Request.json(method, path, body));
   }
 }

@@ -1,5 +1,6 @@
 package io.skep.cli.connection;
 
+import io.skep.api.Credentials;
 import io.skep.cli.connection.IdentityProvider.Denial;
 import io.skep.cli.output.Problem;
 import java.net.URI;
@@ -23,20 +24,20 @@ public record SavedLogin(URI server, TokenFile file) implements Credentials {
   }
 
   @Override
-  public @Nullable String atHand() {
+  public @Nullable String current() {
     Tokens tokens = tokens();
     return tokens == null ? null : tokens.freshHeader();
   }
 
   @Override
-  public @Nullable String instead(@Nullable String refused) {
+  public @Nullable String renew(@Nullable String refused) {
     if (tokens() == null) return null;
     Tokens renewed =
-        file.update(server.toString(), now -> now == null ? null : renew(now, refused));
+        file.update(server.toString(), now -> now == null ? null : refresh(now, refused));
     return renewed == null ? null : renewed.header();
   }
 
-  private Tokens renew(Tokens tokens, @Nullable String refused) {
+  private Tokens refresh(Tokens tokens, @Nullable String refused) {
     String fresh = tokens.freshHeader();
     // Another command was first.
     if (fresh != null && !fresh.equals(refused)) return tokens;

@@ -1,16 +1,18 @@
 package io.skep.cli.connection;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.cli.output.Problem;
+import io.skep.api.Connection;
+import io.skep.api.Multipart;
+import io.skep.api.Request;
+import io.skep.api.Search;
 import java.net.URI;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// Options for the server's address and credentials. The environment variables are those that
 /// Camunda's clients read.
-public final class Server {
+public final class Server implements Search.Client {
   private static final String DEFAULT = "http://127.0.0.1:8080";
   private static final String OPTIONS = "--address or SKEP_ADDRESS";
 
@@ -32,7 +34,8 @@ public final class Server {
   }
 
   private Api api() {
-    if (api == null) api = new Api(base(), "/v2", OPTIONS, Credentials.of(variables, base()));
+    if (api == null)
+      api = new Api(base(), "/v2", OPTIONS, CredentialVariables.of(variables, base()));
     return api;
   }
 
@@ -50,7 +53,7 @@ public final class Server {
   public JsonNode getAs(@Nullable String authorization, String path) {
     var once = new Api(base(), "", OPTIONS, () -> authorization);
     try {
-      return once.send("GET", path, null);
+      return once.send(Request.json("GET", path, null));
     } finally {
       once.close();
     }
@@ -58,7 +61,7 @@ public final class Server {
 
   /// What is at a path below `/v2`; a missing node if the server has nothing to say.
   public JsonNode get(String path) {
-    return api().send("GET", path, null);
+    return api().send(Request.json("GET", path, null));
   }
 
   /// What is at a path and is no JSON.
@@ -66,24 +69,25 @@ public final class Server {
     return api().file(path);
   }
 
+  @Override
   public JsonNode post(String path, JsonNode body) {
-    return api().send("POST", path, body);
+    return api().send(Request.json("POST", path, body));
   }
 
   public JsonNode put(String path, JsonNode body) {
-    return api().send("PUT", path, body);
+    return api().send(Request.json("PUT", path, body));
   }
 
   public JsonNode patch(String path, JsonNode body) {
-    return api().send("PATCH", path, body);
+    return api().send(Request.json("PATCH", path, body));
   }
 
   public JsonNode delete(String path) {
-    return api().send("DELETE", path, null);
+    return api().send(Request.json("DELETE", path, null));
   }
 
-  public JsonNode upload(String path, Upload upload) {
-    return api().upload(path, upload);
+  public JsonNode upload(String path, Multipart body) {
+    return api().send(body.postTo(path));
   }
 
   public URI base() {
@@ -91,21 +95,6 @@ public final class Server {
     for (String name : new String[] {"SKEP_ADDRESS", "CAMUNDA_REST_ADDRESS", "ZEEBE_REST_ADDRESS"})
       if (text == null || text.isBlank()) text = variables.get(name);
     if (text == null || text.isBlank()) text = DEFAULT;
-    return uri(text.replaceAll("(/v2)?/*$", ""), DEFAULT);
-  }
-
-  /// @param example of what was expected
-  static URI uri(String text, String example) {
-    String full = text.contains("://") ? text : "http://" + text;
-    full = full.replaceAll("/+$", "");
-    try {
-      URI uri = URI.create(full);
-      String scheme = uri.getScheme().toLowerCase(Locale.ROOT);
-      if (uri.getHost() != null && (scheme.equals("http") || scheme.equals("https"))) return uri;
-    } catch (IllegalArgumentException _) {
-      // Told below.
-    }
-    throw new Problem.Misuse(
-        "Expected an address such as %s, but got '%s'".formatted(example, text));
+    return Connection.address(text.replaceAll("(/v2)?/*$", ""), DEFAULT);
   }
 }

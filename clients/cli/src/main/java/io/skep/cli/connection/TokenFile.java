@@ -1,10 +1,12 @@
 package io.skep.cli.connection;
 
+import static com.fasterxml.jackson.databind.DeserializationFeature.FAIL_ON_TRAILING_TOKENS;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.cli.output.Problem;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -64,10 +66,11 @@ public final class TokenFile {
   /// One that cannot be read has no tokens, and is replaced at the next sign-in.
   private static ObjectNode read(Path file) {
     try {
-      if (Api.JSON.readTree(Files.readAllBytes(file)) instanceof ObjectNode all) return all;
+      if (Json.MAPPER.reader(FAIL_ON_TRAILING_TOKENS).readTree(Files.readAllBytes(file))
+          instanceof ObjectNode all) return all;
     } catch (IOException _) {
       // As if it were not there.
     }
-    return Api.JSON.createObjectNode();
+    return Json.MAPPER.createObjectNode();
   }
 }

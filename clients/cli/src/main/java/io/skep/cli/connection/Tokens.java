@@ -2,6 +2,7 @@ package io.skep.cli.connection;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.cli.output.Problem;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +61,7 @@ public record Tokens(
   }
 
   ObjectNode toJson() {
-    return Api.JSON
+    return Json.MAPPER
         .createObjectNode()
         .put("accessToken", accessToken)
         .put("endsAtMs", endsAtMs)

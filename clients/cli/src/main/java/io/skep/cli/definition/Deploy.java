@@ -1,9 +1,9 @@
 package io.skep.cli.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.Multipart;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.connection.Server;
-import io.skep.cli.connection.Upload;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
@@ -45,11 +45,11 @@ public final class Deploy implements Runnable {
 
   @Override
   public void run() {
-    var upload = new Upload();
+    var upload = new Multipart();
     upload.text("tenantId", tenant.id());
     for (Path file : all()) {
       try {
-        upload.file(file.getFileName().toString(), Files.readAllBytes(file));
+        upload.file("resources", file.getFileName().toString(), Files.readAllBytes(file));
       } catch (IOException e) {
         throw new Problem.Misuse(
             "Expected to read '%s', but %s".formatted(file, Problem.reason(e)));

@@ -1,7 +1,7 @@
 package io.skep.cli.event;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.cli.connection.Search;
+import io.skep.api.Search;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;

@@ -1,9 +1,9 @@
 package io.skep.cli.event;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Search;
 import io.skep.cli.argument.InstanceFilter;
 import io.skep.cli.argument.TimeFilter;
-import io.skep.cli.connection.Search;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -2,10 +2,10 @@ package io.skep.cli.event;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Search;
 import io.skep.cli.batch.Batch;
 import io.skep.cli.batch.FilterReading;
 import io.skep.cli.batch.Operation;
-import io.skep.cli.connection.Search;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Keyboard;
 import io.skep.cli.output.Output;

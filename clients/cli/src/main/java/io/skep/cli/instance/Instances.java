@@ -2,8 +2,8 @@ package io.skep.cli.instance;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Search;
 import io.skep.cli.argument.InstanceFilter;
-import io.skep.cli.connection.Search;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;

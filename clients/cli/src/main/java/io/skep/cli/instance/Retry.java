@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.api.Search;
 import io.skep.cli.argument.Moments;
 import io.skep.cli.batch.Action;
 import io.skep.cli.batch.Batch;
 import io.skep.cli.batch.Operation;
-import io.skep.cli.connection.Search;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;

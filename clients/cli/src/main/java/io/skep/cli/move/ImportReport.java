@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.cli.batch.Operation;
-import io.skep.cli.connection.Api;
 import io.skep.cli.output.Controls;
 import io.skep.cli.output.ProgressBar;
 import io.skep.mover.MoveOptions;
@@ -242,6 +242,6 @@ final class ImportReport implements Observer {
   }
 
   private static ObjectNode line(String type) {
-    return Api.JSON.createObjectNode().put("type", type);
+    return Json.MAPPER.createObjectNode().put("type", type);
   }
 }

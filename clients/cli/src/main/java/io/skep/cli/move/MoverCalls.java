@@ -1,6 +1,7 @@
 package io.skep.cli.move;
 
-import io.skep.cli.connection.Credentials;
+import io.skep.api.Credentials;
+import io.skep.cli.connection.CredentialVariables;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Problem;
 import io.skep.mover.http.Authorization;
@@ -26,7 +27,7 @@ final class MoverCalls {
     } catch (Problem.Refusal e) {
       if (!e.isForbidden()) throw e;
     }
-    var signer = new Signer(Credentials.of(server.variables(), server.base()));
+    var signer = new Signer(CredentialVariables.of(server.variables(), server.base()));
     URI base = URI.create(server.base() + "/v2");
     try (var api = new Endpoint(base, signer, null, HINT, Endpoint.Patience.USUAL)) {
       work.accept(api);
@@ -45,13 +46,13 @@ final class MoverCalls {
   private record Signer(Credentials credentials) implements Authorization {
     @Override
     public @Nullable String atHand() {
-      return credentials.atHand();
+      return credentials.current();
     }
 
     @Override
     public @Nullable String instead(@Nullable String refused) {
       try {
-        return credentials.instead(refused);
+        return credentials.renew(refused);
       } catch (Problem e) {
         throw new MoveException.Unavailable(String.valueOf(e.getMessage()), e);
       }

@@ -3,8 +3,8 @@ package io.skep.cli.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.api.Json;
 import io.skep.cli.FakeApi;
-import io.skep.cli.connection.Api;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -32,13 +32,13 @@ class AccessCommandsTest {
     // then
     assertEquals("Granted, as authorization 7", result.out().strip());
     assertEquals(
-        Api.JSON.readTree(
+        Json.MAPPER.readTree(
             """
             {"ownerType":"MAPPING_RULE","ownerId":"eu","resourceType":"MESSAGE","resourceId":"a:b",
              "permissionTypes":["CREATE","READ"]}"""),
         api.requests.getFirst().json());
     assertEquals(
-        Api.JSON.readTree(
+        Json.MAPPER.readTree(
             """
             {"ownerType":"USER","ownerId":"ada","resourceType":"USER_TASK",
              "resourcePropertyName":"assignee","permissionTypes":["READ","UPDATE"]}"""),

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.api.Json;
 import io.skep.cli.FakeApi;
 import io.skep.cli.FakeApi.Result;
 import io.skep.cli.Terminal;
-import io.skep.cli.connection.Api;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,6 +102,7 @@ class ValuesTest {
     // then
     assertEquals(text + "\n", error);
     assertTrue(json.matches("[ -~\n]*"), json);
-    assertEquals(Api.JSON.readTree("{\"a\":\"%s\"}".formatted(text)), Api.JSON.readTree(json));
+    assertEquals(
+        Json.MAPPER.readTree("{\"a\":\"%s\"}".formatted(text)), Json.MAPPER.readTree(json));
   }
 }

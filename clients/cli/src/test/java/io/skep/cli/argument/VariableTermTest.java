@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.skep.api.Json;
 import io.skep.cli.batch.FilterReading;
-import io.skep.cli.connection.Api;
 import io.skep.cli.output.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,7 +105,7 @@ class VariableTermTest {
       String text = drawn(random);
       JsonNode meanings = VariableTerm.parse("a=" + TextNode.valueOf(text)).at("/value/$in");
       assertEquals(1, meanings.size(), text);
-      assertEquals(text, Api.JSON.readTree(meanings.get(0).asText()).textValue());
+      assertEquals(text, Json.MAPPER.readTree(meanings.get(0).asText()).textValue());
     }
   }
 
@@ -119,13 +119,13 @@ class VariableTermTest {
             .map(
                 line ->
                     () -> {
-                      JsonNode expected = Api.JSON.readTree(line);
+                      JsonNode expected = Json.MAPPER.readTree(line);
                       assertEquals(expected, resultOf(expected.path("term").asText()));
                     }));
   }
 
   private static JsonNode resultOf(String term) {
-    ObjectNode result = Api.JSON.createObjectNode().put("term", term);
+    ObjectNode result = Json.MAPPER.createObjectNode().put("term", term);
     try {
       ObjectNode filter = VariableTerm.parse(term);
       return result.put("reading", FilterReading.ofVariable(filter)).set("filter", filter);

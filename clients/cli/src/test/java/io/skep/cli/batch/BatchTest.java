@@ -3,11 +3,11 @@ package io.skep.cli.batch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.api.Json;
 import io.skep.cli.FakeApi;
 import io.skep.cli.FakeApi.Result;
 import io.skep.cli.Terminal;
 import io.skep.cli.argument.Moments;
-import io.skep.cli.connection.Api;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -218,7 +218,7 @@ class BatchTest {
     assertEquals(List.of(1, 1), List.of(text.code(), json.code()));
     assertTrue(text.out().endsWith("5                It is busy\n"), text.out());
     assertEquals(
-        "5", Api.JSON.readTree(json.out()).at("/failedItems/0/processInstanceKey").asText());
+        "5", Json.MAPPER.readTree(json.out()).at("/failedItems/0/processInstanceKey").asText());
   }
 
   @Test

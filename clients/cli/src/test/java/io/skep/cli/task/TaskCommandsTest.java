@@ -3,9 +3,9 @@ package io.skep.cli.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.api.Json;
 import io.skep.cli.FakeApi;
 import io.skep.cli.FakeApi.Result;
-import io.skep.cli.connection.Api;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +54,7 @@ class TaskCommandsTest {
 
     // then
     assertEquals(
-        Api.JSON.readTree(
+        Json.MAPPER.readTree(
             """
             {"state": "CREATED", "candidateGroup": "sales", "businessId": {"$like": "A-*"},
              "assignee": {"$exists": false}, "dueDate": {"$lte": "2026-03-01T09:30:00Z"},

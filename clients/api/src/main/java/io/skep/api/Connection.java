@@ -1,0 +1,149 @@
+package io.skep.api;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import org.jspecify.annotations.Nullable;
+
+/// Sends requests with credentials to one server, for any number of threads. It follows no
+/// redirects, so credentials go to one address only.
+public final class Connection implements AutoCloseable {
+  private final URI base;
+  private final Credentials credentials;
+  private final Duration timeout;
+  private final HttpClient client;
+  private volatile @Nullable String authorization;
+
+  /// Reads the current credentials, and connects with the first request.
+  ///
+  /// @param base what all paths follow, without a slash at its end
+  /// @param tls `null` to trust what the JVM trusts
+  /// @param timeout how long one request may take, with the body of its response
+  public Connection(
+      URI base,
+      Credentials credentials,
+      @Nullable SSLContext tls,
+      Duration connectTimeout,
+      Duration timeout) {
+    this.base = base;
+    this.credentials = credentials;
+    this.timeout = timeout;
+    authorization = credentials.current();
+    var builder =
+        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(connectTimeout);
+    if (tls != null) builder.sslContext(tls);
+    // The default context reads all of the JVM's certificates, which takes longer than a request.
+    else if (!"https".equalsIgnoreCase(base.getScheme()))
+      builder.sslContext(emptyContext()).sslParameters(new SSLParameters());
+    client = builder.build();
+  }
+
+  /// Parses an HTTP address, drops slashes at its end, and adds `http://` if it has no scheme.
+  ///
+  /// @param example of a valid address, for the message
+  /// @throws ClientException.Misuse if it is invalid
+  public static URI address(String text, String example) {
+    try {
+      URI uri = URI.create((text.contains("://") ? text : "http://" + text).replaceAll("/+$", ""));
+      String scheme = String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT);
+      if (uri.getHost() != null && (scheme.equals("http") || scheme.equals("https"))) return uri;
+    } catch (IllegalArgumentException _) {
+      // Reported below.
+    }
+    throw new ClientException.Misuse(
+        "Expected an address such as %s, but got '%s'".formatted(example, text));
+  }
+
+  public URI base() {
+    return base;
+  }
+
+  /// Returns the response, whatever its status. A request that is refused with 401 has not run, so
+  /// it is sent once more if the credentials can be renewed.
+  ///
+  /// @throws IOException if the connection fails or times out
+  /// @throws ClientException.Unavailable if the credentials cannot be obtained or sent
+  public Response send(Request request) throws IOException, InterruptedException {
+    String sent = authorization;
+    Response response = send(request, sent);
+    return response.status() == 401 && renew(sent) ? send(request, authorization) : response;
+  }
+
+  private Response send(Request request, @Nullable String header)
+      throws IOException, InterruptedException {
+    URI uri = URI.create(base + request.path());
+    var builder = HttpRequest.newBuilder(uri);
+    byte[] body = request.body();
+    builder.method(
+        request.method(),
+        body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
+    request.headers().forEach(builder::header);
+    try {
+      if (header != null) builder.header("Authorization", header);
+    } catch (IllegalArgumentException _) {
+      // Its message would show the secret.
+      throw new ClientException.Unavailable(
+          "Expected credentials that fit into a header, but they have other characters", null);
+    }
+    HttpResponse<byte[]> response = await(builder.build());
+    return new Response(
+        request.method(),
+        uri,
+        request.headers().containsKey("Authorization") || header != null,
+        response.statusCode(),
+        response.headers().firstValue("Content-Type").orElse(""),
+        response.body());
+  }
+
+  /// The client's own timeout ends with the headers of a response, but the body may stall too.
+  private HttpResponse<byte[]> await(HttpRequest request) throws IOException, InterruptedException {
+    var response = client.sendAsync(request, BodyHandlers.ofByteArray());
+    try {
+      return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof Error error) throw error;
+      throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+    } catch (TimeoutException e) {
+      response.cancel(true);
+      throw new IOException("no answer within %d s".formatted(timeout.toSeconds()), e);
+    } catch (InterruptedException e) {
+      response.cancel(true);
+      throw e;
+    }
+  }
+
+  /// Whether there is another header to send. Of many threads that were refused, one renews.
+  private synchronized boolean renew(@Nullable String refused) {
+    if (!Objects.equals(authorization, refused)) return true;
+    String renewed = credentials.renew(refused);
+    if (renewed != null) authorization = renewed;
+    return renewed != null;
+  }
+
+  /// Without this call, the JVM waits 300 ms for the client's thread when it exits.
+  @Override
+  public void close() {
+    client.shutdownNow();
+  }
+
+  private static SSLContext emptyContext() {
+    try {
+      return SSLContext.getInstance("TLS");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("Expected TLS, which every JVM has", e);
+    }
+  }
+}

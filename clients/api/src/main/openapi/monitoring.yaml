@@ -1,0 +1,116 @@
+openapi: 3.1.0
+info:
+  title: Skep's endpoints outside the REST API
+  description: The responses of the monitoring port and of /session that the command line reads.
+  version: '1'
+paths: {}
+components:
+  schemas:
+    Layout:
+      description: The response of GET /actuator/cluster.
+      type: object
+      required: [version, brokers]
+      properties:
+        version: {type: integer, format: int64}
+        brokers: {type: array, items: {$ref: '#/components/schemas/LayoutBroker'}}
+        pendingChange: {$ref: '#/components/schemas/LayoutChange'}
+        lastChange: {$ref: '#/components/schemas/LayoutChange'}
+    LayoutBroker:
+      type: object
+      required: [id, state, version, partitions]
+      properties:
+        id: {type: integer, format: int32}
+        state: {type: string}
+        version: {type: integer, format: int64}
+        partitions: {type: array, items: {$ref: '#/components/schemas/LayoutReplica'}}
+    LayoutReplica:
+      type: object
+      required: [id, state, priority]
+      properties:
+        id: {type: integer, format: int32, description: The partition's id.}
+        state: {type: string, enum: [ACTIVE, JOINING, LEAVING]}
+        priority: {type: integer, format: int32}
+    LayoutChange:
+      type: object
+      required: [id, status]
+      properties:
+        id: {type: integer, format: int64}
+        status: {type: string, enum: [IN_PROGRESS, COMPLETED, CANCELLED]}
+        startedAt: {type: string, format: date-time}
+        completedAt: {type: string, format: date-time}
+        completed: {type: array, items: {$ref: '#/components/schemas/LayoutStep'}}
+        pending: {type: array, items: {$ref: '#/components/schemas/LayoutStep'}}
+        waitingFor: {type: string}
+    LayoutStep:
+      type: object
+      required: [operation]
+      properties:
+        operation: {type: string}
+        brokerId: {type: integer, format: int32}
+        partitionId: {type: integer, format: int32}
+        priority: {type: integer, format: int32}
+    LayoutPlan:
+      description: The response of PATCH /actuator/cluster.
+      type: object
+      required: [changeId, currentTopology, plannedChanges, expectedTopology]
+      properties:
+        changeId: {type: integer, format: int64}
+        currentTopology: {type: array, items: {$ref: '#/components/schemas/LayoutBroker'}}
+        plannedChanges: {type: array, items: {$ref: '#/components/schemas/LayoutStep'}}
+        expectedTopology: {type: array, items: {$ref: '#/components/schemas/LayoutBroker'}}
+        warnings: {type: array, items: {type: string}}
+    TimeResets:
+      description: The response of POST /actuator/cluster/reset-time.
+      type: object
+      required: [partitions]
+      properties:
+        partitions: {type: array, items: {$ref: '#/components/schemas/TimeReset'}}
+    TimeReset:
+      type: object
+      required: [partitionId, previousTime, time]
+      properties:
+        partitionId: {type: integer, format: int32}
+        previousTime: {type: string, format: date-time}
+        time: {type: string, format: date-time}
+    StoredBackup:
+      description: The response of GET /actuator/backups/{id}, and an item of GET /actuator/backups.
+      type: object
+      required: [backupId, state, details]
+      properties:
+        backupId: {type: integer, format: int64}
+        state: {type: string}
+        failureReason: {type: string}
+        details: {type: array, items: {$ref: '#/components/schemas/StoredBackupPart'}}
+    StoredBackupPart:
+      type: object
+      required: [partitionId, state]
+      properties:
+        partitionId: {type: integer, format: int32}
+        state: {type: string}
+        failureReason: {type: string}
+        createdAt: {type: string, format: date-time}
+        lastUpdatedAt: {type: string, format: date-time}
+        snapshotId: {type: string}
+        checkpointPosition: {type: integer, format: int64}
+        brokerId: {type: integer, format: int32}
+        brokerVersion: {type: string}
+        sizeInBytes: {type: integer, format: int64}
+        newBytes: {type: integer, format: int64}
+    SignInMethods:
+      description: The response of GET /session.
+      type: object
+      required: [passwords, tokens, providers]
+      properties:
+        passwords: {type: boolean}
+        tokens: {type: boolean}
+        providers: {type: array, items: {$ref: '#/components/schemas/SignInProvider'}}
+    SignInProvider:
+      type: object
+      required: [id, name, browsers, issuer, cliClientId, scope]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        browsers: {type: boolean}
+        issuer: {type: [string, 'null']}
+        cliClientId: {type: [string, 'null']}
+        scope: {type: array, items: {type: string}}
