@@ -33,7 +33,7 @@ record Banner(String who, List<String> lines) {
     lines.add(
         config.gatewayEnabled()
             ? next(config.gatewayApi())
-            : "Next: start a gateway that finds it, with ZEEBE_GATEWAY_CLUSTER_INITIALCONTACTPOINTS="
+            : "Next: start a gateway and connect it to this broker with ZEEBE_GATEWAY_CLUSTER_INITIALCONTACTPOINTS="
                 + internalApi.advertised());
     return new Banner(
         "broker %d of %s".formatted(internalApi.nodeId(), internalApi.clusterName()), lines);
@@ -46,7 +46,7 @@ record Banner(String who, List<String> lines) {
     if (rest) lines.add(rest(config.rest()));
     lines.add(monitoring(config.monitoring()));
     lines.add(
-        "Brokers are looked for at "
+        "Broker contact points: "
             + String.join(
                 ", ", config.member().contactPoints().stream().map(Object::toString).toList()));
     lines.add(next(config.gatewayApi()));
@@ -79,7 +79,7 @@ record Banner(String who, List<String> lines) {
     return line(
         "REST API",
         settings.port(),
-        "clients, and for you in a browser: %s://localhost:%d/".formatted(scheme, settings.port()));
+        "clients and the console: %s://localhost:%d/".formatted(scheme, settings.port()));
   }
 
   private static String monitoring(MonitoringSettings settings) {
@@ -92,7 +92,7 @@ record Banner(String who, List<String> lines) {
   }
 
   private static String next(GatewayApiSettings settings) {
-    return "Next: point a Zeebe client at %s://localhost:%d and deploy a process. Ctrl-C stops."
+    return "Next: point a Zeebe client at %s://localhost:%d and deploy a process. Press Ctrl-C to stop."
         .formatted(settings.credentials() == null ? "http" : "https", settings.port());
   }
 }

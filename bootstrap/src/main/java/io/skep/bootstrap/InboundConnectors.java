@@ -49,7 +49,7 @@ final class InboundConnectors implements Service, Webhooks, DeploymentWarnings {
     WebhookConnector serving = webhooks;
     if (serving == null) {
       throw Problem.notFound(
-          "Expected a gateway that serves webhooks, but they are off here: see skep.connectors.enabled");
+          "Expected a gateway that serves webhooks, but they are disabled on this one: see skep.connectors.enabled");
     }
     serving.service().admit(head, admission);
   }

@@ -179,7 +179,7 @@ public final class Main {
           .start(
               () ->
                   err.println(
-                      "Expected to stop within %s s, but %s took longer: ended without. Nothing that was acknowledged is lost"
+                      "Expected to stop within %s s, but %s took longer. Exiting without waiting; no acknowledged data is lost"
                           .formatted(STOP_LIMIT.toSeconds(), steps.stopping())))
           .join(Duration.ofSeconds(1));
     } catch (InterruptedException _) {

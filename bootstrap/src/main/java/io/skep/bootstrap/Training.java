@@ -64,7 +64,7 @@ final class Training {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException | ExecutionException | TimeoutException e) {
-      throw new IllegalStateException("Expected the training to end well, but: " + e, e);
+      throw new IllegalStateException("Expected the training run to succeed, but: " + e, e);
     } finally {
       if (directory != null) delete(directory);
     }
@@ -156,15 +156,15 @@ final class Training {
     try {
       if (!generator.waitFor(limit)) {
         throw new IllegalStateException(
-            "Expected a load to be carried, but the load generator (%s) had not ended after %d s"
+            "Expected the training load to finish, but the load generator (%s) was still running after %d s"
                 .formatted(String.join(" ", command), limit.toSeconds()));
       }
       int code = generator.exitValue();
       if (mayFail && code == LoadGenerator.FAILED) {
-        System.err.println("Some of the training's load was not carried: is the machine busy?");
+        System.err.println("Part of the training load did not complete. Is the machine busy?");
       } else if (code != LoadGenerator.OK) {
         throw new IllegalStateException(
-            "Expected a load to be carried, but the load generator (%s) ended with %d"
+            "Expected the training load to succeed, but the load generator (%s) exited with code %d"
                 .formatted(String.join(" ", command), code));
       }
     } finally {

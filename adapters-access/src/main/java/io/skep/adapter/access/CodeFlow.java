@@ -95,7 +95,7 @@ final class CodeFlow {
     }
     throw new SignInException(
         Reason.INVALID,
-        "Expected an address to come back to, but the request's headers give '%s'. Set redirect-uri"
+        "Expected a valid redirect URI, but the request's headers give '%s'. Set redirect-uri"
             .formatted(address));
   }
 
@@ -117,11 +117,11 @@ final class CodeFlow {
     // RFC 9207: no provider may pass off another's code as its own.
     String issuer = answer.get("iss");
     if (issuer != null && provider.issuer() != null && !issuer.equals(provider.issuer().toString()))
-      throw unknown("Expected an answer of %s, but it is another's".formatted(provider.issuer()));
+      throw unknown("Expected a response from %s, but it is from another issuer".formatted(provider.issuer()));
     String error = answer.get("error");
     if (error != null) throw ProviderCalls.refusal(error, answer.get("error_description"));
     String code = answer.getOrDefault("code", "");
-    if (code.isBlank()) throw unknown("Expected a code of the identity provider, but got none");
+    if (code.isBlank()) throw unknown("Expected an authorization code from the identity provider, but got none");
     OIDCTokens tokens =
         calls.tokens(
             new AuthorizationCodeGrant(
@@ -129,7 +129,7 @@ final class CodeFlow {
                 URI.create(attempt.redirectUri()),
                 new CodeVerifier(attempt.verifier())));
     JWT idToken = tokens.getIDToken();
-    if (idToken == null) throw unknown("Expected an ID token of the provider, but got none");
+    if (idToken == null) throw unknown("Expected an ID token from the identity provider, but got none");
     Map<String, Object> identity = idTokens.verify(idToken, attempt.nonce()).toJSONObject();
     return grant(tokens, KeptIdTokens.of(idToken), identity, userInfo(tokens, identity), null);
   }
@@ -169,7 +169,7 @@ final class CodeFlow {
   private static void checkSubject(
       @Nullable Object subject, Map<String, Object> claims, String what) {
     if (!Objects.equals(subject, claims.get("sub")))
-      throw unknown("Expected %s to be of the same user, but it is another's".formatted(what));
+      throw unknown("Expected %s to identify the same user, but it identifies another".formatted(what));
   }
 
   /// The access token has the last word, so that somebody is the same here as with that token in a

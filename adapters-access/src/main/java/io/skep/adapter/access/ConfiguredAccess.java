@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 @Singleton
 final class ConfiguredAccess implements Access {
   static final String NO_DIRECTORY =
-      "Expected users and permissions from partition 1, but they are not known at the moment. Try again";
+      "Expected users and permissions from partition 1, but they are currently unavailable. Try again";
 
   /// Claims of more characters are narrowed: a cookie holds 4,096 bytes.
   private static final int MAX_CLAIMS = 1_500;
@@ -137,7 +137,7 @@ final class ConfiguredAccess implements Access {
       return;
     }
     if (authorization == null) {
-      listener.unknown("Expected a user with a password or a token, but there is neither");
+      listener.unknown("Expected a username and password or a token, but the request has neither");
       return;
     }
     int space = authorization.indexOf(' ');
@@ -168,7 +168,7 @@ final class ConfiguredAccess implements Access {
       principal = tokens.claims().user(claims);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "Expected a token of %s, but: %s".formatted(issuer, e.getMessage()), e);
+          "Expected a token from %s, but: %s".formatted(issuer, e.getMessage()), e);
     }
     Directory directory = copy.current();
     boolean isLarge = principal.claims().toString().length() > MAX_CLAIMS;
@@ -213,7 +213,7 @@ final class ConfiguredAccess implements Access {
       admitUser(user.caller(), listener);
     else if (user == null && users.isIncomplete()) listener.undecided(NO_DIRECTORY);
     else
-      listener.unknown("Expected the user and the password that were shown, but one has changed");
+      listener.unknown("Expected the username and password to still be valid, but one has changed");
   }
 
   private Listener asUser(Listener listener) {
@@ -290,7 +290,7 @@ final class ConfiguredAccess implements Access {
   }
 
   private String accepted() {
-    if (!hasProvider()) return "a user with a password (Basic)";
-    return passwords == null ? "a token (Bearer)" : "a user with a password or a token";
+    if (!hasProvider()) return "a username and password (Basic)";
+    return passwords == null ? "a token (Bearer)" : "a username and password or a token";
   }
 }

@@ -94,9 +94,9 @@ final class DirectoryLedger {
     String failure = deliver(signOut).join();
     if (failure != null)
       LOG.warn(
-          "Expected partition 1 to take a sign-out, but: {}. {}",
+          "Expected partition 1 to record a sign-out, but: {}. {}",
           failure,
-          isKept ? "Other gateways learn of it once it does" : "The session ends by its idle time");
+          isKept ? "Other gateways apply the sign-out once it is recorded" : "The session ends when its idle timeout expires");
   }
 
   /// @return why it has failed, `null` if it has not
@@ -169,7 +169,7 @@ final class DirectoryLedger {
   private Directory directory() {
     if (copy.current() == null) refresh();
     Directory directory = copy.current();
-    if (directory == null) throw unavailable("it does not answer, or is of an older version");
+    if (directory == null) throw unavailable("it does not respond, or runs an older version");
     return directory;
   }
 
@@ -179,6 +179,6 @@ final class DirectoryLedger {
 
   private static SignInException unavailable(String why) {
     return new SignInException(
-        Reason.UNAVAILABLE, "Expected the key of sessions from partition 1, but: " + why);
+        Reason.UNAVAILABLE, "Expected the session key from partition 1, but: " + why);
   }
 }

@@ -56,7 +56,7 @@ final class Ed25519Signatures extends DefaultJWSVerifierFactory {
         keys.add(KeyFactory.getInstance(NAME).generatePublic(new X509EncodedKeySpec(encoded)));
       } catch (GeneralSecurityException e) {
         throw new KeySourceException(
-            "its key '%s' is none of Ed25519".formatted(jwk.getKeyID()), e);
+            "its key '%s' is not an Ed25519 key".formatted(jwk.getKeyID()), e);
       }
     }
     return keys;

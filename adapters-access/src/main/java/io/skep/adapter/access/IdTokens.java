@@ -71,7 +71,7 @@ final class IdTokens {
     } catch (BadJOSEException | JOSEException e) {
       throw new SignInException(
           Reason.UNKNOWN,
-          "Expected an ID token of the provider for %s, but: %s"
+          "Expected an ID token from the identity provider for %s, but: %s"
               .formatted(client.id(), e.getMessage()));
     }
   }

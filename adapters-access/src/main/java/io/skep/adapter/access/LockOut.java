@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// Finds out whether a protected API is of no use to anybody.
 final class LockOut {
   private static final String REMEDY =
-      " below camunda.security.initialization.default-roles.admin, or one with the role administer in skep.access.users, and restart";
+      " under camunda.security.initialization.default-roles.admin, or add a user with the role administer to skep.access.users, and restart";
 
   private LockOut() {}
 
@@ -24,7 +24,7 @@ final class LockOut {
             || (settings.hasDirectoryUsers() && !directory.all(IdentityType.USER).isEmpty());
     if (!hasUsers && settings.providers().isEmpty()) {
       return Optional.of(
-          "Nobody can sign in: there are no users. List one in camunda.security.initialization.users and"
+          "Sign-in is not possible: there are no users. List one in camunda.security.initialization.users and"
               + REMEDY);
     }
     boolean hasAdministrator =
@@ -38,6 +38,6 @@ final class LockOut {
     return hasAdministrator
         ? Optional.empty()
         : Optional.of(
-            "Nobody has the role admin. Name a user, a client, a group or a mapping rule" + REMEDY);
+            "The role admin has no members. List a user, a client, a group or a mapping rule" + REMEDY);
   }
 }

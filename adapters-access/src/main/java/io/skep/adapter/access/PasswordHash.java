@@ -48,7 +48,7 @@ final class PasswordHash {
       // Told below.
     }
     throw new IllegalArgumentException(
-        "Expected a password as 'skep user' writes it, which begins with %s$".formatted(KIND));
+        "Expected a password hash from 'skep user', which begins with %s$".formatted(KIND));
   }
 
   /// Takes some tenths of a second.

@@ -33,8 +33,8 @@ final class Passwords {
   static final int MAX_REFUSALS = 1_000;
 
   private static final int MAX_REMEMBERED_WRONG = 16;
-  private static final String WRONG = "No such user and password";
-  private static final String BUSY = "Too many wrong passwords come at once. Try again in a moment";
+  private static final String WRONG = "Invalid username or password";
+  private static final String BUSY = "Too many failed sign-in attempts. Try again in a moment";
 
   private final Users users;
   private final Clock clock;
@@ -80,7 +80,7 @@ final class Passwords {
     try {
       both = new String(Base64.getDecoder().decode(basic), UTF_8);
     } catch (IllegalArgumentException _) {
-      listener.unknown("Expected a user and a password in Base64");
+      listener.unknown("Expected a username and password in Base64");
       return;
     }
     int end = Math.max(0, both.indexOf(':'));

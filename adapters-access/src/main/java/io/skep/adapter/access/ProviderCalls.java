@@ -89,7 +89,7 @@ final class ProviderCalls {
               address(json, "userinfo_endpoint"),
               address(json, "end_session_endpoint"));
       Endpoints all = client.endpoints().or(found);
-      if (!all.isEnough()) throw new ParseException("it has no endpoints for signing in");
+      if (!all.isEnough()) throw new ParseException("it has no sign-in endpoints");
       return all;
     } catch (ParseException | IllegalArgumentException e) {
       throw unavailable(page, e.getMessage());
@@ -118,7 +118,7 @@ final class ProviderCalls {
       throw refusal(error.getCode(), error.getDescription());
     } catch (ParseException e) {
       // Its message can have the answer, with tokens.
-      throw unavailable(address, "it is no answer of a token endpoint");
+      throw unavailable(address, "it is not a valid token response");
     }
   }
 
@@ -165,7 +165,7 @@ final class ProviderCalls {
     } catch (ParseException _) {
       throw new SignInException(
           Reason.UNKNOWN,
-          "Expected claims as JSON from %s, but got none, with status %d. If the provider's tokens are not meant for it, set user-info-enabled to false"
+          "Expected claims as JSON from %s, but got none, with status %d. If that endpoint does not accept the provider's tokens, set user-info-enabled to false"
               .formatted(address, response.getStatusCode()));
     }
   }
@@ -176,7 +176,7 @@ final class ProviderCalls {
     request.setFollowRedirects(false);
     if (!calls.tryAcquire())
       throw new SignInException(
-          Reason.UNAVAILABLE, "Too many wait for the identity provider. Try again in a moment");
+          Reason.UNAVAILABLE, "Too many requests are waiting for the identity provider. Try again in a moment");
     try {
       HTTPResponse response = request.send();
       if (response.getStatusCode() >= 500 || response.getStatusCode() == 429)
@@ -199,7 +199,7 @@ final class ProviderCalls {
 
   private static SignInException unavailable(URI address, @Nullable String why) {
     String message =
-        "Expected an answer of the identity provider at %s, but: %s".formatted(address, why);
+        "Expected a response from the identity provider at %s, but: %s".formatted(address, why);
     LOG.warn("{}", message);
     return new SignInException(Reason.UNAVAILABLE, message);
   }

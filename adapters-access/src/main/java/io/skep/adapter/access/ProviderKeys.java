@@ -142,7 +142,7 @@ final class ProviderKeys implements JWKSource<SecurityContext> {
         .execute(Thread.currentThread()::interrupt);
     try {
       fetched = new Fetched(JWKSet.parse(read(address())), clock.nowMs());
-      if (outage != null) LOG.info("The identity provider {} answers again", issuer);
+      if (outage != null) LOG.info("The identity provider {} is reachable again", issuer);
       outage = null;
     } catch (IOException | ParseException | RuntimeException e) {
       failed(e.toString());
@@ -165,8 +165,8 @@ final class ProviderKeys implements JWKSource<SecurityContext> {
         issuer,
         why,
         last == null || nowMs - last.atMs() > OUTAGE_MS
-            ? "No token is taken until it answers"
-            : "Its former keys count until " + Instant.ofEpochMilli(last.atMs() + OUTAGE_MS));
+            ? "All tokens are rejected until it responds"
+            : "Its cached keys stay valid until " + Instant.ofEpochMilli(last.atMs() + OUTAGE_MS));
   }
 
   private URI address() throws IOException, ParseException {

@@ -53,7 +53,7 @@ final class Providers {
       return;
     }
     if (!looks.tryAcquire()) {
-      listener.undecided("Too many ask who they are at once. Try again in a moment");
+      listener.undecided("Too many concurrent user info requests. Try again in a moment");
       return;
     }
     Thread.startVirtualThread(
@@ -88,7 +88,7 @@ final class Providers {
     else if (refusal != null) listener.unknown(refusal);
     else
       listener.unknown(
-          "Expected a token of "
+          "Expected a token from "
               + String.join(" or ", all.stream().map(Tokens::issuerName).toList()));
   }
 

@@ -108,7 +108,7 @@ final class SealedSessions implements Sessions {
               ? ended()
               : new SignInException(
                   Reason.UNKNOWN,
-                  "Expected a session that was renewed in time, but it is due. Call POST /session");
+                  "Expected a current session, but it is due for renewal. Call POST /session");
         yield await(listener -> access.identify(grant.principal(), listener));
       }
     };
@@ -116,7 +116,7 @@ final class SealedSessions implements Sessions {
 
   @Override
   public Ticket signInWithPassword(String name, String password) {
-    if (name.contains(":")) throw new SignInException(Reason.UNKNOWN, "No such user and password");
+    if (name.contains(":")) throw new SignInException(Reason.UNKNOWN, "Invalid username or password");
     String basic = Base64.getEncoder().encodeToString((name + ":" + password).getBytes(UTF_8));
     Principal principal =
         await(listener -> access.identify("Basic " + basic, listener)).principal();
@@ -148,7 +148,7 @@ final class SealedSessions implements Sessions {
         || clock.nowMs() - attempt.begunAtMs() > ATTEMPT_SECONDS * 1_000L)
       throw new SignInException(
           Reason.UNKNOWN,
-          "Expected the answer to a sign-in that this browser has just begun, but it is another. Sign in again");
+          "Expected the response to the sign-in that this browser started, but it belongs to another sign-in. Sign in again");
     Grant grant = flow(attempt.providerId()).redeem(attempt, answer);
     return new Arrival(begin(grant), attempt.redirectUri().startsWith("https:"));
   }

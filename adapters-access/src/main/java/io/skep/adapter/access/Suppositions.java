@@ -34,7 +34,7 @@ final class Suppositions {
   /// @param claims of the token that a user or a client would bring; `null` if they are not known
   Standing of(Owner owner, @Nullable Map<String, Object> claims) {
     if (settings.isOpen())
-      notes.add("Nobody has to say who they are, so everybody may do everything.");
+      notes.add("Authentication is off, so every caller has full access.");
     else if (!settings.hasAuthorizations()) notes.add("Authorizations are off.");
     Standing found = find(owner, claims);
     return new Standing(
@@ -53,20 +53,20 @@ final class Suppositions {
         isUser && (claims == null || !hasTokens) ? users.lastSeen(directory, owner.id()) : null;
     if (user != null) {
       if (users.isOfFile(owner.id()))
-        notes.add("The file of users gives '%s' roles and tenants, too.".formatted(owner.id()));
+        notes.add("The users file also gives '%s' roles and tenants.".formatted(owner.id()));
       return standings.ofUser(user.caller());
     }
     if (hasTokens && (isUser || owner.type() == OwnerType.CLIENT)) return withToken(owner, claims);
     IdentityType type = IdentityType.of(owner.type());
     if (type != null && directory.find(type, owner.id()) == null)
-      notes.add("The directory has no %s '%s'.".formatted(type.noun(), owner.id()));
+      notes.add("There is no stored %s '%s'.".formatted(type.noun(), owner.id()));
     return standings.ofOwner(owner);
   }
 
   private Standing withToken(Owner owner, @Nullable Map<String, Object> claims) {
     if (claims == null)
       notes.add(
-          "Mapping rules, groups and roles that come of a token's claims are left out, as no claims were given.");
+          "No claims were given, so mapping rules, groups and roles that depend on a token's claims are not included.");
     Map<String, Object> said = Objects.requireNonNullElse(claims, Map.of());
     Tokens tokens =
         Objects.requireNonNullElse(
@@ -86,7 +86,7 @@ final class Suppositions {
             .toList();
     if (assigned.isEmpty()) return;
     notes.add(
-        "The groups to which '%s' is assigned here do not count: %s. A token's claim '%s' names the groups instead."
+        "The groups to which '%s' is assigned here are ignored: %s. The token claim '%s' determines the groups instead."
             .formatted(owner.id(), String.join(", ", assigned), groupsClaim));
   }
 }

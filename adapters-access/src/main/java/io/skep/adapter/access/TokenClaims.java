@@ -68,7 +68,7 @@ final class TokenClaims {
               .distinct()
               .toList();
       throw new IllegalArgumentException(
-          "it names nobody in %s (%s)"
+          "it has no identity in %s (%s)"
               .formatted(
                   String.join(", ", tried),
                   provider.hasSkepsDefaults()

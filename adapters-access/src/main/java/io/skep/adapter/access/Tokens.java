@@ -127,10 +127,10 @@ final class Tokens {
           "Expected the keys of %s, but: %s".formatted(issuerName, e.getMessage()), e);
     } catch (ParseException | RuntimeException e) {
       // The library throws what it does not declare for some of what strangers send.
-      throw new IllegalArgumentException("Expected a token of %s".formatted(issuerName), e);
+      throw new IllegalArgumentException("Expected a token from %s".formatted(issuerName), e);
     } catch (BadJOSEException | JOSEException e) {
       throw new IllegalArgumentException(
-          "Expected a token of %s%s, but: %s"
+          "Expected a token from %s%s, but: %s"
               .formatted(
                   issuerName,
                   provider.audiences().isEmpty()

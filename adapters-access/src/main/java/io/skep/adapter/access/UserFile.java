@@ -94,7 +94,7 @@ final class UserFile {
       Thread.startVirtualThread(listener);
     } catch (IOException | IllegalArgumentException e) {
       if (!problem.equals(e.toString()))
-        LOG.error("The users stay as they were: {}", e.getMessage());
+        LOG.error("Keeping the previous users: {}", e.getMessage());
       problem = e.toString();
     } finally {
       lookedAtNanos = System.nanoTime();

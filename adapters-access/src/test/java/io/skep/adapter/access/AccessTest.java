@@ -136,7 +136,7 @@ class AccessTest {
 
     // then
     assertEquals(new Caller("ada", Set.of(Role.OPERATE), List.of("a", "b")), plain(right));
-    assertEquals("No such user and password", wrong);
+    assertEquals("Invalid username or password", wrong);
     assertEquals(wrong, other);
     assertFalse(line.contains("pass:word"));
     assertTrue(identify(access, null).toString().startsWith("Expected a user"));
@@ -327,7 +327,7 @@ class AccessTest {
         String.class, answer.apply(claims().audience("other").claim("client_id", "zeebe-api")));
     assertInstanceOf(String.class, answer.apply(claims().audience(none)));
     var nameless = claims().subject(null).claim("client", null);
-    assertTrue(answer.apply(nameless).toString().contains("names nobody"));
+    assertTrue(answer.apply(nameless).toString().contains("has no identity"));
     assertEquals("billing", ((Caller) answer.apply(nameless.claim("client_id", "billing"))).name());
     for (String type : List.of("JWT", "at+jwt", "application/at+jwt", "logout+jwt")) {
       var header = new JWSHeader.Builder(JWSAlgorithm.RS256).type(new JOSEObjectType(type));

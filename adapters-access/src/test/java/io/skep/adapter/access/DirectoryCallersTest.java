@@ -159,7 +159,7 @@ class DirectoryCallersTest implements DirectoryCopy {
     assertFalse(first.principal().equals(caller(basic("ada", "two")).principal()));
     identities.clear();
     publish();
-    assertEquals("No such user and password", answer(basic("ada", "two")));
+    assertEquals("Invalid username or password", answer(basic("ada", "two")));
   }
 
   @Test
@@ -232,7 +232,7 @@ class DirectoryCallersTest implements DirectoryCopy {
             && client.grants().username().isEmpty());
     assertEquals("ada", caller(token(TWO, "b", both)).grants().username());
     assertEquals("ada", access.principalOf(ONE, both).name());
-    assertTrue(answer(token(ONE, "a", Map.of("sub", "17"))).toString().contains("names nobody"));
+    assertTrue(answer(token(ONE, "a", Map.of("sub", "17"))).toString().contains("has no identity"));
   }
 
   @Test
@@ -254,7 +254,7 @@ class DirectoryCallersTest implements DirectoryCopy {
 
     assertEquals(
         List.of(
-            "The groups to which 'ada' is assigned here do not count: sales. A token's claim 'teams' names the groups instead."),
+            "The groups to which 'ada' is assigned here are ignored: sales. The token claim 'teams' determines the groups instead."),
         notes("ada", ONE));
     assertEquals(List.of(), notes("ada", TWO));
     assertEquals(List.of(), notes("bob", ONE));
@@ -297,14 +297,14 @@ class DirectoryCallersTest implements DirectoryCopy {
     assertTrue(
         LockOut.warning(settings, directory, List.of())
             .orElseThrow()
-            .startsWith("Nobody can sign in"));
+            .startsWith("Sign-in is not possible"));
 
     identities.add(user("ada", "one"));
     publish();
     assertTrue(
         LockOut.warning(settings, directory, List.of())
             .orElseThrow()
-            .startsWith("Nobody has the role admin"));
+            .startsWith("The role admin has no members"));
 
     members.add(new Member(IdentityType.ROLE, "admin", USER, "ada"));
     publish();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PasswordsTest {
-  private static final String WRONG = "No such user and password";
+  private static final String WRONG = "Invalid username or password";
 
   private final SettableClock clock = new SettableClock();
   private final List<String> hashed = new CopyOnWriteArrayList<>();

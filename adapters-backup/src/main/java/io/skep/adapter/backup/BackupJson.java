@@ -44,7 +44,7 @@ final class BackupJson {
               .formatted(FORMAT, location, format));
     } catch (JacksonException e) {
       throw new IOException(
-          "Expected %s to say what is in a backup, but it is damaged: %s"
+          "Expected %s to describe a backup, but it is damaged: %s"
               .formatted(location, e.getOriginalMessage()),
           e);
     }

@@ -156,7 +156,7 @@ public final class StoredBackups implements BackupStore, BackupSource {
     try {
       PartitionManifest stored = storeFiles(backupId, begun, source);
       if (objects().read(directory(backupId) + BEGINNING) == null)
-        throw new IOException("The backup was deleted while it was taken");
+        throw new IOException("The backup was deleted while it was in progress");
       write(backupId, stored);
       return true;
     } catch (IOException | RuntimeException e) {
@@ -246,7 +246,7 @@ public final class StoredBackups implements BackupStore, BackupSource {
       return objects().copy(from, to);
     } catch (IOException e) {
       LOG.warn(
-          "Expected the store of backups to copy a file, but: {}. It is uploaded", e.getMessage());
+          "Expected the backup store to copy a file, but: {}. Uploading the file instead", e.getMessage());
       return false;
     }
   }
@@ -256,7 +256,7 @@ public final class StoredBackups implements BackupStore, BackupSource {
       objects().upload(file.path(), name);
     } catch (IOException e) {
       throw new IOException(
-          "Expected the store of backups to take %s, but: %s"
+          "Expected the backup store to accept %s, but: %s"
               .formatted(objects().locate(name), e.getMessage()),
           e);
     }
@@ -266,7 +266,7 @@ public final class StoredBackups implements BackupStore, BackupSource {
   private static void check(CopiedFile file) throws IOException {
     if (Checksums.of(file.path(), file.summed()) != file.checksum())
       throw new IOException(
-          "Expected '%s' as it was written, but the disk has damaged it".formatted(file.name()));
+          "Expected '%s' to be intact, but it is damaged on disk".formatted(file.name()));
   }
 
   private static StoredFile described(CopiedFile file) {
@@ -293,7 +293,7 @@ public final class StoredBackups implements BackupStore, BackupSource {
       try {
         part = part(id, partitionId);
       } catch (IOException e) {
-        LOG.warn("Expected to read backup {}, but: {}. All files are uploaded", id, e.getMessage());
+        LOG.warn("Expected to read backup {}, but: {}. Uploading all files", id, e.getMessage());
         break;
       }
       // Those before it may share the damaged file.
@@ -357,7 +357,7 @@ public final class StoredBackups implements BackupStore, BackupSource {
     String failure = file.failureReason() == null ? "" : file.failureReason();
     if (isLost)
       failure =
-          "Broker %d has ended while it stored the partition, or the store has taken nothing from it since %s: see its log"
+          "Broker %d stopped while it was backing up the partition, or the store has received nothing from it since %s: see the broker's log"
               .formatted(file.brokerId(), updated);
     return new Part(
         file.partitionId(),

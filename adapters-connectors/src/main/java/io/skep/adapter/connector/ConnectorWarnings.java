@@ -124,18 +124,18 @@ public final class ConnectorWarnings implements DeploymentWarnings {
     String found =
         element.isInbound()
             ? "Expected a connector of type '%s' to trigger it, but this gateway runs none"
-            : "Expected a worker for jobs of type '%s', but none has asked for them";
+            : "Expected a worker for jobs of type '%s', but none has requested them";
     String advice;
     if (!isBuiltIn(element)) {
       advice =
           element.isInbound()
-              ? "run a connector runtime that has it, or publish the message by the API"
-              : "run a connector runtime that has it, or a worker of your own";
+              ? "run a connector runtime that provides it, or publish the message through the API"
+              : "run a connector runtime that provides it, or your own job worker";
     } else {
       advice =
           (settings == null
                   ? "set skep.connectors.enabled=true"
-                  : "take it out of skep.connectors.disabledTypes")
+                  : "remove it from skep.connectors.disabledTypes")
               + ", unless another gateway or a connector runtime serves it";
     }
     return found.formatted(element.type()) + ": " + advice;

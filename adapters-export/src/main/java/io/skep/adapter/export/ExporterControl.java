@@ -66,7 +66,7 @@ final class ExporterControl implements Exporting {
     String problem = partition.records.problem();
     if (!problem.isEmpty()) return problem;
     return partition.isLed() && partition.missing.isFetching()
-        ? "it waits for records that are on other brokers"
+        ? "it is waiting for records from other brokers"
         : partition.exporters.problem(id);
   }
 

@@ -94,13 +94,13 @@ final class ExporterSupervisor {
         List<String> late = partition.exporters.awaitEnd(END);
         if (!late.isEmpty())
           LOG.warn(
-              "Partition {}: expected exporters to close within {} s, but these do not: {}",
+              "Partition {}: expected exporters to close within {} s, but these are still running: {}",
               partition.id,
               END.toSeconds(),
               String.join(", ", late));
       }
       if (!tell().await(ANSWER_MS, TimeUnit.MILLISECONDS))
-        LOG.info("Exporters will be given some records again after the next start");
+        LOG.info("Exporters will receive some records again after the next start");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

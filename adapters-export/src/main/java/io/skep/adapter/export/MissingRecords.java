@@ -114,7 +114,7 @@ final class MissingRecords {
 
   private void complain(Gap gap) {
     LOG.warn(
-        "Partition {}: exporters wait for records {} to {}, which brokers have that are away. To go on without them, disable the exporters and enable them again",
+        "Partition {}: exporters are waiting for records {} to {}, which are on unreachable brokers. To skip these records, disable the exporters and enable them again",
         partitionId,
         gap.after() + 1,
         gap.upTo());
@@ -140,7 +140,7 @@ final class MissingRecords {
       // Without any before it, these exporters are new.
       if (gap.after() > 0)
         LOG.warn(
-            "Partition {}: no replica has records {} to {}. They were made while no exporter was configured",
+            "Partition {}: no replica has records {} to {}. They were produced while no exporter was configured",
             partitionId,
             gap.after() + 1,
             gap.upTo());
@@ -176,7 +176,7 @@ final class MissingRecords {
     files.insert(gap.after(), shipment);
     filled(shipment.position());
     LOG.info(
-        "Partition {}: records {} to {} have come from broker {}",
+        "Partition {}: fetched records {} to {} from broker {}",
         partitionId,
         gap.after() + 1,
         shipment.position(),

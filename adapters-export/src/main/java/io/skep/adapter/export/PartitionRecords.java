@@ -116,7 +116,7 @@ final class PartitionRecords {
   /// Why records do not reach the disk, empty if they do.
   String problem() {
     if (incomplete)
-      return "its records could not be written and are left out; make room and restart the broker";
+      return "its records could not be written and are skipped; free disk space and restart the broker";
     String cause = failure;
     return cause == null ? "" : "its records cannot be written: " + cause;
   }
@@ -151,7 +151,7 @@ final class PartitionRecords {
   private void giveUp() {
     incomplete = true;
     LOG.error(
-        "Partition {}: records cannot be written and are left out from now on. The log is kept: once the disk takes them again, restart the broker, and it makes them anew",
+        "Partition {}: records cannot be written and are skipped from now on. The log is kept: once the disk is writable, restart the broker to regenerate them",
         partitionId);
   }
 
@@ -213,7 +213,7 @@ final class PartitionRecords {
   private void persistHere(long position) throws IOException {
     if (incomplete)
       throw new IOException(
-          "Expected all records of partition %d to be on disk, but some had to be left out"
+          "Expected all records of partition %d to be on disk, but some were skipped"
               .formatted(partitionId));
     files.mark(position);
     files.write();
@@ -366,7 +366,7 @@ final class PartitionRecords {
       } catch (IOException e) {
         if (failure == null)
           LOG.error(
-              "Partition {}: expected to write records, but: {}. It is tried again",
+              "Partition {}: expected to write records, but: {}. Retrying",
               partitionId,
               e.toString());
         failure = e.toString();
@@ -384,7 +384,7 @@ final class PartitionRecords {
     LockSupport.unpark(thread);
     try {
       if (!thread.join(java.time.Duration.ofSeconds(5)))
-        LOG.warn("Partition {}: the disk does not take the last records", partitionId);
+        LOG.warn("Partition {}: could not write the last records to disk", partitionId);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

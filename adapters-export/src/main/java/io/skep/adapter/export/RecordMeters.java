@@ -24,12 +24,12 @@ final class RecordMeters {
         List.of(
             FunctionCounter.builder("skep_records_replaced", records, PartitionRecords::fallbacks)
                 .description(
-                    "Records that could not be put into words, and were exported as ERROR records")
+                    "Records that could not be converted, and were exported as ERROR records")
                 .tag("partition", partition)
                 .register(registry),
             Gauge.builder(
                     "skep_records_unwritable", records, each -> each.problem().isEmpty() ? 0 : 1)
-                .description("1 while the disk does not take the partition's records, else 0")
+                .description("1 while the partition's records cannot be written to disk, else 0")
                 .tag("partition", partition)
                 .register(registry)));
   }

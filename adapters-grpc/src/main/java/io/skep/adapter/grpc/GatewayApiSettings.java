@@ -58,7 +58,7 @@ public record GatewayApiSettings(
     }
     if (stopGrace.isNegative()) {
       throw new IllegalArgumentException(
-          "Expected a grace of zero or more, but it is %s".formatted(stopGrace));
+          "Expected a grace period of zero or more, but it is %s".formatted(stopGrace));
     }
     if (!gatewayVersion.matches("\\d+\\.\\d+\\.\\d+.*")) {
       throw new IllegalArgumentException(

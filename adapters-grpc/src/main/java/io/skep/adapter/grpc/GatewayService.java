@@ -83,7 +83,7 @@ final class GatewayService extends GatewayImplBase {
   /// Workers open a stream again that ended with an error, and none that ended well.
   private static final Status STREAM_WHEN_STOPPED =
       Status.UNAVAILABLE.withDescription(
-          "Expected a gateway that goes on serving, but it is stopping: open the stream again");
+          "Expected a running gateway, but it is stopping: open the stream again");
 
   private final CommandGateway commands;
   private final JobActivation jobs;

@@ -87,7 +87,7 @@ final class OpenCalls implements ServerInterceptor {
       calls.decrementAndGet();
       refuse(
           call,
-          "Expected at most %d calls to be open for one more to %s (see skep.gateway.maxCalls), but there are as many: try again later"
+          "Expected at most %d calls to be open, including this call to %s (see skep.gateway.maxCalls), but the limit is reached: try again later"
               .formatted(most, call.getMethodDescriptor().getBareMethodName()));
       return new ServerCall.Listener<>() {};
     }
@@ -263,7 +263,7 @@ final class OpenCalls implements ServerInterceptor {
     /// then repeat the call. Nobody repeats this.
     private Status tooLarge(int size) {
       return Status.OUT_OF_RANGE.withDescription(
-          "Expected an answer of at most %d bytes (zeebe.gateway.network.maxMessageSize), but it takes %d. What %s asks for was done all the same"
+          "Expected a response of at most %d bytes (zeebe.gateway.network.maxMessageSize), but it has %d. The %s request was still executed"
               .formatted(maxMessageBytes, size, getMethodDescriptor().getBareMethodName()));
     }
 

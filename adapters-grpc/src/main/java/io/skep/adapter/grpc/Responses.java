@@ -110,7 +110,7 @@ final class Responses {
     // As for other answers (see OpenCalls), but this client has to know which instance it was.
     throw Status.OUT_OF_RANGE
         .withDescription(
-            "Expected an answer of at most %d bytes (zeebe.gateway.network.maxMessageSize), but it takes %d: process instance '%d' has completed; name the variables that are needed in fetchVariables"
+            "Expected a response of at most %d bytes (zeebe.gateway.network.maxMessageSize), but it has %d: process instance '%d' has completed; list only the variables that you need in fetchVariables"
                 .formatted(maxMessageBytes, bytes, instance.processInstanceKey()))
         .asRuntimeException();
   }

@@ -97,7 +97,7 @@ final class StreamCallers {
   private static Status changeOf(Opened opened, Caller now) {
     if (opened.caller.hasSameRights(now)) return null;
     return Status.UNAUTHENTICATED.withDescription(
-        "Expected '%s' to have the roles, permissions and tenants that the stream was opened with, but they have changed: open it anew"
+        "Expected '%s' to have the roles, permissions and tenants that the stream was opened with, but they have changed: open the stream again"
             .formatted(opened.caller.name()));
   }
 

@@ -81,7 +81,7 @@ record HistoryHandOver(int partitionId, LocalHistory history, LocalRows local) {
     try {
       done.get(POSTGRES_SECONDS, TimeUnit.SECONDS);
     } catch (TimeoutException | ExecutionException | CancellationException e) {
-      throw new IOException("PostgreSQL to take the history", e);
+      throw new IOException("PostgreSQL to accept the history", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the broker to start again", e);

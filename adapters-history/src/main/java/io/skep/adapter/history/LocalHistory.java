@@ -187,7 +187,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
     if (!isOpen()) {
       return settings.directory() != null && database(partitionId).exists()
           ? List.of(
-              "the history that is switched off: delete '%s'".formatted(database(partitionId)))
+              "the disabled history: delete '%s'".formatted(database(partitionId)))
           : List.of();
     }
     Database damaged = database(partitionId).damaged();

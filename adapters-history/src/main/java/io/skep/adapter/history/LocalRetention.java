@@ -95,7 +95,7 @@ final class LocalRetention implements HistoryRetention {
       return look(partitionId, connection, written, nowMs);
     } catch (SQLException | IOException e) {
       throw new HistoryException(
-          "Expected to read '%s' for what need not be kept, but: %s"
+          "Expected to read '%s' to find expired data, but: %s"
               .formatted(database, e.getMessage()),
           e);
     }

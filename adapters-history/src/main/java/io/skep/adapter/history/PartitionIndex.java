@@ -147,7 +147,7 @@ final class PartitionIndex {
   void requireWhole(Entity entity) {
     if (!isSupplementLacking || !Supplement.ENTITIES.contains(entity)) return;
     throw HistoryException.unavailable(
-        "Expected partition %d to know its %s, but it still reads them after an upgrade: try again shortly"
+        "Expected partition %d to have indexed its %s, but it is still reading them after an upgrade: try again shortly"
             .formatted(partitionId, entity.path()),
         null);
   }
@@ -179,7 +179,7 @@ final class PartitionIndex {
   }
 
   private static IOException hanging(long ms) {
-    return new IOException("the disk has taken nothing for %d seconds".formatted(ms / 1_000));
+    return new IOException("the disk has accepted no writes for %d seconds".formatted(ms / 1_000));
   }
 
   /// See [io.skep.port.out.history.HistoryFeed#copy].

@@ -30,10 +30,10 @@ final class BackupMeters {
     scheduled.ifPresent(
         due ->
             FunctionCounter.builder("skep_backup_failures", due, ScheduledBackups::failures)
-                .description("How many backups were due and are not there, since the start")
+                .description("Scheduled backups that were missed since startup")
                 .register(registry));
     Gauge.builder("skep_backup_last_completed_timestamp", this, meters -> meters.seconds)
-        .description("When the last backup was taken that can be restored, in seconds since 1970")
+        .description("Time of the latest restorable backup, in seconds since 1970")
         .baseUnit("seconds")
         .register(registry);
   }

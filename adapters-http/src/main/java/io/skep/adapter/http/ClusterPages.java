@@ -89,7 +89,7 @@ final class ClusterPages {
     String id = path.substring(path.lastIndexOf('/') + 1);
     if (path.startsWith(CHANGES)) {
       if (requests.isDryRun())
-        throw new IllegalArgumentException("Expected no dryRun where a change is cancelled");
+        throw new IllegalArgumentException("Expected no dryRun parameter when canceling a change");
       return changes
           .cancel(ChangeRequests.number(id, "the id of a change"))
           .thenApply(layout -> Responses.json(200, LayoutJson.cluster(layout, "")));

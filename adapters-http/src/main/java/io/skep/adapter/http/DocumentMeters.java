@@ -20,16 +20,16 @@ final class DocumentMeters {
   DocumentMeters(MeterRegistry registry, NodeStatus status) {
     this.registry = registry;
     this.status = status;
-    gauge("skep_documents", "How many documents this broker should have", DocumentReport::count);
-    gauge("skep_documents_bytes", "How large they are together", DocumentReport::bytes);
-    gauge("skep_documents_missing", "Of how many it has no good copy", DocumentReport::missing);
+    gauge("skep_documents", "Documents that this broker should store", DocumentReport::count);
+    gauge("skep_documents_bytes", "Total size of the documents that this broker should store", DocumentReport::bytes);
+    gauge("skep_documents_missing", "Documents of which this broker has no intact copy", DocumentReport::missing);
     counter(
         "skep_documents_damaged",
-        "How many damaged copies were found, since the start",
+        "Damaged document copies found since startup",
         DocumentReport::damaged);
     counter(
         "skep_documents_disk_failures",
-        "How often the disk of documents has failed, since the start",
+        "Disk errors in the document store since startup",
         DocumentReport::diskFailures);
   }
 

@@ -100,7 +100,7 @@ final class Endpoints {
               404,
               "Not Found",
               path,
-              "Expected an endpoint that management.endpoints.web.exposure.* has, but this is none"));
+              "Expected an endpoint that is exposed by management.endpoints.web.exposure.*, but this one is not"));
     }
     CompletionStage<Response> later = tests.answer(method, path, body);
     if (later == null) later = times.answer(method, path, target.query(), body);

@@ -38,7 +38,7 @@ final class GatewayMeters implements GatewayMetrics, SecretMetrics {
     registry.gauge("zeebe_gateway_job_stream_streams", jobStreams);
     secretStoreFailures =
         Counter.builder("skep_secret_store_failures")
-            .description("How often the store of secrets, or a secret in it, could not be read")
+            .description("Failed reads of the secret store or of a secret in it")
             .register(registry);
   }
 

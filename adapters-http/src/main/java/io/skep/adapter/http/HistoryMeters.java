@@ -33,7 +33,7 @@ final class HistoryMeters {
     this.status = status;
     incomplete =
         MultiGauge.builder("skep_history_incomplete")
-            .description("1 while the replica lacks a part of its history, and answers no searches")
+            .description("1 while the replica lacks a part of its history and cannot serve searches")
             .register(registry);
     failing =
         MultiGauge.builder("skep_history_failing")
@@ -41,7 +41,7 @@ final class HistoryMeters {
             .register(registry);
     gaps =
         MultiGauge.builder("skep_history_gaps")
-            .description("Stretches of time of which no replica has the history")
+            .description("Periods for which no replica has the history")
             .register(registry);
     gapEnd =
         MultiGauge.builder("skep_history_gap_end_timestamp")
@@ -51,7 +51,7 @@ final class HistoryMeters {
     this.moves = moves.orElse(List::of);
     waiting =
         MultiGauge.builder("skep_history_move_waiting")
-            .description("For how long moves to PostgreSQL, or deletions there, have failed")
+            .description("How long archiving to PostgreSQL, or deleting there, has been failing")
             .baseUnit("seconds")
             .register(registry);
   }

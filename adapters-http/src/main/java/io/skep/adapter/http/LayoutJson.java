@@ -74,7 +74,7 @@ final class LayoutJson {
         .filter(step -> step.operation() == Operation.PARTITION_RETIRE)
         .map(
             step ->
-                "The history of partition %d moves to PostgreSQL if there is one, else to partition 1. That keeps no more ended instances than skep.broker.history.keepInstances: the oldest beyond are dropped. Gaps that are recorded for partition %1$d are not shown any more"
+                "The history of partition %d moves to PostgreSQL if it is configured, otherwise to partition 1. Partition 1 keeps at most skep.broker.history.keepInstances finished instances and deletes the oldest. Gaps recorded for partition %1$d are no longer shown"
                     .formatted(step.partitionId()))
         .toList();
   }

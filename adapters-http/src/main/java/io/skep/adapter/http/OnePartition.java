@@ -117,7 +117,7 @@ final class OnePartition {
       timers.put(
           work,
           Timer.builder("skep.partition.busy")
-              .description("How long a partition could do nothing else, at once")
+              .description("Duration of pauses in which a partition could do no other work")
               .tags(tags.and("work", work.name().toLowerCase(Locale.ROOT)))
               .serviceLevelObjectives(BUSY)
               .register(registry));

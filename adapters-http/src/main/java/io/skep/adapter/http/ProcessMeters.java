@@ -28,7 +28,7 @@ final class ProcessMeters implements AutoCloseable {
     if (gc != null) return;
     Gauge.builder("skep_member", () -> 1)
         .description(
-            "Always 1: tells Skep's brokers and gateways from other targets, such as Zeebe's")
+            "Always 1: distinguishes Skep's brokers and gateways from other targets, such as Zeebe's")
         .register(registry);
     gc = new JvmGcMetrics();
     gc.bindTo(registry);

@@ -18,16 +18,16 @@ final class SpanMeters {
     sink = spans.orElse(SpanSink.OFF);
     if (!sink.isOn()) return;
     FunctionCounter.builder("skep_spans_sent", sink, its -> (double) its.report().sent())
-        .description("Spans that the OTLP receiver has taken")
+        .description("Spans that the OTLP receiver has accepted")
         .register(registry);
     FunctionCounter.builder("skep_spans_dropped", sink, its -> (double) its.report().dropped())
-        .description("Spans that the queue had no room for, or that the receiver has refused")
+        .description("Spans dropped because the queue was full or the receiver rejected them")
         .register(registry);
     Gauge.builder("skep_spans_queued", sink, its -> its.report().queued())
-        .description("Spans that wait to be sent")
+        .description("Spans waiting to be sent")
         .register(registry);
     Gauge.builder("skep_spans_failing", sink, its -> its.report().problem().isEmpty() ? 0 : 1)
-        .description("1 while the OTLP receiver is away, refuses spans or is too slow, else 0")
+        .description("1 while the OTLP receiver is unreachable, rejects spans or is too slow, else 0")
         .register(registry);
   }
 

@@ -72,7 +72,7 @@ final class StatusMeters {
                         "skep_certificate_end_timestamp",
                         credentials,
                         each -> each.identity().endsAt().getEpochSecond())
-                    .description("When the certificate in use ends, in seconds since 1970")
+                    .description("Expiry time of the certificate in use, in seconds since 1970")
                     .baseUnit("seconds")
                     .tag("for", use)
                     .strongReference(true)

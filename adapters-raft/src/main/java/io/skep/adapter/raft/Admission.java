@@ -137,8 +137,7 @@ final class Admission {
     onNewDirectory.run();
     if (before == null) return;
     LOG.warn(
-        "Broker {} takes part with another data directory than before: it was readmitted, or its"
-            + " former one is back",
+        "Broker {} joined with a different data directory than before: it was readmitted, or its previous directory is back",
         nodeId);
   }
 
@@ -161,7 +160,7 @@ final class Admission {
     ClusterLayout running = awaitVerdict(configured);
     if (settings.readmit()) {
       LOG.warn(
-          "Broker {} takes part with a new data directory, and votes once it has caught up. skep.broker.data.readmit can be removed",
+          "Broker {} joined with a new data directory, and votes once it has caught up. skep.broker.data.readmit can be removed",
           settings.nodeId());
     }
     return running;
@@ -180,7 +179,7 @@ final class Admission {
     boolean explained = false;
     while (true) {
       if (abandoned) {
-        throw new LogException("The start was given up while it waited for other brokers", null);
+        throw new LogException("Startup was aborted while waiting for other brokers", null);
       }
       Map<Integer, DataClaim> claims = membership.claims();
       List<Lineage> lineages = membership.lineages();
@@ -211,7 +210,7 @@ final class Admission {
         }
         case Verdict.StandBy(ClusterLayout running) -> {
           LOG.info(
-              "The cluster has the brokers {}. This one gets partitions once it is added: skep scale --add {}",
+              "The cluster has the brokers {}. This broker gets partitions once you add it: skep scale --add {}",
               running.brokers(),
               settings.nodeId());
           return running;
@@ -243,9 +242,7 @@ final class Admission {
 
   private LogException division(Set<Integer> heard) {
     return new LogException(
-        ("Expected brokers %s to have one history, but the cluster was restored or founded again without some of"
-                + " them, and the new directory '%s' could join either side. Stop the brokers whose history is not"
-                + " to continue, and start this one again. See 'A replica from another history' in docs/operate/cluster.md")
+        ("Expected brokers %s to have the same history, but the cluster was restored or bootstrapped again without some of them, and the new directory '%s' could join either side. Stop the brokers whose history you want to discard, and restart this one. See 'A replica from another history' in docs/operate/cluster.md")
             .formatted(heard, settings.dataDirectory()),
         null);
   }
@@ -255,26 +252,23 @@ final class Admission {
       wait(LOOK_MS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new LogException("The start was interrupted while it waited for other brokers", e);
+      throw new LogException("Startup was interrupted while waiting for other brokers", e);
     }
   }
 
   private void explain(int needed, Set<Integer> heard) {
     LOG.info(
-        "The data directory '{}' is new. This broker takes part as soon as {} of the other {} brokers"
-            + " have said that {}; it has heard from {}",
+        "The data directory '{}' is new. This broker joins as soon as {} of the other {} brokers have confirmed that {}; it has heard from {}",
         settings.dataDirectory(),
         needed,
         settings.clusterSize() - 1,
-        settings.readmit() ? "they are up" : "they have not seen it with another one",
+        settings.readmit() ? "they are up" : "they have not seen it with another data directory",
         new TreeSet<>(heard));
   }
 
   private void explainSilence(Set<Integer> heard) {
     LOG.info(
-        "The data directory '{}' is new, and this broker cannot tell yet whether its cluster runs. It goes on once it"
-            + " hears from broker 0, from one that takes part, or from {} others; it has heard from {}. If the cluster"
-            + " runs, see that its contact points {} can be reached",
+        "The data directory '{}' is new, and this broker does not know yet whether its cluster is running. It continues once it hears from broker 0, from an active member, or from {} other brokers; it has heard from {}. If the cluster is running, check that the contact points {} are reachable",
         settings.dataDirectory(),
         settings.clusterSize() / 2,
         new TreeSet<>(heard),
@@ -283,12 +277,7 @@ final class Admission {
 
   private LogException refusal(Set<Integer> witnesses) {
     return new LogException(
-        ("Expected the data of broker %d of cluster '%s' in '%s', but that directory is new, and brokers %s have"
-                + " seen this broker with another one. If its disk is not lost, mount it there. If it is lost for"
-                + " good, see that all other brokers are up, and start this one once with"
-                + " --skep.broker.data.readmit=true (or SKEP_BROKER_DATA_READMIT=true). It then fetches its data from"
-                + " the leaders, and has no vote until it has caught up. If most replicas of a partition are lost, that"
-                + " partition waits: keep the remaining disks, and see 'A lost majority' in docs/operate/cluster.md")
+        ("Expected the data of broker %d of cluster '%s' in '%s', but that directory is new, and brokers %s have seen this broker with another one. If its disk still exists, mount it there. If the disk is permanently lost, check that all other brokers are up, and start this one once with --skep.broker.data.readmit=true (or SKEP_BROKER_DATA_READMIT=true). It then fetches its data from the leaders, and has no vote until it has caught up. If most replicas of a partition are lost, that partition stays unavailable: keep the remaining disks, and see 'A lost majority' in docs/operate/cluster.md")
             .formatted(
                 settings.nodeId(), settings.clusterName(), settings.dataDirectory(), witnesses),
         null);

@@ -44,8 +44,7 @@ final class BrokerLayouts implements Layouts {
     if (layout == null) return configured;
     if (layout.step() == null && layout.brokers().size() > configured.brokers().size())
       LOG.warn(
-          "The cluster has grown to {} brokers, {} partitions and {} replicas of each. Configure this broker with these numbers and"
-              + " with contact points: should it lose its disk, it would found a cluster of its own",
+          "The cluster has grown to {} brokers, {} partitions and {} replicas of each. Configure this broker with these numbers and with contact points. Otherwise it would bootstrap a separate cluster if it lost its disk",
           layout.brokers().size(),
           layout.partitionCount(),
           layout.replicationFactor());

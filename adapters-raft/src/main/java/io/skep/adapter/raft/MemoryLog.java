@@ -56,7 +56,7 @@ final class MemoryLog implements PartitionLog {
     } catch (Throwable e) {
       // Also what nobody has declared, as Scala may throw.
       leading = false;
-      LOG.error("A partition stops", e);
+      LOG.error("A partition failed and is stopping", e);
       replica.failed(e);
     }
     refuseWaiting();

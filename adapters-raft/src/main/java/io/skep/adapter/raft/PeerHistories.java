@@ -55,19 +55,16 @@ final class PeerHistories implements Peers {
       case CONTINUE -> {
         if (hasNews)
           LOG.error(
-              "Expected brokers {} to have the same history as this one, but the cluster was restored or founded"
-                  + " again without one side. No data is exchanged with them. See 'A replica from another history' in"
-                  + " docs/operate/cluster.md",
+              "Expected brokers {} to have the same history as this one, but the cluster was restored or bootstrapped again without one side. No data is exchanged with them. See 'A replica from another history' in docs/operate/cluster.md",
               foreign);
       }
       case OUTNUMBERED ->
           stop(
-              "brokers %s, a majority, have another history: either they or this broker were restored or founded again"
+              "brokers %s, a majority, have another history: either they or this broker were restored or bootstrapped again"
                   .formatted(foreign));
       case FOUNDED_OVER_DATA ->
           stop(
-              ("brokers %s remember another directory of this broker: it founded an empty cluster while they were away,"
-                      + " or an outdated disk is mounted. Keep their data directories")
+              ("brokers %s know this broker with another data directory: it bootstrapped an empty cluster while they were unreachable, or an outdated disk is mounted. Keep their data directories")
                   .formatted(foreign));
     }
   }

@@ -141,15 +141,15 @@ public final class RestoredData {
       else if (part.progress() != Progress.COMPLETED)
         problems.add("partition %d is still being stored".formatted(id));
     }
-    if (backup.partitionCount() == 0) problems.add("it was deleted in part");
+    if (backup.partitionCount() == 0) problems.add("it was partly deleted");
     if (!problems.isEmpty())
       throw new LogException(
-          "Expected backup %d to be complete, but %s. Take another one"
+          "Expected backup %d to be complete, but %s. Choose another backup"
               .formatted(backupId, String.join("; ", problems)),
           null);
     if (backup.partitionCount() != settings.partitionCount())
       throw new LogException(
-          "Expected a backup of %d partitions, as zeebe.broker.cluster.partitionsCount says, but backup %d has %d. Set the key to that"
+          "Expected a backup of %d partitions, as set in zeebe.broker.cluster.partitionsCount, but backup %d has %d. Change that setting to match the backup"
               .formatted(settings.partitionCount(), backupId, backup.partitionCount()),
           null);
   }

@@ -376,6 +376,6 @@ class AdmissionTest {
     alone.api.abandonStart();
 
     // then
-    assertTrue(alone.refusal().contains("given up"));
+    assertTrue(alone.refusal().contains("aborted"));
   }
 }

@@ -215,7 +215,7 @@ class TornLogTest {
     var refusal = assertThrows(LogException.class, this::mend);
 
     // then
-    assertTrue(refusal.getMessage().contains("come after it"), refusal.getMessage());
+    assertTrue(refusal.getMessage().contains("follow it"), refusal.getMessage());
     assertTrue(refusal.getMessage().contains("byte %d of '%s'".formatted(hole, file)));
   }
 
@@ -232,7 +232,7 @@ class TornLogTest {
 
     // then
     assertTrue(
-        refusal.getMessage().contains("not as by a write that was interrupted"),
+        refusal.getMessage().contains("not by an interrupted write"),
         refusal.getMessage());
   }
 

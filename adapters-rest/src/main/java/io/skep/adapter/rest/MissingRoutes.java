@@ -26,7 +26,7 @@ final class MissingRoutes implements RouteTable.Source {
       routes.notBuilt(
           method,
           "/cluster/v2/rebalance",
-          "POST /actuator/rebalance on a broker's management port does that.");
+          "Use POST /actuator/rebalance on a broker's monitoring port.");
     routes.notBuilt(
         "GET",
         "/cluster/v2/status/upgrade",
@@ -39,7 +39,7 @@ final class MissingRoutes implements RouteTable.Source {
 
   private static void addAgents(RouteTable.Routes routes) {
     String instead =
-        "Skep keeps no agents: their jobs, variables and element instances can be searched.";
+        "Skep does not store agents. Search their jobs, variables and element instances instead.";
     for (String path : List.of("/v2/agent-definitions/{rest...}", "/v2/agent-instances/{rest...}"))
       for (String method : List.of("GET", "POST", "PATCH")) routes.notBuilt(method, path, instead);
   }
@@ -50,10 +50,10 @@ final class MissingRoutes implements RouteTable.Source {
       routes.notBuilt(
           method,
           prefix + "/backups/history/{rest...}",
-          "A backup by "
+          "A backup taken with "
               + runtime
-              + " has the history too; back up PostgreSQL with its own tools.");
-    String state = "The store itself says which backups there are: GET " + runtime + " lists them.";
+              + " includes the history; back up PostgreSQL with its own tools.");
+    String state = "The backup store is the only record of backups: GET " + runtime + " lists them.";
     String restore = "Stop the brokers and run 'skep restore' for each, then start them.";
     routes
         .notBuilt("GET", runtime + "/state", state)
@@ -61,6 +61,6 @@ final class MissingRoutes implements RouteTable.Source {
         .notBuilt("POST", runtime + "/state/sync", state)
         .notBuilt("GET", prefix + "/restore", restore)
         .notBuilt("POST", prefix + "/restore", restore)
-        .notBuilt("PATCH", prefix + "/mode", "There is no mode for restores. " + restore);
+        .notBuilt("PATCH", prefix + "/mode", "There is no restore mode. " + restore);
   }
 }

@@ -92,7 +92,7 @@ public final class RestServer {
     } catch (BindException e) {
       if (settings.portIsChosen()) throw cannotListen(e);
       LOG.warn(
-          "There is no REST API and no console: port {} is taken by another program. Set {} to a port that is free",
+          "The REST API and the console are not available: port {} is used by another program. Set {} to a free port",
           settings.port(),
           RestSettings.PORT_KEY);
     } catch (IOException e) {

@@ -101,7 +101,7 @@ final class BrokerChannel implements FrameChannel.End {
 
   /// A broker that stops still answers what it has taken; new requests need a new connection.
   private void goodbye(GoodbyeReason reason, String message) {
-    LOG.debug("{} says goodbye: {}", connection, message);
+    LOG.debug("{} is closing the connection: {}", connection, message);
     brokerLeaves = true;
     lastWords = message;
     connection.lost(this);
@@ -142,7 +142,7 @@ final class BrokerChannel implements FrameChannel.End {
   ///
   /// @return done once the connection is closed
   Future<Void> close() {
-    channel.close("the client stops");
+    channel.close("the client is stopping");
     return channel.channel().closeFuture();
   }
 }

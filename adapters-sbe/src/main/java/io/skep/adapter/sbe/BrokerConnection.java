@@ -70,7 +70,7 @@ final class BrokerConnection {
       taken(request);
       request.refuse(
           Reason.RESOURCE_EXHAUSTED,
-          "Expected at most %d bytes to wait for %s, but with this request it would be %d"
+          "Expected at most %d bytes to be queued for %s, but with this request it would be %d"
               .formatted(maxQueuedBytes, this, queued));
     } else {
       requests.offer(request);
@@ -119,7 +119,7 @@ final class BrokerConnection {
     try {
       loop.execute(task);
     } catch (RejectedExecutionException e) {
-      LOG.debug("Connection to {} is given up, for the client has stopped", this);
+      LOG.debug("Abandoning the connection to {} because the client has stopped", this);
     }
   }
 

@@ -123,7 +123,7 @@ public final class CommandApiClient implements BrokerClient {
     } catch (RuntimeException e) {
       LOG.error("Could not submit {} to partition {}", command, request.partitionId(), e);
       request.refuse(
-          Reason.INTERNAL, "Expected the command to be taken, but there was a fault: " + e);
+          Reason.INTERNAL, "Expected the command to be accepted, but an error occurred: " + e);
     }
   }
 

@@ -189,9 +189,9 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
     }
     String why =
         ctx.channel().config().isAutoRead()
-            ? "Expected a sign of life at least every %s, but none came"
+            ? "Expected a heartbeat at least every %s, but none arrived"
                 .formatted(settings.idleTimeout())
-            : "Expected replies to be taken within %s, but they were not"
+            : "Expected the peer to read replies within %s, but it did not"
                 .formatted(settings.idleTimeout());
     LOG.warn("Closing the connection to {}. {}", ctx.channel().remoteAddress(), why);
     leave(GoodbyeReason.IDLE, why);

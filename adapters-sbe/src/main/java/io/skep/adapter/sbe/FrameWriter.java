@@ -114,7 +114,7 @@ final class FrameWriter {
         requestId,
         new Refused(
             Reason.ANSWER_TOO_LARGE,
-            "Expected an answer of at most %d bytes, but it takes %d; the command was run all the same"
+            "Expected a response of at most %d bytes, but it has %d; the command was still executed"
                 .formatted(maxFrameBytes, bytes),
             -1));
   }

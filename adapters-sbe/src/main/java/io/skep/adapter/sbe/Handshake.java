@@ -24,7 +24,7 @@ final class Handshake {
   private void tooLate() {
     channel.leave(
         GoodbyeReason.MALFORMED,
-        "Expected a greeting within %s, but none came".formatted(settings.connectTimeout()));
+        "Expected a handshake within %s, but none arrived".formatted(settings.connectTimeout()));
   }
 
   boolean isDone() {
@@ -46,7 +46,7 @@ final class Handshake {
       case Frame.Garbage garbage ->
           refuse(
               GoodbyeReason.MALFORMED,
-              "This is the Command API of Skep, and the first frame is no greeting. "
+              "This is the Command API of Skep, and the first frame is not a handshake. "
                   + garbage.why());
       case Frame.Goodbye goodbye -> {
         channel.leave(goodbye.message());
@@ -60,7 +60,7 @@ final class Handshake {
           Frame.Broken _ ->
           refuse(
               GoodbyeReason.MALFORMED,
-              "Expected a greeting as the first frame, but it is a "
+              "Expected a handshake as the first frame, but it is a "
                   + first.getClass().getSimpleName());
     };
   }

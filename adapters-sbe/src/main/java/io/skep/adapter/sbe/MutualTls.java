@@ -57,12 +57,10 @@ final class MutualTls {
   static String refusal(Throwable cause) {
     for (Throwable one = cause; one != null; one = one.getCause()) {
       if (one instanceof NotSslRecordException) {
-        return "it speaks plain text, but zeebe.broker.network.security.enabled says TLS here; on"
-            + " gateways it is zeebe.gateway.cluster.security.enabled";
+        return "it uses plain text, but zeebe.broker.network.security.enabled requires TLS; on gateways it is zeebe.gateway.cluster.security.enabled";
       }
       if (one instanceof SSLException) {
-        return "it did not show a certificate that is trusted here, or does not trust the one it was"
-            + " shown: "
+        return "it did not present a trusted certificate, or does not trust this member's certificate: "
             + one.getMessage();
       }
     }

@@ -56,7 +56,7 @@ final class ProofExchange {
       else if (reason == GoodbyeReason.MALFORMED && secrets.isRequired())
         warn(ProofWarnings.NO_PROOF);
       if (reason != GoodbyeReason.NO_PROOF && !secrets.isRequired()) return false;
-      channel.leave("the peer left before it had greeted");
+      channel.leave("the peer disconnected before the handshake");
       return true;
     }
     if (frame instanceof Frame.Proof(byte[] bytes)) {

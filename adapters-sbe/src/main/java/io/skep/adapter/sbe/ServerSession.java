@@ -101,7 +101,7 @@ final class ServerSession implements FrameChannel.End, JobsAvailable {
   private void submit(Frame.Request request) {
     var reply = accept(request.requestId(), request.timeoutMs());
     if (draining) {
-      reply.refuse(Reason.UNREACHABLE, "Expected a broker that serves, but it is stopping");
+      reply.refuse(Reason.UNREACHABLE, "Expected a running broker, but it is stopping");
       return;
     }
     PartitionRequest command;
@@ -119,7 +119,7 @@ final class ServerSession implements FrameChannel.End, JobsAvailable {
     } catch (RuntimeException e) {
       LOG.error("Could not submit {} to partition {}", command, request.partitionId(), e);
       reply.refuse(
-          Reason.INTERNAL, "Expected the command to be taken, but there was a fault: " + e);
+          Reason.INTERNAL, "Expected the command to be accepted, but an error occurred: " + e);
     }
   }
 

@@ -85,7 +85,7 @@ class CommandApiClientTest {
     try (var peer = accept()) {
       // when, then
       var refused = replies.nextRefusal(Reason.UNREACHABLE);
-      assertTrue(refused.message().contains("greeting within PT1S"), refused.message());
+      assertTrue(refused.message().contains("handshake within PT1S"), refused.message());
       peer.readToTheEnd();
     }
   }

@@ -82,7 +82,7 @@ class CommandApiFaultsTest {
 
     // then
     var refused = replies.nextRefusal(Reason.ANSWER_TOO_LARGE);
-    assertTrue(refused.message().contains("was run"), refused.message());
+    assertTrue(refused.message().contains("was still executed"), refused.message());
     assertEquals(new Done(2), replies.nextAnswer());
   }
 

@@ -66,7 +66,7 @@ final class Receiver implements SpanQueue.Target {
     var done = new CountDownLatch(1);
     result.whenComplete(done::countDown);
     if (!done.await(LONGEST_WAIT_SECONDS, TimeUnit.SECONDS))
-      return new SpanQueue.Failure("its answer has not ended", true);
+      return new SpanQueue.Failure("its response timed out", true);
     return result.isSuccess() ? null : failure(result.getFailureThrowable());
   }
 
@@ -76,7 +76,7 @@ final class Receiver implements SpanQueue.Target {
     if (http != null) {
       int status = http.getStatusCode();
       return new SpanQueue.Failure(
-          "it has answered " + status, RetryUtil.retryableHttpResponseCodes().contains(status));
+          "it responded with status " + status, RetryUtil.retryableHttpResponseCodes().contains(status));
     }
     GrpcResponse grpc = thrown instanceof GrpcExportException e ? e.getResponse() : null;
     if (grpc != null) {
@@ -88,7 +88,7 @@ final class Receiver implements SpanQueue.Target {
             // RESOURCE_EXHAUSTED too: a request that is too large would hold all others up.
             default -> false;
           };
-      return new SpanQueue.Failure("the call has ended with " + code, isPassing);
+      return new SpanQueue.Failure("the call failed with " + code, isPassing);
     }
     Throwable cause = thrown == null ? null : requireNonNullElse(thrown.getCause(), thrown);
     while (cause != null && cause.getCause() != null && !(cause instanceof IOException))

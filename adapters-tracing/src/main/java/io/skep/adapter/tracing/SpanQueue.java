@@ -102,11 +102,11 @@ final class SpanQueue implements SpanSink {
 
   @Override
   public synchronized Report report() {
-    String reason = failure.isEmpty() && isOverflowing ? "it takes them too slowly" : failure;
+    String reason = failure.isEmpty() && isOverflowing ? "it accepts them too slowly" : failure;
     String problem =
         reason.isEmpty()
             ? ""
-            : "Expected the OTLP receiver to take spans, but %s; %d wait, %d were dropped"
+            : "Expected the OTLP receiver to accept spans, but %s; %d are queued, %d were dropped"
                 .formatted(reason, waiting.size(), dropped);
     return new Report(sent, dropped, waiting.size(), problem);
   }
@@ -134,13 +134,13 @@ final class SpanQueue implements SpanSink {
     try {
       failed = target.send(batch);
     } catch (RuntimeException bug) {
-      LOG.debug("A request with spans has met a fault", bug);
-      failed = new Failure("a request has met a " + bug.getClass().getSimpleName(), false);
+      LOG.debug("A request to export spans failed", bug);
+      failed = new Failure("a request failed with " + bug.getClass().getSimpleName(), false);
     }
     String reason = failed == null ? "" : failed.reason();
     if (note(reason)) {
-      if (failed == null) LOG.info("The OTLP receiver takes spans again");
-      else LOG.warn("Expected the OTLP receiver to take spans, but {}", reason);
+      if (failed == null) LOG.info("The OTLP receiver accepts spans again");
+      else LOG.warn("Expected the OTLP receiver to accept spans, but {}", reason);
     }
     return failed;
   }
@@ -193,6 +193,6 @@ final class SpanQueue implements SpanSink {
     }
     target.close();
     int left = report().queued();
-    if (left > 0) LOG.warn("Expected to send all spans before the stop, but {} are left", left);
+    if (left > 0) LOG.warn("Expected to send all spans before shutdown, but {} are left", left);
   }
 }

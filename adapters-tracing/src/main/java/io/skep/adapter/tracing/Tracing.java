@@ -47,7 +47,7 @@ public final class Tracing {
     try {
       if (isSwitchedOff(given)) {
         LOG.warn(
-            "Expected to trace, but OTEL_SDK_DISABLED or OTEL_TRACES_EXPORTER switches that off");
+            "Expected to trace, but OTEL_SDK_DISABLED or OTEL_TRACES_EXPORTER disables tracing");
         return SpanSink.OFF;
       }
       ConfigProperties config = given.withOverrides(overrides(settings, given));

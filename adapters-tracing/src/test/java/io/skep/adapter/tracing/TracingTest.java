@@ -218,7 +218,7 @@ class TracingTest {
     statuses.addAll(List.of(200, 200));
 
     // then
-    assertTrue(problem.contains("it has answered 503"), problem);
+    assertTrue(problem.contains("it responded with status 503"), problem);
     assertEquals(List.of(6, 2L), List.of(full.queued(), full.dropped()));
     assertEquals(new SpanSink.Report(6, 2, 0, ""), await(report -> report.queued() == 0));
   }

@@ -31,7 +31,7 @@ final class DirectoryOwner {
       }
     } catch (IOException e) {
       throw new UncheckedIOException(
-          "Expected to give what was restored to the owner of '%s', but: %s. Do so with chown -R"
+          "Expected to transfer the restored files to the owner of '%s', but: %s. Change their owner with chown -R"
               .formatted(directory, e),
           e);
     }

@@ -41,7 +41,7 @@ public final class RestoreCommand {
         default -> settings.add(argument);
       }
     }
-    if (id == null) throw new UsageException("Expected --backup=ID, but it is not there");
+    if (id == null) throw new UsageException("Expected --backup=ID, but it is missing");
     try {
       return new Request(Long.parseLong(id.strip()), settings);
     } catch (NumberFormatException _) {
@@ -54,7 +54,7 @@ public final class RestoreCommand {
     var backups = new StoredBackups(config.backups());
     if (!backups.isOpen())
       throw new IllegalArgumentException(
-          "Expected a store with backups, but there is none: set zeebe.broker.data.backup.store and what belongs to it");
+          "Expected a backup store, but none is configured: set zeebe.broker.data.backup.store and the settings of that store");
     int nodeId = config.partitions().nodeId();
     List<Integer> partitions =
         config.partitions().distribution().of(nodeId).stream().map(Replicas::partitionId).toList();
@@ -71,6 +71,6 @@ public final class RestoreCommand {
         bytes,
         directory);
     if (config.partitions().clusterSize() > 1)
-      out.println("Restore it for all brokers before you start any.");
+      out.println("Restore the backup on all brokers before you start any of them.");
   }
 }

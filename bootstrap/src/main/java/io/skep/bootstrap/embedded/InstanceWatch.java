@@ -148,7 +148,7 @@ public final class InstanceWatch implements RecordSink {
   private void take(UserTaskEvent event) {
     switch (event.step()) {
       case COMPLETED, CANCELED -> of(event.place()).waitsNoMore(event.key());
-      default -> of(event.place()).waits(event.place(), event.key(), "somebody to do a user task");
+      default -> of(event.place()).waits(event.place(), event.key(), "a user task to be completed");
     }
   }
 

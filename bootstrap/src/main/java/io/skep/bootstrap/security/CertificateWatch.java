@@ -98,7 +98,7 @@ public final class CertificateWatch {
     private void warnOfStrangers(Identity identity) {
       if (!use.equals(MonitoringSettings.MEMBERS) || !PublicAuthorities.areBehind(identity)) return;
       log.warn(
-          "The certificate for members comes from a public authority: everybody with a certificate of that authority is taken for a member. Use an authority of your own, or leave all certificates but the member's own out of the file");
+          "The cluster certificate was issued by a public certificate authority (CA), so any holder of a certificate from that CA is accepted as a cluster member. Use a private CA, or remove all certificates except the member's own from the file");
     }
 
     private void renew() {
@@ -106,7 +106,7 @@ public final class CertificateWatch {
         if (credentials.renew()) {
           remindedAt = Instant.MIN;
           log.info(
-              "The certificate for %s was renewed: new connections are shown the one that ends at %s"
+              "The certificate for %s was renewed: new connections use the certificate that expires at %s"
                   .formatted(use, credentials.identity().endsAt()));
         }
         wrong = null;
@@ -121,7 +121,7 @@ public final class CertificateWatch {
       boolean isTheSame = why.equals(wrong);
       if (isTheSame && !told) {
         log.warn(
-            "Expected to renew the certificate for %s, but the former one stays in use, which ends at %s: %s"
+            "Expected to renew the certificate for %s, but the previous one, which expires at %s, stays in use: %s"
                 .formatted(use, credentials.identity().endsAt(), why));
       }
       told = isTheSame;
@@ -135,8 +135,8 @@ public final class CertificateWatch {
       if (!remindedAt.equals(Instant.MIN) && now.isBefore(remindedAt.plus(REMINDER))) return;
       remindedAt = now;
       log.warn(
-          "The certificate for %s %s at %s: write a new one into its files, which are read every %d s"
-              .formatted(use, now.isBefore(end) ? "ends" : "has ended", end, INTERVAL.toSeconds()));
+          "The certificate for %s %s at %s: replace its files with a new certificate. They are reloaded every %d s"
+              .formatted(use, now.isBefore(end) ? "expires" : "expired", end, INTERVAL.toSeconds()));
     }
 
     private Duration notice(Instant end) {

@@ -16,10 +16,10 @@ import java.util.Optional;
 /// Tells of ports that other machines can reach and where nobody has to say who they are.
 public final class OpenPortWarnings {
   private static final String REMEDY =
-      "Set the same skep.cluster.secret (or skep.cluster.secretFile) on all brokers and gateways, in a running cluster first with skep.cluster.authentication=optional; or give them certificates by zeebe.broker.network.security.enabled";
+      "Set the same skep.cluster.secret (or skep.cluster.secretFile) on all brokers and gateways (in a running cluster, first with skep.cluster.authentication=optional), or enable mutual TLS with zeebe.broker.network.security.enabled";
 
   private static final String SECRETS =
-      ", and read the hashes of passwords and the keys of sessions. ";
+      ", and can read password hashes and session keys. ";
 
   private OpenPortWarnings() {}
 
@@ -32,14 +32,14 @@ public final class OpenPortWarnings {
     List<String> ports = reachableMemberPorts(config);
     if (!ports.isEmpty() && !hasTls && !secrets.isRequired()) {
       String open =
-          "Whoever reaches %s can join the cluster and do everything"
+          "Anyone who can reach %s can join the cluster with full access"
               .formatted(String.join(" or ", ports));
       if (secrets.isSet())
         warnings.add(
             open
                 + ": remove skep.cluster.authentication=optional once all brokers and gateways have the secret");
       else if (secrets.isMissing())
-        warnings.add(open + ", without a user or a token" + SECRETS + REMEDY);
+        warnings.add(open + ", without authentication" + SECRETS + REMEDY);
     }
     // Users are easily set on gateways alone. Where members prove themselves, this port is what is
     // left.
@@ -48,7 +48,7 @@ public final class OpenPortWarnings {
         && (hasTls || secrets.isSet() || !config.gatewayEnabled())
         && !isLoopback(monitoring.host()))
       warnings.add(
-          "Whoever reaches %s:%d (Monitoring API) may change the cluster and delete backups: set skep.access.users or skep.access.oidc.issuer on brokers, too"
+          "Anyone who can reach %s:%d (Monitoring API) can change the cluster and delete backups: set skep.access.users or skep.access.oidc.issuer on brokers, too"
               .formatted(monitoring.host(), monitoring.port()));
     return warnings;
   }
@@ -61,7 +61,7 @@ public final class OpenPortWarnings {
     if (config.member().secrets().isMissing()
         && !brokers.stream().map(Address::host).allMatch(OpenPortWarnings::isNamedLoopback))
       warnings.add(
-          "Whoever reaches the brokers' Command API or Internal API (26501 and 26502 by default) can join the cluster and do everything, without a user or a token"
+          "Anyone who can reach the brokers' Command API or Internal API (26501 and 26502 by default) can join the cluster with full access, without authentication"
               + SECRETS
               + REMEDY);
     return warnings;
@@ -89,11 +89,11 @@ public final class OpenPortWarnings {
     if (isLoopback(gateway.host())) {
       if (!rest.enabled() || isLoopback(rest.host())) return Optional.empty();
       return Optional.of(
-          "Whoever reaches %s:%d may do everything: set skep.access.users or skep.access.oidc.issuer, or have only this machine reach it by server.address=127.0.0.1"
+          "Anyone who can reach %s:%d has full access: set skep.access.users or skep.access.oidc.issuer, or allow only local connections with server.address=127.0.0.1"
               .formatted(rest.host(), rest.port()));
     }
     return Optional.of(
-        "Whoever reaches %s:%d may do everything: set skep.access.users or skep.access.oidc.issuer, or have only this machine reach it by zeebe.broker.network.host=127.0.0.1 (zeebe.gateway.network.host for a gateway)"
+        "Anyone who can reach %s:%d has full access: set skep.access.users or skep.access.oidc.issuer, or allow only local connections with zeebe.broker.network.host=127.0.0.1 (zeebe.gateway.network.host for a gateway)"
             .formatted(gateway.host(), gateway.port()));
   }
 

@@ -75,13 +75,12 @@ public record BrokerMemory(
     long heap = (long) ((HEAP_BYTES + residentBytes()) / LIVE_SHARE);
     if (heap > limits.heapBytes()) {
       shortages.add(
-          ("Expected a heap of %d MB or more for %s with up to %d resident instances each, but it is %d MB. Set SKEP_MEMORY to more, or skep.broker.state.residentInstances to less")
+          ("Expected a heap of %d MB or more for %s with up to %d resident instances each, but it is %d MB. Increase SKEP_MEMORY, or reduce skep.broker.state.residentInstances")
               .formatted(heap / MB, counted(), residentInstances, limits.heapBytes() / MB));
     }
     if (directBytes() > limits.directBytes()) {
       shortages.add(
-          ("Expected %d MB or more for buffers of %s, but there are %d MB. Set SKEP_MEMORY to more, or"
-                  + " -XX:MaxDirectMemorySize in JAVA_OPTS")
+          ("Expected %d MB or more for buffers of %s, but there are %d MB. Increase SKEP_MEMORY, or -XX:MaxDirectMemorySize in JAVA_OPTS")
               .formatted(Math.ceilDiv(directBytes(), MB), counted(), limits.directBytes() / MB));
     }
     return shortages;

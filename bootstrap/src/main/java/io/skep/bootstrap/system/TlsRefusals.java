@@ -30,10 +30,10 @@ final class TlsRefusals extends Handler {
   static void tell() {
     tellOf(
         "io.grpc.netty.ProtocolNegotiators",
-        "Refused a client: it speaks plain text, or does not trust this gateway's certificate. TLS is on by zeebe.gateway.security.enabled (zeebe.broker.gateway.security.enabled in a broker)");
+        "Refused a client: it uses plain text, or does not trust this gateway's certificate. TLS is enabled by zeebe.gateway.security.enabled (zeebe.broker.gateway.security.enabled in a broker)");
     tellOf(
         "org.apache.ratis.thirdparty.io.grpc.netty.ProtocolNegotiators",
-        "Refused a connection on the Internal API: it speaks plain text, or shows no certificate that is trusted here. TLS is on by zeebe.broker.network.security.enabled; on gateways it is zeebe.gateway.cluster.security.enabled");
+        "Refused a connection on the Internal API: the peer uses plain text, or did not present a trusted certificate. TLS is enabled by zeebe.broker.network.security.enabled; on gateways it is zeebe.gateway.cluster.security.enabled");
   }
 
   private static void tellOf(String negotiation, String message) {

@@ -99,7 +99,7 @@ class CertificateWatchTest {
 
     // then
     assertEquals(1, told.size());
-    assertTrue(told.getFirst().startsWith("warn The certificate for gateway ends at " + end));
+    assertTrue(told.getFirst().startsWith("warn The certificate for gateway expires at " + end));
 
     // when
     now = end.plus(Duration.ofDays(1));
@@ -107,7 +107,7 @@ class CertificateWatchTest {
 
     // then
     assertEquals(2, told.size());
-    assertTrue(told.getLast().startsWith("warn The certificate for gateway has ended at " + end));
+    assertTrue(told.getLast().startsWith("warn The certificate for gateway expired at " + end));
   }
 
   private final class Told implements OperatorLog {

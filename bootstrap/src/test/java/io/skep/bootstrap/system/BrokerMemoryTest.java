@@ -49,7 +49,7 @@ class BrokerMemoryTest {
     assertEquals(
         List.of(
             "Expected a heap of 1147 MB or more for 8 partitions with up to 50000 resident instances each, but it is 740 MB."
-                + " Set SKEP_MEMORY to more, or skep.broker.state.residentInstances to less"),
+                + " Increase SKEP_MEMORY, or reduce skep.broker.state.residentInstances"),
         shortages);
   }
 
@@ -62,7 +62,7 @@ class BrokerMemoryTest {
     assertEquals(
         List.of(
             "Expected 56 MB or more for buffers of 10 partitions, but there are 50 MB."
-                + " Set SKEP_MEMORY to more, or -XX:MaxDirectMemorySize in JAVA_OPTS"),
+                + " Increase SKEP_MEMORY, or -XX:MaxDirectMemorySize in JAVA_OPTS"),
         memory.shortages());
   }
 

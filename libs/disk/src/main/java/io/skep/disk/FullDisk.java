@@ -15,7 +15,7 @@ public final class FullDisk {
   private static final long NOTHING_LEFT_BYTES = 4 << 20;
 
   private static final String WAY_OUT =
-      "free some space there, and start this broker again: what was acknowledged is whole";
+      "free some space there, and restart this broker: acknowledged data is intact";
 
   private FullDisk() {}
 
@@ -33,7 +33,7 @@ public final class FullDisk {
   public static String problem(Throwable failure, Path directory) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof IOException e && isCauseOf(e, directory)) {
-        return "Expected room on the disk of '%s', but it is full (%s): %s"
+        return "Expected free space on the disk of '%s', but it is full (%s): %s"
             .formatted(directory, e.getMessage(), WAY_OUT);
       }
     }

@@ -102,7 +102,7 @@ public final class BrowserGuard {
     if (authority != null
         && (isAllowed(authority.name()) || TrustedHostNames.has(authority.name()))) return;
     throw forbidden(
-        "Expected a browser to reach this by an address, as localhost or by a known name, but %s is '%s': %s. Programs may use any name"
+        "Expected a browser to use an IP address, localhost or an allowed host name, but %s is '%s': %s. Other clients may use any name"
             .formatted(header, value, advice));
   }
 
@@ -112,7 +112,7 @@ public final class BrowserGuard {
   }
 
   private static Problem otherSite(String what) {
-    return forbidden("Expected no page of another site to ask for this, but " + what);
+    return forbidden("Expected a same-origin request, but " + what);
   }
 
   private static Problem forbidden(String detail) {

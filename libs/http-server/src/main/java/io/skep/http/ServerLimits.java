@@ -27,7 +27,7 @@ public record ServerLimits(
   public ServerLimits {
     if (!idle.isPositive() || !grace.isPositive()) {
       throw new IllegalArgumentException(
-          "Expected time-outs above 0, but they are %s and %s".formatted(idle, grace));
+          "Expected timeouts above 0, but they are %s and %s".formatted(idle, grace));
     }
   }
 }

@@ -105,7 +105,7 @@ public record Target(@Nullable String authority, String contextPath, String path
 
   private static Problem malformed(String text) {
     return Problem.unreadable(
-        "Expected two hex digits behind each %% of the address, but it has '%s': write %%25 for the sign itself"
+        "Expected two hex digits after each %% in the URL, but it has '%s': write %%25 for a percent sign"
             .formatted(text));
   }
 }

@@ -70,7 +70,7 @@ class TlsIT {
       try {
         awaitLine(outsider, "is up after");
         awaitLine(cluster.brokers.getFirst(), "Refused a connection on the Internal API");
-        assertTrue(cluster.brokers.getFirst().log().contains("it speaks plain text"));
+        assertTrue(cluster.brokers.getFirst().log().contains("uses plain text"));
         assertEquals(503, outsider.page("/ready").statusCode());
       } finally {
         outsider.close();

@@ -115,7 +115,7 @@ final class JobRun {
     } catch (RuntimeException | StackOverflowError e) {
       // Not the exception itself: its causes' messages may have secrets as well.
       String what = redaction.of(e.toString());
-      LOG.warn("Job {} of {} met a fault: {} at {}", job.key(), job.type(), what, trace(e));
+      LOG.warn("Job {} of {} failed unexpectedly: {} at {}", job.key(), job.type(), what, trace(e));
       var fault = new ConnectorException("Expected the connector to work, but: " + what);
       return new Decision(outcomes.failure(fault), false);
     }
@@ -202,7 +202,7 @@ final class JobRun {
             && rejection.reason() == Rejection.Reason.NOT_FOUND;
     if (isGone || isAccepted(reply)) shared.undelivered().forget(job.key());
     if (!isAccepted(reply)) {
-      LOG.debug("Job {} was not ended: {}", job.key(), redaction.of(Cluster.reasonOf(reply)));
+      LOG.debug("Could not report the result of job {}: {}", job.key(), redaction.of(Cluster.reasonOf(reply)));
       return ConnectorMetrics.Outcome.DROPPED;
     }
     if (decision.isGivenBack()) return ConnectorMetrics.Outcome.GIVEN_BACK;

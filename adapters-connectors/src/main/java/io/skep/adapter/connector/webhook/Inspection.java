@@ -146,7 +146,7 @@ record Inspection(ConnectorCore core, Registry registry, WebhookReader reader) {
             .formatted(each.element().elementId());
       }
       if (takeTheSameRequests(webhook, other) && !Selection.doTheSame(webhook, other)) {
-        return "Expected an 'activationCondition' that tells its requests from those of '%s', but both take the same"
+        return "Expected an 'activationCondition' that distinguishes its requests from those of '%s', but both accept the same requests"
             .formatted(other.elementId());
       }
     }

@@ -75,9 +75,9 @@ final class JwkSets {
         } catch (ConnectorException e) {
           failure = String.valueOf(e.getMessage());
         } catch (URISyntaxException _) {
-          failure = "it is no address";
+          failure = "it is not a URL";
         } catch (ParseException _) {
-          failure = "the answer is no JWK set";
+          failure = "the response is not a JWK set";
         }
         triedNanos = clock.nanoTime();
       }

@@ -46,7 +46,7 @@ record Registry(
       await(later);
       current = await(copy.current(true));
     }
-    throw Replies.unavailable("a deployment is still on its way");
+    throw Replies.unavailable("a deployment is still being distributed");
   }
 
   /// Those of some process definitions that have instances on any partition.

@@ -17,7 +17,7 @@ final class Replies {
   static Problem tooMany(int limit) {
     return Problem.of(
         503,
-        "Expected at most %d requests to wait for the cluster, but there are as many: try again later"
+        "Expected at most %d requests to wait for the cluster, but the limit is reached: try again later"
             .formatted(limit));
   }
 
@@ -26,21 +26,21 @@ final class Replies {
     boolean isOld =
         reply instanceof Reply.Refused refused && refused.reason() == Reply.Reason.MALFORMED;
     return unavailable(
-        isOld ? "a broker is of a version without webhooks" : "a partition does not answer");
+        isOld ? "a broker runs a version without webhooks" : "a partition does not answer");
   }
 
   static Problem unavailable(String why) {
     return Problem.of(
-        503, "Expected to learn which webhooks listen, but %s: try again later".formatted(why));
+        503, "Expected to load the active webhooks, but %s: try again later".formatted(why));
   }
 
   static Problem ofRefusal(boolean mayBeTaken) {
     return mayBeTaken
         ? Problem.of(
             504,
-            "Expected an answer of the cluster, but none came: the request may have been taken")
+            "Expected a response from the cluster, but none arrived: the request may have been processed")
         : Problem.of(
-            503, "Expected the cluster to take the request, but it cannot now: try again later");
+            503, "Expected the cluster to accept the request, but it is unavailable or overloaded: try again later");
   }
 
   static Problem of(Rejection rejection) {

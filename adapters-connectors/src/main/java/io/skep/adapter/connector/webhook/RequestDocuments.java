@@ -49,7 +49,7 @@ final class RequestDocuments {
         store.delete(reference, tenantId);
       } catch (DocumentException e) {
         complaints.accept(
-            "Expected to delete the document %s of a request that was not taken, but: %s"
+            "Expected to delete the document %s of a rejected request, but: %s"
                 .formatted(reference.path("documentId").asText(), e.getMessage()));
       }
     }

@@ -31,6 +31,6 @@ final class Unusable extends RuntimeException {
             503, "Expected to check the request, but that is not possible now: try again later")
         : Problem.of(
             500,
-            "Expected a webhook that works, but this one is set up wrongly: the gateway's log says how");
+            "Expected a working webhook, but this one is misconfigured: see the gateway's log");
   }
 }

@@ -57,7 +57,7 @@ final class WebhookRequest {
     // Many senders call their JSON a text, and curl calls it a form.
     if (json != null && (type.contains("json") || json.isContainerNode())) return json;
     if (type.equals("application/json") || type.endsWith("+json"))
-      throw Problem.unreadable("Expected a body of type %s, but it is no JSON".formatted(type));
+      throw Problem.unreadable("Expected a body of type %s, but it is not valid JSON".formatted(type));
     Charset charset = Multipart.charsetOf(contentType);
     if (type.equals("application/x-www-form-urlencoded")) return form(charset);
     isFormOrJson = false;
@@ -93,7 +93,7 @@ final class WebhookRequest {
       return URLDecoder.decode(text, charset);
     } catch (IllegalArgumentException _) {
       throw Problem.unreadable(
-          "Expected two hex digits behind each % of the form, but one has none: write %25 for the sign itself");
+          "Expected two hex digits after each % in the form, but one has none: write %25 for a percent sign");
     }
   }
 

@@ -64,7 +64,7 @@ final class ExporterCalls {
     problem = "expected to %s, but: %s".formatted(what, e);
     if (isNew)
       LOG.error(
-          "Exporter '{}' of partition {}: expected to {}, but it failed. What it does not have is kept for it",
+          "Exporter '{}' of partition {}: expected to {}, but it failed. Records that it has not exported are kept",
           id,
           partitionId,
           what,
@@ -75,14 +75,14 @@ final class ExporterCalls {
   void missed(long positions) {
     if (positions == 0) return;
     LOG.error(
-        "Exporter '{}' of partition {} has missed the records of {} positions: it was too far behind, and no more is kept than skep.broker.exporting.backlogSize allows",
+        "Exporter '{}' of partition {} has missed the records of {} positions: its backlog exceeded skep.broker.exporting.backlogSize",
         id,
         partitionId,
         positions);
   }
 
   void succeeded() {
-    if (!problem.isEmpty()) LOG.info("Exporter '{}' of partition {} goes on", id, partitionId);
+    if (!problem.isEmpty()) LOG.info("Exporter '{}' of partition {} has recovered", id, partitionId);
     problem = "";
   }
 
@@ -102,7 +102,7 @@ final class ExporterCalls {
     if (!hangs() || since == complainedOf) return;
     complainedOf = since;
     LOG.warn(
-        "Exporter '{}' of partition {} has been busy with what follows record {} for more than 30 s. Its records are kept, and nobody else waits for it",
+        "Exporter '{}' of partition {} has been blocked after record {} for more than 30 s. Its records are kept; processing and other exporters are not affected",
         id,
         partitionId,
         acknowledged);

@@ -27,18 +27,18 @@ final class ExporterClasses {
       constructor.setAccessible(true);
       return (Exporter) constructor.newInstance();
     } catch (ClassNotFoundException e) {
-      String where = settings.jar() == null ? "this program; jarPath is not set" : "its jarPath";
+      String where = settings.jar() == null ? "Skep's class path; jarPath is not set" : "its jarPath";
       throw wrong(settings, "className", "a class in " + where);
     } catch (ReflectiveOperationException | LinkageError e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
-      var wrong = wrong(settings, "className", "a class that can be made without arguments");
+      var wrong = wrong(settings, "className", "a class with a no-argument constructor");
       throw new IllegalArgumentException(wrong.getMessage() + ": " + cause, e);
     }
   }
 
   private static ClassLoader open(Path jar, ExporterSettings settings) {
     if (!Files.isReadable(jar) || Files.isDirectory(jar))
-      throw wrong(settings, "jarPath", "a jar that can be read");
+      throw wrong(settings, "jarPath", "a readable jar");
     try {
       return new JarClassLoader(jar.toUri().toURL(), ExporterClasses.class.getClassLoader());
     } catch (MalformedURLException e) {

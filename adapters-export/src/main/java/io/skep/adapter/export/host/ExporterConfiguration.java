@@ -51,7 +51,7 @@ record ExporterConfiguration(ExporterSettings settings) implements Configuration
           .readValue(MAPPER.<JsonNode>valueToTree(settings.arguments()));
     } catch (IOException | IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "Expected zeebe.broker.exporters.%s.args to be what %s takes, but: %s"
+          "Expected zeebe.broker.exporters.%s.args to be valid for %s, but: %s"
               .formatted(settings.id(), type.getName(), e.getMessage()),
           e);
     }

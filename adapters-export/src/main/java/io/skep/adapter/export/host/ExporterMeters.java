@@ -22,28 +22,28 @@ final class ExporterMeters {
   synchronized void add(int partitionId, String exporter, PartitionExporters exporters) {
     gauge(
         "zeebe_exporter_last_exported_position",
-        "Up to where it has all records, -1 where this broker does not lead",
+        "Position up to which the exporter has exported all records, -1 if this broker is not the leader",
         partitionId,
         exporter,
         exporters,
         each -> each.acknowledged(exporter));
     gauge(
         "zeebe_exporter_last_updated_exported_position",
-        "Up to where all replicas know that it has them",
+        "Exported position that has been replicated to all replicas",
         partitionId,
         exporter,
         exporters,
         each -> each.distributed(exporter));
     gauge(
         "skep_exporter_lag_positions",
-        "How many positions it is behind the newest record, 0 where this broker does not lead",
+        "Positions that the exporter is behind the newest record, 0 if this broker is not the leader",
         partitionId,
         exporter,
         exporters,
         each -> each.lag(exporter));
     gauge(
         "skep_exporter_backlog_bytes",
-        "How much the partition keeps on disk for all exporters",
+        "Size of the records that the partition keeps on disk for all exporters",
         partitionId,
         exporter,
         exporters,

@@ -220,7 +220,7 @@ final class ExporterRun implements Controller {
 
   private void export() {
     TypedRecord record = requireNonNull(current);
-    if (calls.call(() -> "take record " + record.getPosition(), () -> offer(record))) {
+    if (calls.call(() -> "export record " + record.getPosition(), () -> offer(record))) {
       current = null;
       if (record.getPosition() >= failedAt) failedAt = 0;
       if (backoff.hasFailed() && failedAt == 0) succeeded();

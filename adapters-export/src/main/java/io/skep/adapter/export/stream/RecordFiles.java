@@ -96,7 +96,7 @@ public final class RecordFiles implements AutoCloseable {
       }
       torn = scan.length() < Files.size(file);
       if (torn) {
-        LOG.info("{} was cut from {} to {} bytes", file, Files.size(file), scan.length());
+        LOG.info("{} was truncated from {} to {} bytes", file, Files.size(file), scan.length());
         try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
           channel.truncate(scan.length());
         }

@@ -74,7 +74,7 @@ public final class RecordReader implements AutoCloseable {
 
   private IOException damaged() {
     return new IOException(
-        "Expected a record behind position %d in '%s', but what is there is damaged"
+        "Expected a record after position %d in '%s', but the data there is damaged"
             .formatted(position, requireNonNull(segment).file));
   }
 

@@ -60,11 +60,11 @@ public final class RecordTransfer {
     while (true) {
       int frame = Frames.frameBytes(rest);
       if (frame < 0 && rest.remaining() >= Frames.HEAD_BYTES)
-        throw new IOException("Expected records, but what has come is damaged");
+        throw new IOException("Expected records, but the received data is damaged");
       if (frame < 0 || rest.remaining() < frame) return;
       long at = Frames.position(rest);
       if (at <= position || !frames.isWhole(rest, frame))
-        throw new IOException("Expected records behind %d, but not so".formatted(position));
+        throw new IOException("Expected records after position %d, but they are out of order or damaged".formatted(position));
       if (first < 0) first = at;
       position = at;
       rest.position(rest.position() + frame);

@@ -179,7 +179,7 @@ final class PostgresConnections implements AutoCloseable {
     Connection connection = new Driver().connect(url.rest(), properties);
     if (connection == null)
       throw new SQLException(
-          "Expected an URL for PostgreSQL, but it is '%s'".formatted(url.address()));
+          "Expected a PostgreSQL URL, but it is '%s'".formatted(url.address()));
     connection.setAutoCommit(false);
     return connection;
   }

@@ -126,7 +126,7 @@ public final class PostgresHistory implements AutoCloseable {
       throw e;
     } catch (SQLException e) {
       throw HistoryException.away(
-          "Expected to search in PostgreSQL for process instances that have ended, but: %s. Those that run are found without it"
+          "Expected to search PostgreSQL for finished process instances, but: %s. Running instances can still be searched"
               .formatted(PostgresConnections.reason(e)),
           e);
     }

@@ -140,13 +140,13 @@ record PostgresWriter(Connection connection, int partitionId, LocalRows local) {
       return isStartKnown ? ours.startMs() < there.startMs() : ours.startMs() != 0;
     if (isStartKnown && ours.startMs() != there.startMs())
       throw new SQLException(
-          "Expected the key %d to be free in PostgreSQL, but another process instance has it, which ran from %s to %s: the tables are of another cluster, or of this one before it lost its data. Give the cluster an empty schema, or delete the former instances from this one"
+          "Expected the key %d to be free in PostgreSQL, but another process instance has it, which ran from %s to %s: the tables belong to another cluster, or to this one before it lost its data. Give the cluster an empty schema, or delete the old instances from this schema"
               .formatted(
                   ours.key(),
                   Instant.ofEpochMilli(there.startMs()),
                   Instant.ofEpochMilli(there.endMs())));
     LOG.warn(
-        "Process instance {} has ended twice, at {} and at {}, as a backup was restored in which it still ran. PostgreSQL keeps the later end",
+        "Process instance {} has ended twice, at {} and at {}, because a backup was restored in which it was still running. PostgreSQL keeps the later end",
         ours.key(),
         Instant.ofEpochMilli(there.endMs()),
         Instant.ofEpochMilli(ours.endMs()));

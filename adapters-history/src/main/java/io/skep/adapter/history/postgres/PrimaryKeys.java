@@ -69,7 +69,7 @@ final class PrimaryKeys {
     String table = PostgresTable.name(entity);
     if (!PostgresConnections.tryLockKeys(connection)) return false;
     if (!PostgresSchema.names(connection, KEYS, table).isEmpty()) return true;
-    LOG.info("The table {} in PostgreSQL gets a primary key", table);
+    LOG.info("Adding a primary key to the table {} in PostgreSQL", table);
     // Built by itself, the index locks out writers alone.
     PostgresSchema.execute(
         connection,

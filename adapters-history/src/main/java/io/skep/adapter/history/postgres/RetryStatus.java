@@ -30,7 +30,7 @@ final class RetryStatus {
     if (problem.isEmpty()) sinceNanos = System.nanoTime();
     retryMs = problem.isEmpty() ? FIRST_RETRY_MS : Math.min(2 * retryMs, LAST_RETRY_MS);
     if (!now.equals(problem))
-      LOG.warn("Partition {} {}. Nothing is lost, and it is tried again", partitionId, now);
+      LOG.warn("Partition {} {}. No data is lost; retrying", partitionId, now);
     problem = now;
     return retryMs;
   }

@@ -63,8 +63,8 @@ public final class SearchThreads implements AutoCloseable {
       } catch (RejectedExecutionException _) {
         throw HistoryException.busy(
             pool.isShutdown()
-                ? "Expected a broker that goes on searching, but it is stopping"
-                : "Expected fewer than %d searches to wait, but there are as many: try again later"
+                ? "Expected a running broker for the search, but it is stopping"
+                : "Expected fewer than %d queued searches, but the limit is reached: try again later"
                     .formatted(MOST_WAITING));
       }
       Scheduler.Cancellable _ =

@@ -47,7 +47,7 @@ public final class DatabaseCopies {
   public byte[] read(long copyId, long offset, int maxBytes) throws IOException, SQLException {
     if (offset == 0) make(copyId);
     else if (!outgoing.containsKey(copyId))
-      throw new IOException("the copy that was begun is gone");
+      throw new IOException("the copy in progress no longer exists");
     outgoing.put(copyId, System.nanoTime());
     byte[] piece;
     try (InputStream in = Files.newInputStream(outgoing(copyId).file())) {
@@ -65,7 +65,7 @@ public final class DatabaseCopies {
   private void make(long copyId) throws IOException, SQLException {
     delete(copyId);
     if (outgoing.size() >= MOST_AT_ONCE)
-      throw new IOException("%d copies are under way already".formatted(outgoing.size()));
+      throw new IOException("%d copies are already in progress".formatted(outgoing.size()));
     Database copy = outgoing(copyId);
     copy.prepareFile();
     try (Connection connection = database.openForReading();

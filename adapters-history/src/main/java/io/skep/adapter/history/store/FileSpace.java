@@ -40,7 +40,7 @@ public final class FileSpace {
       statement.executeUpdate("VACUUM");
     } catch (SQLException e) {
       LOG.warn(
-          "Expected to write '{}' anew, which needs room for two more copies, but: {}. It keeps its size and the bytes of what was deleted before, until a start finds room",
+          "Expected to rewrite '{}', which needs space for two more copies, but: {}. The file keeps its size and still contains deleted data until the broker restarts with enough free space",
           database,
           e.getMessage());
     }

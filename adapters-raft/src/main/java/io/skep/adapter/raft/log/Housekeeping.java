@@ -49,7 +49,7 @@ public final class Housekeeping implements AutoCloseable {
             // What is looked after may be closing. If it goes on failing, somebody should know, but
             // not ten times a second.
             if (failures.incrementAndGet() % 50 == 5) {
-              LOG.error("Housekeeping fails again and again", e);
+              LOG.error("Housekeeping is failing repeatedly", e);
             }
           } finally {
             running.set(false);
@@ -76,7 +76,7 @@ public final class Housekeeping implements AutoCloseable {
     snapshots.shutdown();
     try {
       if (!snapshots.awaitTermination(10, TimeUnit.SECONDS))
-        LOG.warn("A snapshot is still being written at the end");
+        LOG.warn("A snapshot is still being written at shutdown");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

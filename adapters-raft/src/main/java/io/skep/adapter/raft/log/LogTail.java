@@ -61,7 +61,7 @@ public final class LogTail {
   private void read(SegmentName segment, boolean isLast) throws IOException {
     if (next >= 0 && segment.first() != next) {
       throw refused(
-          "Expected '%s' to go on at entry %d, but it begins with %d"
+          "Expected '%s' to continue at entry %d, but it begins with %d"
               .formatted(segment.file(), next, segment.first()));
     }
     next = segment.first();
@@ -69,7 +69,7 @@ public final class LogTail {
       if (segment.isOpen() && file.isBlank()) return;
       if (!file.hasHeader()) {
         throw refused(
-            "Expected a file of the log in '%s', but its first bytes are not those of one"
+            "Expected a log segment in '%s', but its header is invalid"
                 .formatted(segment.file()));
       }
       end = SegmentFile.HEADER_BYTES;
@@ -87,7 +87,7 @@ public final class LogTail {
     boolean cutOff = isLast && end == file.size() && next > segment.first();
     if (cutOff && !mark.covers(term, next)) return;
     throw refused(
-        "%s, but it is damaged; all of that file had been confirmed by the disk"
+        "%s, but it is damaged; the whole file had been synced to disk"
             .formatted(expected(segment)));
   }
 
@@ -103,18 +103,18 @@ public final class LogTail {
     }
     if (mark.covers(term, next)) {
       throw refused(
-          "%s, but it is damaged; up to entry %d all had been confirmed by the disk"
+          "%s, but it is damaged; entries up to %d had been synced to disk"
               .formatted(expected(segment), mark.index()));
     }
     long last = lastBehind(file);
     if (last - next >= UNSYNCED_ENTRIES) {
       throw refused(
-          "%s, but it is damaged; entries up to %d come after it, and so many are never written before the disk has confirmed the first"
+          "%s, but it is damaged; entries up to %d follow it, too many for an interrupted write"
               .formatted(expected(segment), last));
     }
     if (!file.isTornAt(end, last >= 0)) {
       throw refused(
-          "%s, but it is damaged, and not as by a write that was interrupted"
+          "%s, but it is damaged, and not by an interrupted write"
               .formatted(expected(segment)));
     }
     torn = true;
@@ -151,8 +151,7 @@ public final class LogTail {
   /// Nothing is wrong with the log, so there is another way out.
   private LogException tooLarge(SegmentName segment, Entry entry) {
     return new LogException(
-        ("Expected entries of at most %d bytes in '%s', but entry %d has %d. Set zeebe.broker.network.maxMessageSize to"
-                + " what it was when that was written, or more")
+        ("Expected entries of at most %d bytes in '%s', but entry %d has %d. Set zeebe.broker.network.maxMessageSize to at least the value it had when the entry was written")
             .formatted(maxEntryBytes, segment.file(), entry.index(), entry.bytes()),
         null);
   }
@@ -177,7 +176,7 @@ public final class LogTail {
     long held = Math.max(restored, next - 1);
     if (!mark.covers(term, held + 1)) return;
     throw refused(
-        "Expected entries up to %d in the log in '%s', as '%s' remembers, but they end with %d"
+        "Expected entries up to %d in the log in '%s', as recorded in '%s', but they end with %d"
             .formatted(mark.index(), directory, mark.file(), held));
   }
 
@@ -189,8 +188,7 @@ public final class LogTail {
         FileChannel.open(open.file(), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       if (torn) {
         LOG.warn(
-            "'{}': cut off {} bytes at byte {}, from entry {} on, of a write that was interrupted before the disk had"
-                + " confirmed it",
+            "'{}': truncated {} bytes at byte {}, starting at entry {}. They belong to a write that was interrupted before it was synced to disk",
             open.file(),
             openBytes - end,
             end,

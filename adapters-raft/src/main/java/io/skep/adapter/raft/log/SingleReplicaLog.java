@@ -315,7 +315,7 @@ public final class SingleReplicaLog implements MemberLog {
     if (writer != null && failure.get() == null) attempt("trim the log", writer::trim);
     snapshots.close();
     care.forEach(Cancellable::cancel);
-    attempt("tell the replica", this::tellReplica);
+    attempt("notify the replica", this::tellReplica);
     if (current != null) end(current, Failure.LEAD_LOST);
     ended = true;
     refuseWaiting();
@@ -338,12 +338,12 @@ public final class SingleReplicaLog implements MemberLog {
   }
 
   private void end(Entry entry, Failure reason) {
-    attempt("tell of a proposal's end", () -> entry.proposal.failed(reason));
+    attempt("report the result of a proposal", () -> entry.proposal.failed(reason));
   }
 
   private void release() {
     attempt("close snapshots", store::close);
-    attempt("close the mark", guard::close);
+    attempt("close the sync marker file", guard::close);
     if (writer != null) attempt("close the log", writer::close);
     attempt("unlock the log", files::close);
   }
@@ -465,7 +465,7 @@ public final class SingleReplicaLog implements MemberLog {
 
   private void fail(Throwable cause) {
     if (closed.get()) {
-      LOG.warn("Partition {}: something failed while it was closed", partitionId, cause);
+      LOG.warn("Partition {}: an error occurred while closing", partitionId, cause);
     } else if (failure.compareAndSet(null, FullDisk.explain(cause, directory))) {
       leading = false;
       wake();
@@ -486,7 +486,7 @@ public final class SingleReplicaLog implements MemberLog {
     try {
       if (!thread.join(Duration.ofMillis(CLOSE_MS)))
         LOG.warn(
-            "Partition {}: expected to stop within {} ms, but it goes on", partitionId, CLOSE_MS);
+            "Partition {}: expected to stop within {} ms, but it is still running", partitionId, CLOSE_MS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

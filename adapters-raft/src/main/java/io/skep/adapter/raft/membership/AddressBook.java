@@ -40,7 +40,7 @@ public final class AddressBook {
         }
       }
     } catch (IOException | IllegalArgumentException e) {
-      LOG.warn("Expected addresses of brokers in '{}', but: {}. They are done without", file, e);
+      LOG.warn("Expected broker addresses in '{}', but: {}. Continuing without them", file, e);
     }
     return addresses;
   }

@@ -235,7 +235,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
       else if (known != null) layouts.gone(known.nodeId());
     } catch (MalformedException e) {
       LOG.warn(
-          "Expected to understand what member '{}' says of the cluster, but: {}",
+          "Expected to decode the cluster layout from member '{}', but: {}",
           member.id(),
           e.getMessage());
     }
@@ -262,7 +262,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
       return ProfileCodec.claim(member.profile());
     } catch (MalformedException e) {
       LOG.warn(
-          "Expected to understand what member '{}' says of its data, but: {}",
+          "Expected to decode the data directory status from member '{}', but: {}",
           member.id(),
           e.getMessage());
       return null;
@@ -323,9 +323,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
         || Math.max(self.nodeId(), other.nodeId())
             >= Math.min(self.clusterSize(), other.clusterSize())) return;
     LOG.error(
-        "Expected all brokers to have the same clusterSize, partitionsCount and replicationFactor,"
-            + " but broker {} has {}, {} and {}, and this one {}, {} and {}. Correct the one that is"
-            + " wrong before it does harm",
+        "Expected all brokers to have the same clusterSize, partitionsCount and replicationFactor, but broker {} has {}, {} and {}, and this one {}, {} and {}. Correct the misconfigured broker now",
         other.nodeId(),
         other.clusterSize(),
         other.partitionCount(),
@@ -341,7 +339,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
       return ProfileCodec.decode(member.profile());
     } catch (MalformedException e) {
       LOG.warn(
-          "Expected to understand what member '{}' says of itself, but: {}",
+          "Expected to decode the profile of member '{}', but: {}",
           member.id(),
           e.getMessage());
       return null;

@@ -143,7 +143,7 @@ public final class GossipNode {
       step.apply(nowMs()).forEach(this::handle);
       membership.tick();
     } catch (RuntimeException e) {
-      LOG.error("Expected gossip to go on, but it failed", e);
+      LOG.error("Expected to process gossip, but it failed", e);
     }
     if (gossip == null || stopped) return;
     if (nextTick != null) nextTick.cancel(false);
@@ -164,7 +164,7 @@ public final class GossipNode {
       }
       case Vanished(Member member) -> {
         LOG.info(
-            "Member '{}' at {} has ended: its connections broke, and it takes no new ones",
+            "Member '{}' at {} is down: its connections broke, and it refuses new ones",
             member.id(),
             member.address());
         membership.vanished(member);
@@ -196,7 +196,7 @@ public final class GossipNode {
     try {
       if (farewell != null) farewell.get(FAREWELL_MS, TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      LOG.debug("Left without a good-bye", e);
+      LOG.debug("Left the cluster without notifying other members", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -67,8 +67,7 @@ final class KnownLayouts {
     boolean isFirst = before == null || before.layout() == null;
     if (isFirst && word.layout() != null && isForeign(word.layout()))
       LOG.error(
-          "Expected broker {} to be of this cluster, which began as {}, but its cluster began as {}. Start a broker that is to be"
-              + " added with an empty data directory, while the others are up",
+          "Expected broker {} to belong to this cluster, which was bootstrapped as {}, but its cluster was bootstrapped as {}. To add a broker, start it with an empty data directory while the others are up",
           nodeId,
           founding,
           word.layout().founding());

@@ -167,13 +167,13 @@ final class Handover {
               .get(2 * electionTimeoutMs, TimeUnit.MILLISECONDS);
       if (reply.isSuccess()) return true;
       LOG.info(
-          "Partition {}: broker {} did not take the lead: {}",
+          "Partition {}: broker {} did not take over leadership: {}",
           replicas.partitionId(),
           nodeId,
           reply.getException().getMessage());
     } catch (IOException | ExecutionException | TimeoutException e) {
       LOG.info(
-          "Partition {}: broker {} did not take the lead: {}",
+          "Partition {}: broker {} did not take over leadership: {}",
           replicas.partitionId(),
           nodeId,
           e.toString());

@@ -99,7 +99,7 @@ final class RatisGroup {
           else
             pending.fail(
                 new IllegalStateException(
-                    "Expected the proposer to be told of its entry, but it was not"));
+                    "Expected the proposer to be notified of its entry, but it was not"));
         });
   }
 

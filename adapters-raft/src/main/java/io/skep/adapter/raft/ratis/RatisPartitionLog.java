@@ -222,7 +222,7 @@ public final class RatisPartitionLog implements MemberLog {
         .thenCompose(_ -> confirmLead())
         .thenAccept(
             leads -> {
-              if (!leads) throw new IllegalStateException("the lead was lost");
+              if (!leads) throw new IllegalStateException("leadership was lost");
             });
   }
 
@@ -244,7 +244,7 @@ public final class RatisPartitionLog implements MemberLog {
       group.submitNothing();
     } catch (IOException e) {
       // It is being closed.
-      LOG.debug("Partition {}: nothing written", partition.partitionId(), e);
+      LOG.debug("Partition {}: could not write an empty entry", partition.partitionId(), e);
     }
   }
 
@@ -287,7 +287,7 @@ public final class RatisPartitionLog implements MemberLog {
       group.requestSnapshot();
     } catch (IOException e) {
       // It is being closed.
-      LOG.debug("Partition {}: no snapshot", partition.partitionId(), e);
+      LOG.debug("Partition {}: could not request a snapshot", partition.partitionId(), e);
     }
   }
 
@@ -315,7 +315,7 @@ public final class RatisPartitionLog implements MemberLog {
       server.leave(RaftGroupId.valueOf(uuid));
     } catch (IOException e) {
       // It has left before.
-      LOG.debug("Partition {}: not left", partition.partitionId(), e);
+      LOG.debug("Partition {}: could not leave the Raft group", partition.partitionId(), e);
     }
   }
 }

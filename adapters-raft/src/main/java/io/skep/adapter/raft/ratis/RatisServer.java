@@ -125,8 +125,7 @@ public final class RatisServer implements AutoCloseable {
 
   private static IllegalStateException cannotListen(InternalApiSettings settings, Throwable cause) {
     return new IllegalStateException(
-        ("Expected to listen for the internal API on %s port %d, but: %s. Free the port, or set"
-                + " zeebe.broker.network.internalApi.port (and .host) to what is free and belongs to this machine")
+        ("Expected to listen for the internal API on %s port %d, but: %s. Free the port, or set zeebe.broker.network.internalApi.port (and .host) to a free port and an address of this machine")
             .formatted(settings.host(), settings.port(), cause.getMessage()),
         cause);
   }

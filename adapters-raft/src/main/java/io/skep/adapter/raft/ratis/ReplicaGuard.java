@@ -184,7 +184,7 @@ final class ReplicaGuard {
     if (nowNanos - ledAtNanos < EXPLAIN_AFTER_NANOS) return;
     ReplicaHold hold = hold(false, members);
     if (hold != null && !Objects.equals(hold, explained))
-      LOG.error("Partition {} waits. {}", partitionId, hold.detail());
+      LOG.error("Partition {} is unavailable. {}", partitionId, hold.detail());
     explained = hold;
   }
 }

@@ -274,7 +274,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
       if (upTo >= 0) log.purge(upTo);
     } catch (IOException e) {
       // The partition was closed meanwhile. The next snapshot will do.
-      LOG.debug("Partition {}: not purged", partitionId, e);
+      LOG.debug("Partition {}: could not compact the log", partitionId, e);
     }
   }
 
@@ -330,7 +330,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
     if (closing) return;
     fail(
         new IllegalStateException(
-            "Expected partition %d to run on, but Ratis closed it: after a pause of the process of a minute or more, or after an error that it has logged"
+            "Expected partition %d to keep running, but Ratis closed it, either because the process paused for a minute or more, or because of an error that Ratis has logged"
                 .formatted(partitionId)));
   }
 

@@ -87,11 +87,11 @@ public final class ReplicationGate {
     if (guard == null)
       return "Expected the partition's log to be open on this broker, but it is not";
     if (!peers.isTrusted(RaftNames.nodeId(request.getRequestorId())))
-      return "Expected a broker that is known to have this one's history, but it is not";
+      return "Expected a broker that is known to have the same history as this one, but it is not";
     if (!isAcceptedBy(guard, message))
-      return "Expected a replica that takes part, but this one is catching up or has stopped";
+      return "Expected an active replica, but this one is catching up or has stopped";
     if (!room.isEnoughToReplicate() && takesRoom(message))
-      return "Expected room on this broker's disk, but there is too little";
+      return "Expected free space on this broker's disk, but there is too little";
     return null;
   }
 

@@ -58,7 +58,7 @@ public final class Succession {
       while (group.follows(former, term) && System.nanoTime() - deadline < 0) {
         if (group.leaderSilentMs() >= silenceMs) {
           LOG.info(
-              "Partition {}: stands for election, for broker {} has ended",
+              "Partition {}: starting an election because broker {} is down",
               replicas.partitionId(),
               former);
           group.standForElection(former);
@@ -68,7 +68,7 @@ public final class Succession {
       }
     } catch (IOException | RuntimeException e) {
       // It may be closing. If not there will be an election anyway.
-      LOG.debug("Partition {}: not stood for election", replicas.partitionId(), e);
+      LOG.debug("Partition {}: could not start an election", replicas.partitionId(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -55,7 +55,7 @@ final class Watchdog {
     if (stuck && machine.isLeading()) {
       alarmed = true;
       LOG.warn(
-          "Partition {}: gives up the lead, for no majority has taken an entry for {} ms",
+          "Partition {}: stepping down as leader because no majority has acknowledged an entry for {} ms",
           partitionId,
           patienceNanos / 1_000_000);
       machine.lostLead();
@@ -69,7 +69,7 @@ final class Watchdog {
     try {
       group.stepDown(timeoutMs);
     } catch (IOException e) {
-      LOG.debug("Partition {}: not stepped down", partitionId, e);
+      LOG.debug("Partition {}: could not step down", partitionId, e);
     }
   }
 }

@@ -19,8 +19,7 @@ public record LostState(RaftStorage storage, Path snapshots, int partitionId) {
   }
 
   private static String wayOut(Path directory, int partitionId) {
-    return ("Restore '%s' from a backup; or, if the partition's other replicas are complete, remove it together with the"
-            + " line 'partition.%s' in broker.properties, and it is fetched from them")
+    return ("Restore '%s' from a backup; or, if the partition's other replicas are complete, remove it together with the line 'partition.%s' in broker.properties, and the broker fetches it from them")
         .formatted(directory, Integer.toString(partitionId));
   }
 
@@ -53,7 +52,7 @@ public record LostState(RaftStorage storage, Path snapshots, int partitionId) {
     boolean mayMissEntries = empty && !problems.isEmpty();
     if (first <= next && !mayMissEntries) return;
     throw new LogException(
-        "Expected a snapshot of partition %d in '%s' that the log, which begins at %s, goes on from, but %s. %s"
+        "Expected a snapshot of partition %d in '%s' that connects to the log, which begins at %s, but %s. %s"
             .formatted(
                 partitionId,
                 snapshots,

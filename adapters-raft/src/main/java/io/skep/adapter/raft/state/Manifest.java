@@ -76,13 +76,13 @@ public record Manifest(UUID group, SnapshotName name, byte[] head, List<FileEntr
     var in = ByteBuffer.wrap(Files.readAllBytes(file));
     int length = in.remaining();
     if (length < HEADER_BYTES + 4 + TRAILER_BYTES)
-      throw new IOException("it is torn off after %d bytes".formatted(length));
+      throw new IOException("it is truncated after %d bytes".formatted(length));
     if (in.getLong() != MAGIC) throw new IOException("it is not a snapshot");
     checkFormat(in.getInt());
     int summed = length - TRAILER_BYTES;
     if (in.getLong(length - 8) != MAGIC || in.getInt(summed) != checksum(in.array(), summed))
       throw new IOException(
-          "it is torn off after %d bytes, or its checksum is wrong".formatted(length));
+          "it is truncated after %d bytes, or its checksum is wrong".formatted(length));
     var whose = new UUID(in.getLong(), in.getLong());
     var name = new SnapshotName(in.getLong(), in.getLong());
     var expected = SnapshotName.of(file);
@@ -99,7 +99,7 @@ public record Manifest(UUID group, SnapshotName name, byte[] head, List<FileEntr
   private static void checkFormat(int format) throws IOException {
     if (format == FORMAT) return;
     throw new IOException(
-        "it has format %d, which %s version wrote, and this one knows %d; start that version again"
+        "it has format %d, which %s version wrote, and this version supports format %d; start the version that wrote it"
             .formatted(format, format > FORMAT ? "a newer" : "an older", FORMAT));
   }
 }

@@ -93,7 +93,7 @@ final class RecordScan {
       int room = (int) Math.min(buffer.length - to, summedBytes - read);
       int count = channel.read(ByteBuffer.wrap(buffer, to, room), read);
       if (count <= 0)
-        throw new IOException("'%s' is torn off after %d bytes".formatted(path, read));
+        throw new IOException("'%s' is truncated after %d bytes".formatted(path, read));
       fileCrc.update(buffer, to, count);
       to += count;
       read += count;

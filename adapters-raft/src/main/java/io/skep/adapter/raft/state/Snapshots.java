@@ -139,8 +139,7 @@ public final class Snapshots {
       scrubbing.stored(erased, rewrites ? System.nanoTime() - start : 0);
       lastBytes = size.bytes();
       LOG.info(
-          "Partition {}: wrote a checkpoint as of index {} in {} ms: {} bytes, {} records that changed and {} copied; all take"
-              + " up {} bytes",
+          "Partition {}: wrote a checkpoint as of index {} in {} ms: {} bytes, {} records changed and {} copied; total size {} bytes",
           partitionId,
           at.getIndex(),
           (System.nanoTime() - start) / 1_000_000,
@@ -168,7 +167,7 @@ public final class Snapshots {
     if (closed) return;
     notBefore = System.nanoTime() + RETRY_NANOS;
     LOG.error(
-        "Partition {}: expected to write a checkpoint as of index {} to '{}', but it failed{}. The log is kept, and it is tried again",
+        "Partition {}: expected to write a checkpoint as of index {} to '{}', but it failed{}. The log is kept, and the checkpoint will be retried",
         partitionId,
         at.getIndex(),
         store.getSnapshotDir(),
@@ -209,7 +208,7 @@ public final class Snapshots {
     } catch (IOException e) {
       if (!closed)
         LOG.warn(
-            "Partition {}: expected to delete files from before an erasure, but: {}. It is tried again",
+            "Partition {}: expected to delete files from before an erasure, but: {}. Retrying",
             partitionId,
             e.toString());
     } finally {

@@ -50,7 +50,7 @@ final class StateFile implements AutoCloseable {
     long size = channel.size();
     if (size != entry.length()) {
       throw new IOException(
-          "has %d bytes instead of %d, it is torn off or another".formatted(size, entry.length()));
+          "has %d bytes instead of %d, so it is truncated or a different file".formatted(size, entry.length()));
     }
     StateFormat.checkHead(readFully(0, headBytes()), group, entry);
     long end = size - StateFormat.TRAILER_BYTES;
@@ -71,7 +71,7 @@ final class StateFile implements AutoCloseable {
   private void fill(ByteBuffer buffer, long offset, int atLeast) throws IOException {
     while (buffer.position() < atLeast) {
       if (channel.read(buffer, offset + buffer.position()) < 0)
-        throw new IOException("is torn off");
+        throw new IOException("is truncated");
     }
   }
 

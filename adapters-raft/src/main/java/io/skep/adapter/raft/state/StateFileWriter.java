@@ -108,7 +108,7 @@ final class StateFileWriter implements AutoCloseable {
 
   private void write(ByteBuffer bytes) throws IOException {
     if (cancelled.getAsBoolean())
-      throw new IOException("Expected to write a checkpoint, but it was called off");
+      throw new IOException("Expected to write a checkpoint, but it was canceled");
     disk.write(channel, bytes);
   }
 

@@ -58,7 +58,7 @@ final class StateFormat {
     int format = head.getInt();
     if (format != FORMAT) {
       throw new IOException(
-          "has format %d, which %s version wrote; this one knows %d"
+          "has format %d, which %s version wrote; this version supports format %d"
               .formatted(format, format > FORMAT ? "a newer" : "another", FORMAT));
     }
     var whose = new UUID(head.getLong(), head.getLong());
@@ -69,7 +69,7 @@ final class StateFormat {
               .formatted(sequence, whose, entry.sequence(), group));
     }
     if (head.getInt() != entry.tombstones() || head.getInt() != headChecksum(head))
-      throw new IOException("is damaged: the checksum of its beginning is wrong");
+      throw new IOException("is damaged: the checksum of its header is wrong");
   }
 
   static ByteBuffer trailer(long records, long minKey, long maxKey, CRC32C sum) {
@@ -87,7 +87,7 @@ final class StateFormat {
             && trailer.getInt() == entry.checksum()
             && trailer.getLong() == MAGIC;
     if (!expected)
-      throw new IOException("is torn off or another than the snapshot names, by its end");
+      throw new IOException("is truncated, or its trailer does not match the snapshot");
   }
 
   /// @param offset of the record in the array

@@ -129,7 +129,7 @@ public final class BrokerMarker implements AutoCloseable {
     if (lock != null) return channel;
     channel.close();
     throw new LogException(
-        "Expected to be alone in '%s', but a running broker uses it. Stop that one, or give this one another data directory"
+        "Expected exclusive use of '%s', but a running broker uses it. Stop that broker, or give this one another data directory"
             .formatted(directory),
         null);
   }
@@ -140,7 +140,7 @@ public final class BrokerMarker implements AutoCloseable {
       try (var entries = Files.list(partitionsIn(directory))) {
         if (entries.findAny().isPresent()) {
           throw new LogException(
-              "Expected '%s' beside the logs in '%s', but it is not there. Restore the directory as a whole, or empty it if this broker never took part"
+              "Expected '%s' beside the logs in '%s', but it is not there. Restore the whole directory, or empty it if this broker never joined the cluster"
                   .formatted(file, directory),
               null);
         }
@@ -297,8 +297,7 @@ public final class BrokerMarker implements AutoCloseable {
     Path log = logOf(group);
     if (hasLog(log)) return;
     throw new LogException(
-        ("Expected the log of partition %d in '%s', for this broker has held it, but it is not there. Restore it; or, if the"
-                + " partition's other replicas are complete, delete the line '%s' from '%s', and it is fetched from them")
+        ("Expected the log of partition %d in '%s', because this broker was a replica of it, but it is not there. Restore it; or, if the partition's other replicas are complete, delete the line '%s' from '%s', and the broker fetches it from them")
             .formatted(partitionId, log, PARTITION + partitionId, file),
         null);
   }

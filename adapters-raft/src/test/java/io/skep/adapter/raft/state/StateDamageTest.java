@@ -85,7 +85,7 @@ class StateDamageTest {
       // then
       String message = failure();
       assertTrue(message.contains(newestFile.toString()), message);
-      assertTrue(message.contains("torn off"), message);
+      assertTrue(message.contains("truncated"), message);
     }
   }
 
@@ -98,7 +98,7 @@ class StateDamageTest {
 
       // then
       String message = failure();
-      assertTrue(message.contains("torn off"), message);
+      assertTrue(message.contains("truncated"), message);
     }
   }
 
@@ -125,7 +125,7 @@ class StateDamageTest {
     String message = failure();
 
     // then
-    assertTrue(message.contains("another than the snapshot names"), message);
+    assertTrue(message.contains("does not match the snapshot"), message);
   }
 
   @Test
@@ -153,7 +153,7 @@ class StateDamageTest {
 
       // then
       assertTrue(message.contains(expected), message);
-      assertTrue(message.contains("start that version again"), message);
+      assertTrue(message.contains("start the version that wrote it"), message);
     }
   }
 

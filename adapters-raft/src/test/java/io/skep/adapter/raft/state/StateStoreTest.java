@@ -245,7 +245,7 @@ class StateStoreTest {
             () -> store.store(new SnapshotName(3, 1), checkpoint, () -> ++calls[0] > 3));
 
     // then
-    assertTrue(failure.getMessage().contains("called off"));
+    assertTrue(failure.getMessage().contains("canceled"));
     assertEquals(4, calls[0]);
     assertTrue(checkpoint.hasFailed);
     assertEquals(0, bytesOnDisk());

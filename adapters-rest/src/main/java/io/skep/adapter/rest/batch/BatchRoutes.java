@@ -180,6 +180,6 @@ public final class BatchRoutes implements RouteTable.Source {
   }
 
   private static String text(JsonNode object, String name) {
-    return ValueReader.text(needed(object, name), "a text", name);
+    return ValueReader.text(needed(object, name), "a string", name);
   }
 }

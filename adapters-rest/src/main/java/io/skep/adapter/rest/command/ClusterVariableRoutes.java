@@ -130,7 +130,7 @@ public final class ClusterVariableRoutes implements RouteTable.Source {
               : Json.isNumber(new String(value, UTF_8));
       if (!fits)
         throw Problem.invalid(
-            "Expected metadata '%s' to be a number or a text of %d characters at most, but it is not"
+            "Expected metadata '%s' to be a number or a string of %d characters at most, but it is not"
                 .formatted(key, MAX_TEXT));
     }
     return metadata;

@@ -29,7 +29,7 @@ final class JobTypeJson {
     int count = body.smallNumber(name, 0);
     if (count != 0 || !body.has(name)) return count;
     throw Problem.invalid(
-        "Expected %s to be 1 to %d, but it is 0: leave it out for no limit, or pause the type for no jobs"
+        "Expected %s to be 1 to %d, but it is 0: omit it for no limit, or pause the job type to activate no jobs"
             .formatted(name, JobLimit.MOST_JOBS));
   }
 

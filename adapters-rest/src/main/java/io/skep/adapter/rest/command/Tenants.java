@@ -48,7 +48,7 @@ final class Tenants {
     throw new Problem(
         403,
         "FORBIDDEN",
-        "Expected somebody who may use all tenants, but the caller has %s"
+        "Expected a caller with access to all tenants, but the caller has %s"
             .formatted(request.tenants().tenantIds()));
   }
 

@@ -119,7 +119,7 @@ final class DocumentUploads {
   private Sent send(Item file, List<Sent> before) {
     if (before.size() == MAX_FILES) {
       throw Problem.invalid(
-          "Expected at most %d files in a batch, but there are more: send them in several"
+          "Expected at most %d files in a batch, but there are more: send them in several batches"
               .formatted(MAX_FILES));
     }
     try {

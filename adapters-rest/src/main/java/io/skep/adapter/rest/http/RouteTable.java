@@ -210,7 +210,7 @@ public final class RouteTable {
     if (route != null) return new Match(route, parameters(route, pieces));
     String path = target.decodedPath();
     if (allowed.isEmpty()) {
-      throw Problem.notFound("Expected a call of this API, but there is none at " + path);
+      throw Problem.notFound("Expected an endpoint of this API, but there is none at " + path);
     }
     throw new Problem(
             405,

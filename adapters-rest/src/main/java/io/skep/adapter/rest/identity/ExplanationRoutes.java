@@ -92,7 +92,7 @@ public final class ExplanationRoutes implements RouteTable.Source {
       return new ObjectMapper()
           .readValue(body.object("claims").text(), new TypeReference<Map<String, Object>>() {});
     } catch (IOException e) {
-      throw Problem.invalid("Expected claims as a token has them, but: " + e.getMessage());
+      throw Problem.invalid("Expected valid token claims, but: " + e.getMessage());
     }
   }
 

@@ -23,7 +23,7 @@ final class AnswerLimit {
     String text = result.isTextual() ? result.asText() : result.toString();
     if (text.length() <= MOST_CHARS) return text;
     return text.substring(0, boundary(text, MOST_CHARS))
-        + "\n[Cut: the answer has %d characters. Ask for less.]".formatted(text.length());
+        + "\n[Truncated: the response has %d characters. Narrow the request.]".formatted(text.length());
   }
 
   /// A text from an offset on; if it goes on for too long, a piece and how to get the next.
@@ -47,7 +47,7 @@ final class AnswerLimit {
     if (text.length() - from <= chars) return text.substring(from);
     int to = boundary(text, from + chars);
     return text.substring(from, to)
-        + "\n[Cut at %d of %d characters. Call again with offset %d for more.]"
+        + "\n[Truncated at %d of %d characters. Call again with offset %d for more.]"
             .formatted(to, text.length(), to);
   }
 

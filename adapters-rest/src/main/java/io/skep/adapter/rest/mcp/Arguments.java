@@ -33,7 +33,7 @@ final class Arguments {
   /// `null` if it is not given.
   @Nullable String text(String name) {
     if (!given.hasNonNull(name)) return null;
-    if (!given.path(name).isTextual()) throw wrong(name, "a text");
+    if (!given.path(name).isTextual()) throw wrong(name, "a string");
     return given.path(name).asText();
   }
 

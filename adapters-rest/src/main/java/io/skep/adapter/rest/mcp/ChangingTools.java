@@ -18,44 +18,40 @@ final class ChangingTools {
         new Tool(
             "createProcessInstance",
             Tool.Effect.ADDS,
-            "Starts a process, named by processDefinitionId or by processDefinitionKey, and gives"
-                + " the key of the new instance. Each call starts another one, also a call that ends"
-                + " with a time-out.",
+            "Starts a process instance by processDefinitionId or processDefinitionKey, and returns its key. Not idempotent: each call starts a new instance, even a call that times out.",
             new InputSchema()
-                .with("processDefinitionId", "string", "The id of the process in its model")
-                .with("processDefinitionVersion", "integer", "With an id; the latest by default")
-                .with("processDefinitionKey", "string", "The key of one version, in place of an id")
-                .with("variables", "object", "The variables that the instance begins with")
+                .with("processDefinitionId", "string", "The BPMN process ID")
+                .with("processDefinitionVersion", "integer", "The version, with processDefinitionId; the latest by default")
+                .with("processDefinitionKey", "string", "The key of a process definition, instead of processDefinitionId")
+                .with("variables", "object", "The initial variables of the instance")
                 .with(
                     "awaitCompletion",
                     "boolean",
-                    "Wait for its end and give its variables. Only for processes that end in"
-                        + " seconds")
+                    "Wait for the instance to complete and return its variables. Only for processes that complete within seconds")
                 .with("requestTimeout", "integer", "How long to wait, in milliseconds")
-                .with("fetchVariables", list(value("string", ""), "Which to give; all by default"))
-                .with("businessId", "string", "Your own name for the case, such as an order number")
-                .with("tags", list(value("string", ""), "Labels to search by"))
-                .with("tenantId", "string", "Only where tenants are kept apart"),
+                .with("fetchVariables", list(value("string", ""), "The variables to return; all by default"))
+                .with("businessId", "string", "A business identifier, such as an order number")
+                .with("tags", list(value("string", ""), "Tags to search by"))
+                .with("tenantId", "string", "Only if multi-tenancy is enabled"),
             ChangingTools::create),
         new Tool(
             "resolveIncident",
             Tool.Effect.CHANGES,
-            "Resolves an incident, so that the step that failed is tried again. A job without"
-                + " retries gets one. If the cause is still there, a new incident follows.",
+            "Resolves an incident, so that the failed step is retried. A job with no retries left gets one retry. If the cause persists, a new incident is raised.",
             new InputSchema().key("incidentKey"),
             ChangingTools::resolve),
         new Tool(
             "assignUserTask",
             Tool.Effect.CHANGES,
-            "Assigns a user task to somebody. Without an assignee the task is unassigned.",
+            "Assigns a user task to a user. Without an assignee, unassigns the task.",
             new InputSchema()
                 .key("userTaskKey")
                 .with("assignee", "string", "A username")
                 .with(
                     "allowOverride",
                     "boolean",
-                    "Whether a task that is assigned already may be reassigned; true by default")
-                .with("action", "string", "A name for this change, which task listeners see"),
+                    "Whether an already assigned task may be reassigned; true by default")
+                .with("action", "string", "A custom action name, which is passed to task listeners"),
             ChangingTools::assign));
   }
 

@@ -149,7 +149,7 @@ final class McpEndpoint {
     }
     return malformed(
         ErrorCodes.INVALID_REQUEST,
-        "Expected one JSON-RPC 2.0 message with a method, and a text or whole number as its id, but it is something else");
+        "Expected one JSON-RPC 2.0 message with a method, and a string or integer as its id, but it is something else");
   }
 
   private Response respond(JsonNode message, Calls calls) {

@@ -39,7 +39,7 @@ public final class McpRoutes implements RouteTable.Source {
   private void handle(Request request, Client client, boolean offersProcesses) {
     if (!settings.mcpEnabled()) {
       throw Problem.notFound(
-          "Expected the MCP server to be switched on, but it is off: set %s to true"
+          "Expected the MCP server to be enabled, but it is disabled: set %s to true"
               .formatted(RestSettings.MCP_KEY));
     }
     var gone = new Cancellation();

@@ -13,8 +13,7 @@ import java.util.regex.Pattern;
 /// few by which to follow the instances.
 final class ProcessTools {
   static final String INSTRUCTIONS =
-      "Most tools here start a business process, and answer at once with the key of its instance."
-          + " Follow it by getProcessInstance, searchVariables and searchIncidents.";
+      "Most tools here start a business process and immediately return the key of its instance. Track the instance with getProcessInstance, searchVariables and searchIncidents.";
 
   private static final String PROPERTY = "io.camunda.tool:";
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]{1,100}");

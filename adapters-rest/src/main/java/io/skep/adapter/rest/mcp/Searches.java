@@ -21,9 +21,7 @@ final class Searches {
   static final int MOST_ITEMS = 100;
 
   private static final String FILTER =
-      "All given properties must hold. Each is a value that must be equal, or an object of"
-          + " operators: $eq, $neq, $exists, $in, $notIn, $like (with * and ?) for texts, $gt,"
-          + " $gte, $lt, $lte for numbers and dates. Example: {\"$in\":[\"a\",\"b\"]}";
+      "All given properties must match. Each is an exact value, or an object of operators: $eq, $neq, $exists, $in, $notIn, $like (with * and ?) for strings, $gt, $gte, $lt, $lte for numbers and dates. Example: {\"$in\":[\"a\",\"b\"]}";
 
   private Searches() {}
 
@@ -51,7 +49,7 @@ final class Searches {
                 "integer",
                 "1 to %d, %d by default. A page of large items may have fewer"
                     .formatted(MOST_ITEMS, USUAL_ITEMS))
-            .with("after", "string", "The endCursor of the page before");
+            .with("after", "string", "The endCursor of the previous page");
     return schema
         .with("filter", filter(entity).toMap(FILTER))
         .with("sort", list(order.toMap(), ""))
@@ -66,12 +64,12 @@ final class Searches {
         new InputSchema()
             .needing("name", value("string", ""))
             .needing(
-                "value", value(List.of("string", "object"), "JSON as text: \"42\", \"\\\"a\\\"\""))
+                "value", value(List.of("string", "object"), "Serialized JSON: \"42\", \"\\\"a\\\"\""))
             .toMap();
     if (entity == Entity.PROCESS_INSTANCE)
-      filter.with("variables", list(variable, "Variables that the instance has"));
+      filter.with("variables", list(variable, "Variables of the process instance"));
     if (entity == Entity.USER_TASK)
-      filter.with("processInstanceVariables", list(variable, "Variables that its instance has"));
+      filter.with("processInstanceVariables", list(variable, "Variables of its process instance"));
     return filter;
   }
 
@@ -108,7 +106,7 @@ final class Searches {
     if (limit.isInt() && limit.intValue() >= 1 && limit.intValue() <= MOST_ITEMS)
       return limit.intValue();
     throw Problem.invalid(
-        "Expected page.limit to be 1 to %d, but it is %s: go on by page.after"
+        "Expected page.limit to be 1 to %d, but it is %s: use page.after for more results"
             .formatted(MOST_ITEMS, limit));
   }
 }

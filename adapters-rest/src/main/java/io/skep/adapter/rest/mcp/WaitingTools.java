@@ -23,38 +23,32 @@ final class WaitingTools {
         new Tool(
             "getProcessInstanceWaitStates",
             Tool.Effect.READS,
-            "Tells what a process instance waits for: jobs and whether any worker asks for them,"
-                + " messages, timers, signals, conditions, user tasks, open incidents and called"
-                + " instances. Use it first when an instance seems stuck.",
+            "Returns what a process instance is waiting for: jobs and whether a worker requests them, messages, timers, signals, conditions, user tasks, open incidents and called instances. Use it first when an instance seems stuck.",
             new InputSchema().key("processInstanceKey"),
             WaitingTools::waitStates),
         new Tool(
             "getWorkers",
             Tool.Effect.READS,
-            "Tells for each job type how many jobs wait (backlog), whether a worker asks for them"
-                + " (isAskedFor), and the nearest type that one does ask for. Unserved types come"
-                + " first.",
-            new InputSchema().with("jobType", "string", "Only this type"),
+            "Returns, for each job type, the number of waiting jobs (backlog), whether a worker requests them (isAskedFor), and the most similar type that a worker does request. Types without a worker come first.",
+            new InputSchema().with("jobType", "string", "Only this job type"),
             (arguments, api) -> workers(api, arguments.text("jobType"))),
         Searches.of(
             "searchMessageSubscriptions",
             Entity.MESSAGE_SUBSCRIPTION,
-            "Finds elements that wait or have waited for a message, with its name and correlation"
-                + " key."),
+            "Searches message subscriptions: elements that wait or have waited for a message, with the message name and correlation key."),
         Searches.of(
             "searchMessages",
             Entity.MESSAGE,
-            "Finds published messages, and whether each is kept, was correlated or has expired."),
+            "Searches published messages, and shows whether each is buffered, was correlated or has expired."),
         new Tool(
             "getMessageDiagnosis",
             Tool.Effect.READS,
-            "Tells which instances have had a message. If none has, it names the nearest"
-                + " subscription and what differs: name, correlation key, tenant or time.",
+            "Returns the instances that a message was correlated to. If it was not correlated, returns the closest subscription and what differs: name, correlation key, tenant or time.",
             new InputSchema().key("messageKey"),
             (arguments, api) ->
                 api.get("messages/%d/diagnosis".formatted(arguments.key("messageKey")))),
         Searches.of(
-            "searchTimers", Entity.TIMER, "Finds timers that are set, with their due dates."));
+            "searchTimers", Entity.TIMER, "Searches scheduled timers, with their due dates."));
   }
 
   private static JsonNode waitStates(Arguments arguments, Api api) {
@@ -95,18 +89,17 @@ final class WaitingTools {
   private static String summary(JsonNode instance, long waits, long incidents, long called) {
     var text = new StringBuilder();
     if (instance.path("state").asText().equals("SUSPENDED"))
-      text.append("The instance is suspended: nothing goes on until it is resumed. ");
+      text.append("The instance is suspended: it does not continue until it is resumed. ");
     text.append(
-        "Wait states: %d. Open incidents: %d. Called instances that run: %d."
+        "Wait states: %d. Open incidents: %d. Running called instances: %d."
             .formatted(waits, incidents, called));
     if (Math.max(waits, Math.max(incidents, called)) > MOST_ITEMS)
       text.append(" At most %d of each are listed.".formatted(MOST_ITEMS));
     if (incidents > 0) text.append(" An element with an incident waits until that is resolved.");
-    if (called > 0) text.append(" Ask what the called instances wait for.");
+    if (called > 0) text.append(" Check the wait states of the called instances.");
     if (waits + incidents + called == 0)
       text.append(
-          " It waits at a joining gateway for a branch that does not come, or for a called"
-              + " instance that you may not read.");
+          " It is waiting at a joining gateway for a branch that does not arrive, or for a called instance that you may not read.");
     return text.toString();
   }
 

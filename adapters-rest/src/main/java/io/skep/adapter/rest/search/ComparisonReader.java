@@ -160,7 +160,7 @@ public final class ComparisonReader {
   private Object bound(JsonNode value, String at) {
     Object bound = values(value, at).getFirst();
     if (isVariable && !JsonMembers.isNumber((String) bound) && !JsonMembers.isText((String) bound))
-      throw SearchProblems.property(at, "a number or a text", value);
+      throw SearchProblems.property(at, "a number or a string", value);
     return bound;
   }
 

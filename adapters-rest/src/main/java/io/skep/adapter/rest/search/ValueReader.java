@@ -15,7 +15,7 @@ public final class ValueReader {
   /// @throws Problem if it is of another type
   static Object read(Field field, JsonNode value, String at) {
     return switch (field.type()) {
-      case TEXT, TEXTS -> text(value, "a text", at);
+      case TEXT, TEXTS -> text(value, "a string", at);
       case CHOICE -> choice(field, value, at);
       case KEY -> key(value, at);
       case INTEGER -> integer(value, at);
@@ -47,7 +47,7 @@ public final class ValueReader {
         // Told below.
       }
     }
-    throw SearchProblems.property(at, "a key, which is a whole number as text", value);
+    throw SearchProblems.property(at, "a key, which is a whole number as a string", value);
   }
 
   static Long integer(JsonNode value, String at) {

@@ -66,7 +66,7 @@ final class CookieJar {
     int parts = Math.ceilDiv(sealed.length(), PART_CHARS);
     if (parts > Cookies.MAX_PARTS)
       throw Problem.invalid(
-          "Expected a session of at most %d bytes, but it has %d. Have the identity provider put fewer claims or groups into its tokens"
+          "Expected a session of at most %d bytes, but it has %d. Configure the identity provider to put fewer claims or groups into its tokens"
               .formatted(Cookies.MAX_PARTS * PART_CHARS, sealed.length()));
     for (int index = 0; index < parts; index++) {
       int end = Math.min(sealed.length(), (index + 1) * PART_CHARS);

@@ -125,7 +125,7 @@ public final class SessionRoutes implements RouteTable.Source {
     } catch (Problem _) {
       // Its message would repeat the password.
       throw Problem.unreadable(
-          "Expected two hex digits behind each % of the form, but one lacks them: write %25 for the sign itself");
+          "Expected two hex digits after each % in the form, but one lacks them: write %25 for a percent sign");
     }
   }
 
@@ -168,7 +168,7 @@ public final class SessionRoutes implements RouteTable.Source {
     Attempt attempt = cookies.takeAttempt(request.query("state"));
     if (attempt == null) {
       cookies.tell(
-          "Expected a sign-in that this browser has begun in the last %d minutes, but there is none. Sign in again"
+          "Expected a sign-in that this browser started in the last %d minutes, but there is none. Sign in again"
               .formatted(Sessions.ATTEMPT_SECONDS / 60));
       return toConsole(request, HOME);
     }

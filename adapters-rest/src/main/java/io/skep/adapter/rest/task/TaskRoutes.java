@@ -113,7 +113,7 @@ public final class TaskRoutes implements RouteTable.Source {
     List<String> texts = body.texts(name).stream().distinct().toList();
     if (texts.size() <= most) return texts;
     throw Problem.invalid(
-        "Expected at most %d %s, but there are %d: ask for them in parts"
+        "Expected at most %d %s, but there are %d: split the request"
             .formatted(most, name, texts.size()));
   }
 

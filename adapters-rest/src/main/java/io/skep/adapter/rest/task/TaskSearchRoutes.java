@@ -49,7 +49,7 @@ public final class TaskSearchRoutes implements RouteTable.Source {
     Search said = SearchReader.read(Entity.TASK, body, ReadCall.wantsWhole(request));
     if (isForMe && request.caller().name() == null) {
       throw Problem.invalid(
-          "Expected a caller who has signed in for filter.isForMe, but nobody has to here: filter by assignee, candidateUser or candidateGroup");
+          "Expected a signed-in caller for filter.isForMe, but authentication is off: filter by assignee, candidateUser or candidateGroup");
     }
     Search search =
         isForMe ? said.with(Condition.all(inbox.isFor(request.caller()), said.condition())) : said;

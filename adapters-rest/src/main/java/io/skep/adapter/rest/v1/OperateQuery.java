@@ -98,7 +98,7 @@ final class OperateQuery {
     } catch (DateTimeException _) {
       throw filter.unreadable(
           name,
-          "a date such as 2022-03-17T11:50:25.729+0000, perhaps with ||/ and one of y, M, w, d, h, m, s behind it");
+          "a date such as 2022-03-17T11:50:25.729+0000, optionally followed by ||/ and one of y, M, w, d, h, m, s");
     }
   }
 }

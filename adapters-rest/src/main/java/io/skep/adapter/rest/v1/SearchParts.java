@@ -56,7 +56,7 @@ final class SearchParts {
     if (items.size() == 1 && orders.size() == 1 && isKeyOfItem(orders.getFirst().field()))
       items.add(items.getFirst());
     Problem wrong =
-        body.unreadable(name, "the sortValues that a search with the same sort has given");
+        body.unreadable(name, "the sortValues returned by a search with the same sort");
     if (items.size() != orders.size() + 1) throw wrong;
     try {
       var values = new ArrayList<@Nullable Object>();

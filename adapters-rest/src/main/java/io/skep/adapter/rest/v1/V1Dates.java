@@ -46,7 +46,7 @@ final class V1Dates {
       case "h" -> span(at.truncatedTo(ChronoUnit.HOURS), ChronoUnit.HOURS);
       case "m" -> span(at.truncatedTo(ChronoUnit.MINUTES), ChronoUnit.MINUTES);
       case "s" -> span(at.truncatedTo(ChronoUnit.SECONDS), ChronoUnit.SECONDS);
-      default -> throw new DateTimeException("Expected a unit behind " + ROUNDING);
+      default -> throw new DateTimeException("Expected a unit after " + ROUNDING);
     };
   }
 

@@ -61,7 +61,7 @@ class VariableFiltersTest {
   void shouldRefuseWhatHasNoOrderAndBrokenPaths() {
     var order = assertThrows(Problem.class, () -> found("{'name':'a','value':{'$gt':true}}"));
     var path = assertThrows(Problem.class, () -> found("{'path':'a..b'}"));
-    assertTrue(order.getMessage().contains("a number or a text"), order.getMessage());
+    assertTrue(order.getMessage().contains("a number or a string"), order.getMessage());
     assertTrue(path.getMessage().contains("names with dots between them"), path.getMessage());
   }
 }
