@@ -249,7 +249,7 @@ class ProgramIT {
       assertEquals(1, broker.exitCode());
       assertEquals(
           "Expected a key that exists, but there is no zeebe.broker.netwrk.host"
-              + " (config/skep.yaml:4). The nearest is zeebe.broker.network.host",
+              + " (config/skep.yaml:4). The closest match is zeebe.broker.network.host",
           broker.output());
     }
   }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// of keys for authentication that have no effect.
 final class AuthenticationCheck {
   private static final String OPEN =
-      "For an API that is open to all, set %s to true".formatted(UNPROTECTED.name());
+      "To allow unauthenticated access to the API, set %s to true".formatted(UNPROTECTED.name());
 
   /// By these, versions before 8.8 protect the REST API. Not `auth`, which Camunda Process Test
   /// sets for the logins of Operate and Tasklist.
@@ -74,15 +74,15 @@ final class AuthenticationCheck {
 
   /// Checks a configuration in which nothing asks for authentication.
   void unprotected() {
-    String note = "The API is not protected by Camunda's keys";
+    String note = "Camunda's authentication keys do not protect the API";
     ignoreProviders(note);
     below(InitialKeys.PREFIX).forEach(setting -> ignore(setting, note));
     if (!method().equals("none")) ignore(METHOD, note);
     if (hasUsers() || hasIssuer()) {
-      ignore(UNPROTECTED, "Callers have to say who they are, by skep.access.*");
+      ignore(UNPROTECTED, "Authentication is required by skep.access.*");
     } else if (configuration.of(AUTHORIZATIONS, false)) {
       problems.add(
-          "Expected a protected API, because %s is true, but %s opens it to all. Set one of them to false"
+          "Expected a protected API, because %s is true, but %s allows unauthenticated access. Set one of them to false"
               .formatted(named(AUTHORIZATIONS), named(UNPROTECTED)));
     }
   }
@@ -95,7 +95,7 @@ final class AuthenticationCheck {
     if (initial.passwords().entrySet().stream()
         .anyMatch(user -> user.getKey().equals(user.getValue())))
       warnings.add(
-          "%s has a user whose password is easily guessed. If it was made already, change or delete it in the console, too"
+          "%s has a user whose password is easily guessed. If the user was already created, also change or delete it in the console"
               .formatted(InitialKeys.USERS.name()));
     if (method().equals("oidc")) tokens(demand);
     else passwords(demand);
@@ -118,21 +118,21 @@ final class AuthenticationCheck {
         method().equals("basic") || !configuration.entries(InitialKeys.USERS).isEmpty();
     if (!method().equals("none") && (meansPasswords || !meansTokens)) return;
     problems.add(
-        "Expected %s to be basic or oidc, or else %s or %s, because %s asks for authentication, but there is none. %s"
+        "Expected %s to be basic or oidc, or else %s or %s, because %s requires authentication, but there is none. %s"
             .formatted(
                 METHOD.name(), AccessKeys.USERS.name(), AccessKeys.ISSUER.name(), demand, OPEN));
   }
 
   private void tokens(String demand) {
     below(InitialKeys.USERS.name())
-        .forEach(setting -> ignore(setting, "With the method oidc the provider keeps the users"));
+        .forEach(setting -> ignore(setting, "With the method oidc, the identity provider manages the users"));
     List<ProviderConfiguration> providers = ProviderConfiguration.all(configuration);
     if (providers.isEmpty()) {
       problems.add(
-          "Expected %s or %s, because %s asks for tokens, but there is none. %s"
+          "Expected %s or %s, because %s requires tokens, but there is none. %s"
               .formatted(ISSUER.name(), AccessKeys.ISSUER.name(), demand, OPEN));
     } else if (!providers.getFirst().isPlain()) {
-      below(OIDC).forEach(setting -> ignore(setting, "Each provider has keys of its own"));
+      below(OIDC).forEach(setting -> ignore(setting, "Each provider is configured with its own keys"));
     }
     for (ProviderConfiguration provider : providers) {
       if (provider.isPlain()) plain(provider);
@@ -145,7 +145,7 @@ final class AuthenticationCheck {
 
   private void plain(ProviderConfiguration provider) {
     if (hasIssuer()) {
-      ignoreShadowed("Tokens are taken by skep.access.oidc.*");
+      ignoreShadowed("Token authentication is configured with skep.access.oidc.*");
       return;
     }
     overruled(KEYS, AccessKeys.KEYS);
@@ -154,13 +154,13 @@ final class AuthenticationCheck {
     if (new ProviderSettings(provider).hasSkepsDefaults()
         && !configuration.isSet(AccessKeys.ROLES)) {
       warnings.add(
-          "With authorizations off each token has the role work. To let it do everything, as Camunda does, set %s to administer; to keep this, set it to work"
+          "With authorizations off each token has the role work. To give tokens all permissions, as Camunda does, set %s to administer; to keep the current behavior, set it to work"
               .formatted(AccessKeys.ROLES.name()));
     }
   }
 
   private void overruled(Key<?> camundas, Key<?> skeps) {
-    if (configuration.isSet(skeps)) ignore(camundas, skeps.name() + " goes over it");
+    if (configuration.isSet(skeps)) ignore(camundas, skeps.name() + " overrides it");
   }
 
   private void ignoreProviders(String note) {

@@ -121,11 +121,11 @@ final class Binder {
         boolean isNewName = Paths.isSprings(path) || Paths.isSprings(taken.path());
         if (key.guards() && isNewName && source.equals(ofTaken)) {
           problems.add(
-              "Expected %s and %s to say the same, as they are one key, but they differ (%s; %s). Remove one"
+              "Expected %s and %s to have the same value, because they are names of one key, but they differ (%s; %s). Remove one"
                   .formatted(taken.name(), other.name(), taken.origin(), other.origin()));
         } else {
           warnings.add(
-              "%s has no effect: %s is the same key, and goes over it (%s; %s)"
+              "%s has no effect: %s is the same key, and overrides it (%s; %s)"
                   .formatted(other.name(), taken.name(), other.origin(), taken.origin()));
         }
       }

@@ -82,7 +82,7 @@ public final class ExporterTree {
         && !known.setting.path().equals(setting.path())
         && !known.setting.value().equals(setting.value())) {
       warnings.add(
-          "%s has no effect: %s is the same key, and goes over it (%s; %s)"
+          "%s has no effect: %s is the same key, and overrides it (%s; %s)"
               .formatted(
                   known.setting.name(), setting.name(), known.setting.origin(), setting.origin()));
     }
@@ -113,7 +113,7 @@ public final class ExporterTree {
     String id = first.names.getFirst();
     if (isBuiltIn(id, parts)) {
       warnings.add(
-          "%s has no effect: The exporter is part of Camunda, and gets no records. Searches are answered from Skep's history (%s)"
+          "%s has no effect: The exporter is part of Camunda, and receives no records. Searches use Skep's history (%s)"
               .formatted(
                   String.join(", ", parts.values().stream().map(e -> e.setting.name()).toList()),
                   first.setting.origin()));

@@ -16,12 +16,12 @@ final class KnownCamundaKeys {
   private static final String INITIAL = SECURITY + "initialization.";
   private static final List<String> ON = List.of("", "true", "yes", "on", "1");
   private static final String ROLES =
-      "Rights go by camunda.security.authorizations.enabled and by roles";
+      "Permissions depend on camunda.security.authorizations.enabled and on roles";
   private static final String CHECKS =
-      "Skep has no such key, and it may be meant to guard something. Correct or remove it";
+      "Skep has no such key, and it looks like a security setting. Correct or remove it";
   private static final String MONITORING =
-      "Restrict the Monitoring API by management.endpoints.web.exposure.*, skep.access.monitoring.readRole or"
-          + " management.server.address, and remove this key";
+      "Restrict the Monitoring API with management.endpoints.web.exposure.*,"
+          + " skep.access.monitoring.readRole or management.server.address, and remove this key";
 
   static final List<KnownKey> ALL = Lists.concat(security(), tls(), management(), others());
 
@@ -30,10 +30,10 @@ final class KnownCamundaKeys {
   private static List<KnownKey> security() {
     return Lists.concat(
         harmless(
-            "Browsers sign in by the authorization-code flow, without further parameters",
+            "Browsers sign in with the authorization code flow, without additional parameters",
             below(OIDC, "authorize-request.*", "grant-type", "resource.*")),
         harmless(
-            "An assertion names its key by the SHA-256 of the public key, and by x5t#S256",
+            "An assertion identifies its key by the SHA-256 hash of the public key, and by x5t#S256",
             below(
                 OIDC + "assertion.",
                 "kid-source",
@@ -50,7 +50,7 @@ final class KnownCamundaKeys {
                 UNSET,
                 true,
                 Lists.concat(OFF, List.of("UNSAFE_NONE", "CROSS_ORIGIN")),
-                "The headers of answers are fixed. Have a reverse proxy add others, and remove this key")),
+                "Response headers are not configurable. Add other headers in a reverse proxy, and remove this key")),
         // Here `false` may be what protects, as in a misspelt unprotected-api.
         refused(UNSET, CHECKS, SECURITY + "authentication.*"),
         List.of(new KnownKey(SECURITY + "*", UNSET, true, OFF, CHECKS)),
@@ -61,7 +61,7 @@ final class KnownCamundaKeys {
             "camunda.*.identity.user-access-restrictions-enabled"),
         refused(
             UNSET,
-            "Interceptors and filters may guard the gateway, and cannot be loaded. Use skep.access.*",
+            "Skep cannot load interceptors or filters, which may enforce security. Use skep.access.*",
             "camunda.api.grpc.interceptors.*",
             "camunda.api.rest.filters.*"));
   }
@@ -70,7 +70,7 @@ final class KnownCamundaKeys {
     return Lists.concat(
         refused(
             List.of("", "none"),
-            "Clients are not asked for certificates. Use skep.access.*, or a reverse proxy that asks",
+            "Skep does not request client certificates. Use skep.access.*, or a reverse proxy that requests them",
             "server.ssl.client-auth",
             "management.server.ssl.client-auth"),
         refused(
@@ -85,14 +85,14 @@ final class KnownCamundaKeys {
             "management.server.ssl.protocol"),
         refused(
             UNSET,
-            "TLS takes certificate with certificate-private-key, or a key store. Protocols and ciphers"
-                + " are those of the JVM, less its jdk.tls.disabledAlgorithms",
+            "TLS requires certificate with certificate-private-key, or a key store. Skep uses"
+                + " the JVM's protocols and ciphers, except those in jdk.tls.disabledAlgorithms",
             "camunda.api.grpc.ssl.*",
             "server.ssl.*",
             "management.server.ssl.*"),
         refused(
             UNSET,
-            "Backups are not encrypted with a key of yours. Turn on the bucket's default encryption",
+            "Skep does not encrypt backups with a customer-provided key. Enable the bucket's default encryption",
             "camunda.data.backup.s3.ssec-key",
             "camunda.data.primary-storage.backup.s3.ssec-key"));
   }
@@ -118,10 +118,10 @@ final class KnownCamundaKeys {
         holds(
             List.of("", "/actuator"),
             false,
-            "The pages are below /actuator. management.server.base-path puts a prefix before that",
+            "The endpoints are under /actuator. Use management.server.base-path to add a prefix",
             "management.endpoints.web.base-path"),
         harmless(
-            "The Monitoring API has fixed pages, probes and metrics",
+            "The endpoints, probes and metrics of the Monitoring API are not configurable",
             below(
                 "management.",
                 "endpoint.*",
@@ -154,10 +154,10 @@ final class KnownCamundaKeys {
                 "shutdown",
                 "max-http-request-header-size")),
         harmless(
-            "Searches are answered from the history: skep.broker.history.*",
+            "Searches use Skep's history: skep.broker.history.*",
             below("camunda.", "data.secondary-storage.*", "database.*", "rest.query.*")),
         harmless(
-            "Skep has a console of its own in place of these applications",
+            "Skep's console replaces these applications",
             below(
                 "camunda.",
                 "operate.*",
@@ -165,33 +165,33 @@ final class KnownCamundaKeys {
                 "optimize.*",
                 "webapps.*",
                 "persistent.sessions.*")),
-        harmless("Tokens are taken by skep.access.oidc.*", "camunda.identity.*"),
-        harmless("Documents are kept by the brokers: skep.documents.*", "camunda.document.*"),
-        harmless("The MCP server has no setting but camunda.mcp.enabled", "camunda.mcp.*"),
+        harmless("Token authentication is configured with skep.access.oidc.*", "camunda.identity.*"),
+        harmless("Brokers store the documents: skep.documents.*", "camunda.document.*"),
+        harmless("The only setting of the MCP server is camunda.mcp.enabled", "camunda.mcp.*"),
         refused(
             OFF,
-            "Skep has no store in AWS or GCP, and one only, with the id default. Mount the secrets as files, and set"
-                + " camunda.secrets.stores.file.default.path",
+            "Skep supports one secret store, with the ID default, and no AWS or GCP stores."
+                + " Mount the secrets as files, and set camunda.secrets.stores.file.default.path",
             "camunda.secrets.stores.*"),
-        harmless("Skep needs no licence key", "camunda.license.*"),
-        harmless("This is for clients", "camunda.client.*", "camunda.connector.*"),
+        harmless("Skep needs no license key", "camunda.license.*"),
+        harmless("This is a client setting", "camunda.client.*", "camunda.connector.*"),
         harmless(
-            "Skep has a log and snapshots of its own, and no RocksDB",
+            "Skep uses its own log and snapshots, not RocksDB",
             "camunda.data.primary-storage.rocks-db.*",
             "camunda.data.primary-storage.log-stream.log-index-density"),
         harmless(
-            "All data are in zeebe.broker.data.directory",
+            "All data is stored in zeebe.broker.data.directory",
             "camunda.data.primary-storage.runtime-directory"),
         harmless(
-            "Replication is by Apache Ratis, which has no such setting here",
+            "Skep replicates with Apache Ratis and has no such setting",
             "camunda.cluster.raft.*"),
         harmless(
             "This tunes Camunda's threads and internals; Skep has no such setting",
             "camunda.system.*",
             "camunda.api.grpc.management-threads"),
-        harmless("The limit on commands is zeebe.broker.backpressure.*", "camunda.processing.*"),
+        harmless("Configure backpressure with zeebe.broker.backpressure.*", "camunda.processing.*"),
         harmless(
-            "Members are found by camunda.cluster.initial-contact-points",
+            "Nodes discover each other through camunda.cluster.initial-contact-points",
             below("camunda.cluster.", "membership.*", "metadata.*", "compression-algorithm")));
   }
 

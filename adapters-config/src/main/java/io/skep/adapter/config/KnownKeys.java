@@ -14,37 +14,37 @@ final class KnownKeys {
   private static final List<KnownKey> BROKER =
       Lists.concat(
           harmless(
-              "All data are in zeebe.broker.data.directory",
+              "All data is stored in zeebe.broker.data.directory",
               B + "data.runtimeDirectory",
               B + "data.directories"),
           harmless(
-              "Skep has a log and snapshots of its own, and no RocksDB",
+              "Skep uses its own log and snapshots, not RocksDB",
               B + "data.logIndexDensity",
               B + "data.snapshotPolicy",
               B + "experimental.rocksdb.*"),
           harmless(
-              "Replication is by Apache Ratis, which has no such setting here",
+              "Skep replicates with Apache Ratis and has no such setting",
               B + "experimental.raft.*",
               B + "experimental.maxAppendsPerFollower",
               B + "experimental.maxAppendBatchSize",
               B + "cluster.raft.*"),
           harmless(
-              "Each partition has threads of its own; there is no pool to size",
+              "Each partition has its own threads; there is no thread pool to size",
               B + "threads.cpuThreadCount",
               B + "threads.ioThreadCount"),
           harmless(
-              "This tunes or switches a part of Zeebe's engine; Skep's engine has no such setting",
+              "This configures a part of Zeebe's engine; Skep's engine has no such setting",
               B + "experimental.features.*",
               B + "experimental.engine.caches.*",
               B + "experimental.engine.messages.*",
               B + "experimental.engine.jobs.*",
               B + "experimental.consistencyChecks.*",
               B + "processing.*"),
-          harmless("There is no query API; search by the REST API", B + "experimental.queryApi.*"),
+          harmless("There is no query API; use the search endpoints of the REST API", B + "experimental.queryApi.*"),
           harmless(
-              "Follows from zeebe.broker.cluster.electionTimeout", B + "cluster.heartbeatInterval"),
+              "The value is derived from zeebe.broker.cluster.electionTimeout", B + "cluster.heartbeatInterval"),
           harmless(
-              "The limit follows latency by zeebe.broker.backpressure.aimd.*, always by the mean of some time",
+              "The limit adapts to the average latency over a time window; configure it with zeebe.broker.backpressure.aimd.*",
               B + "backpressure.useWindowed",
               B + "backpressure.vegas.*",
               B + "backpressure.gradient.*",
@@ -58,50 +58,50 @@ final class KnownKeys {
               B + "data.diskUsageReplicationWatermark",
               B + "data.diskUsageMonitoringInterval"),
           harmless(
-              "Members are found by zeebe.broker.cluster.initialContactPoints",
+              "Nodes discover each other through zeebe.broker.cluster.initialContactPoints",
               B + "cluster.membership.*",
               B + "cluster.configManager.*",
               B + "cluster.messageCompression"),
           harmless("Every record is exported", B + "exporting.skipRecords"),
           harmless(
-              "The metrics that it would add are not there yet",
+              "Skep does not provide these metrics yet",
               B + "executionMetricsExporterEnabled"),
           harmless(
-              "Nobody else has to reach the Monitoring API under another name",
+              "The Monitoring API needs no advertised address",
               B + "network.monitoringApi.advertisedHost",
               B + "network.monitoringApi.advertisedPort"),
           harmless(
-              "Backups are stored as they are, by few connections",
+              "Backups are stored uncompressed, over a small number of connections",
               B + "data.backup.s3.compression",
               B + "data.backup.s3.maxConcurrentConnections",
               B + "data.backup.s3.connectionAcquisitionTimeout"),
           harmless(
-              "Old backups are deleted after each new one, and once an hour",
+              "Old backups are deleted after each new backup, and once an hour",
               "camunda.data.primary-storage.backup.retention.cleanup-schedule"),
           harmless(
-              "Each backup holds the cluster as of one moment, and the log is not stored in between",
+              "Each backup captures the cluster at one point in time; the log is not backed up between backups",
               "camunda.data.primary-storage.backup.continuous",
               "camunda.data.primary-storage.backup.checkpoint-interval"),
           harmless(
-              "Checksums are those that the S3 client sends by itself",
+              "Skep uses the default checksums of the S3 client",
               B + "data.backup.s3.supportLegacyMd5"),
           refused(
               UNSET,
-              "Backups are kept in a directory or a bucket that speaks S3, as Google's do",
+              "Backups are stored in a directory or an S3-compatible bucket, which includes Google Cloud Storage",
               B + "data.backup.gcs.*",
               B + "data.backup.azure.*"),
           harmless("Not supported yet", B + "experimental.engine.validators.*"),
           refused(
               OFF,
-              "Rights go by the roles of skep.access.users and skep.access.oidc.*",
+              "Permissions depend on the roles in skep.access.users and skep.access.oidc.*",
               B + "experimental.engine.authorizations.enableAuthorization"));
 
   /// Neither the broker's nor the gateway's.
   private static final List<KnownKey> OTHERS =
       Lists.concat(
           harmless("SKEP_LOG_LEVEL and ZEEBE_LOG_LEVEL set the log level", "zeebe.log.*"),
-          harmless("This is for clients", "zeebe.client.*"),
-          harmless("skep restore brings back a backup", "zeebe.restore.*"));
+          harmless("This is a client setting", "zeebe.client.*"),
+          harmless("Use skep restore to restore a backup", "zeebe.restore.*"));
 
   private KnownKeys() {}
 
@@ -115,7 +115,7 @@ final class KnownKeys {
               gateway(GatewayKeys.IN_BROKER),
               gateway(GatewayKeys.OWN),
               harmless(
-                  "An embedded gateway is no member of its own",
+                  "An embedded gateway is not a separate cluster member",
                   GatewayKeys.IN_BROKER + "cluster.*"));
       case GATEWAY -> Lists.concat(gateway(GatewayKeys.OWN), OTHERS, KnownCamundaKeys.ALL);
     };
@@ -125,20 +125,20 @@ final class KnownKeys {
     return Lists.concat(
         refused(
             List.of("", "none"),
-            "Clients say who they are by skep.access.users or skep.access.oidc.*",
+            "Configure client authentication with skep.access.users or skep.access.oidc.*",
             prefix + "security.authentication.mode"),
         harmless(
-            "Tokens are taken by skep.access.oidc.*",
+            "Token authentication is configured with skep.access.oidc.*",
             prefix + "security.authentication.identity.*"),
         refused(
             UNSET,
-            "Interceptors may guard the gateway, and cannot be loaded",
+            "Skep cannot load interceptors, which may enforce security",
             prefix + "interceptors.*"),
         refused(
-            UNSET, "Filters may guard the REST API, and cannot be loaded", prefix + "filters.*"),
-        harmless("The REST API has server.port and camunda.rest.enabled", prefix + "rest.*"),
+            UNSET, "Skep cannot load filters, which may enforce security", prefix + "filters.*"),
+        harmless("Configure the REST API with server.port and camunda.rest.enabled", prefix + "rest.*"),
         harmless(
-            "A gateway calls the members of the cluster and is not called by them",
+            "A gateway connects to the cluster members and accepts no connections from them",
             prefix + "cluster.host",
             prefix + "cluster.port",
             prefix + "cluster.advertisedHost",
@@ -146,8 +146,8 @@ final class KnownKeys {
             prefix + "cluster.membership.*",
             prefix + "cluster.configManager.*",
             prefix + "cluster.messageCompression"),
-        harmless("Threads follow the machine", prefix + "threads.managementThreads"),
-        harmless("The Monitoring API is always there", prefix + "monitoring.enabled"));
+        harmless("The number of threads depends on the machine", prefix + "threads.managementThreads"),
+        harmless("The Monitoring API is always enabled", prefix + "monitoring.enabled"));
   }
 
   /// What does no harm if it has no effect.

@@ -44,7 +44,7 @@ public record Locations(Path workingDirectory, Path installation, Path userHome)
     Path there = installation.resolve(path);
     if (here.equals(there) || !holdsData(here) || !holdsData(there)) return Optional.empty();
     return Optional.of(
-        "There are data of a broker in %s as well. Those in %s are taken".formatted(there, here));
+        "Broker data also exists in %s. Using the data in %s".formatted(there, here));
   }
 
   /// Whether a broker has kept data there.

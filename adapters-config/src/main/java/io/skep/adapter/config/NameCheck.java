@@ -84,7 +84,7 @@ final class NameCheck {
       return;
     }
     if (isOthers || otherRole.known(setting.path()) != null) {
-      warn(setting, role == Role.BROKER ? "It is for a gateway of its own" : "It is for brokers");
+      warn(setting, role == Role.BROKER ? "It applies only to standalone gateways" : "It applies only to brokers");
       return;
     }
     String parent = missingParent(setting.path());
@@ -96,7 +96,7 @@ final class NameCheck {
     if (mustBeOurs && SpringSettings.has(setting.name())) return;
     if (mustBeOurs || looksOurs(setting) || (looksGuarding(setting) && !isOff(setting))) {
       problems.add(
-          "Expected a key that exists, but there is no %s (%s). The nearest is %s"
+          "Expected a key that exists, but there is no %s (%s). The closest match is %s"
               .formatted(setting.name(), setting.origin(), nearest(setting)));
     } else if (EnvironmentSource.isKey(setting.path())) {
       warn(setting, "Skep has no such key");
@@ -179,7 +179,7 @@ final class NameCheck {
   }
 
   private static String misplaced(Setting setting, String parent) {
-    return "Expected '%s' to be below '%s', but it stands alone (%s). Its name is %s.%s"
+    return "Expected '%s' to be nested under '%s', but it is at the top level (%s). Its full name is %s.%s"
         .formatted(setting.name(), parent, setting.origin(), parent, setting.name());
   }
 

@@ -34,80 +34,82 @@ final class Reference {
       """
       # Configuration
 
-      This page is written by the program from the keys it reads. To change it, change them, and run
-      `mvn -pl adapters-config -am test -Dtest=ReferenceTest -Dreference.write -Dsurefire.failIfNoSpecifiedTests=false`.
+      <!-- Generated from the keys that Skep reads. Do not edit. To update it, run
+      mvn -pl adapters-config -am test -Dtest=ReferenceTest -Dreference.write -Dsurefire.failIfNoSpecifiedTests=false -->
 
-      Skep reads the keys of Zeebe. A value may come from, the strongest first:
+      Skep reads Zeebe's configuration keys. It takes each value from the first of these sources that sets it:
 
       1. the command line: `bin/skep broker --zeebe.broker.data.directory=/var/lib/skep`
-      2. `SPRING_APPLICATION_JSON`, then a system property of the JVM: `JAVA_OPTS=-Dzeebe.broker.data.directory=/var/lib/skep`
-      3. the environment: `ZEEBE_BROKER_DATA_DIRECTORY=/var/lib/skep`
-      4. a YAML file: that of `--config FILE`, else that of `SKEP_CONFIG`, else `config/skep.yaml` or
-         `config/application.yaml` (or `.yml`), in the working directory or the installation directory
+      2. `SPRING_APPLICATION_JSON`, then a JVM system property: `JAVA_OPTS=-Dzeebe.broker.data.directory=/var/lib/skep`
+      3. an environment variable: `ZEEBE_BROKER_DATA_DIRECTORY=/var/lib/skep`
+      4. a YAML file: the file given by `--config FILE`, otherwise by `SKEP_CONFIG`, otherwise `config/skep.yaml` or
+         `config/application.yaml` (or `.yml`) in the working directory or the installation directory
       5. the default
 
-      `bin/skep config` and `bin/skep config gateway` show what holds and where each value comes from.
+      `bin/skep config` and `bin/skep config gateway` show the effective values and the source of each.
 
-      ## How it is written
+      ## Syntax
 
-      - In a file, on the command line and in system properties, case, `-` and `_` in a name do not
-        matter: `commandApi`, `commandAPI`, `command-api` and `command_api` are one key. In the environment
-        `_` takes the place of the dot and means nothing else: `COMMANDAPI`, not `COMMAND_API`. Below `CAMUNDA_`,
-        `SERVER_` and `MANAGEMENT_` it may stand for a dash, too: `SERVER_SSL_KEY_STORE`.
-      - Sizes: `512KB`, `4MB`, `4M`, `4MiB`, `1.5 GB`, or a number of bytes. A KB has 1024 bytes, as a KiB has.
+      - In files, command-line options and system properties, key names ignore case, `-` and `_`: `commandApi`,
+        `commandAPI`, `command-api` and `command_api` are the same key. In environment variables, `_` only replaces
+        the dot: write `COMMANDAPI`, not `COMMAND_API`. Under `CAMUNDA_`, `SERVER_` and `MANAGEMENT_`, it can also
+        replace a dash: `SERVER_SSL_KEY_STORE`.
+      - Sizes: `512KB`, `4MB`, `4M`, `4MiB`, `1.5 GB`, or a number of bytes. Both KB and KiB mean 1024 bytes.
       - Durations: `500ms`, `10s`, `5m`, `1h 30m`, `10 minutes`, `1d`, `PT10S`, or a number of milliseconds.
       - Booleans: `true` or `false`, `yes` or `no`, `on` or `off`, `1` or `0`.
-      - Lists: separated by commas, or item by item: `key[0]`, `KEY_0`; in YAML also as a list.
-      - `${NAME}` and `${NAME:default}` in a value stand for an environment variable.
-      - Paths: `~/` is the home directory. Relative ones start from the working directory. What is not there,
-        but at the same place in the installation directory (where `bin` is), is taken from there. For
-        `zeebe.broker.data.directory` it counts where a broker has kept data; if there are some in both,
-        those in the working directory are taken, with a warning.
-      - A file `FILE.data-directory` beside the YAML file names the default of `zeebe.broker.data.directory`, as in the
-        [Debian package](../start/install.md#the-debian-package). While there are data in it, it goes over the YAML file, with a warning.
-      - Files: YAML in UTF-8, or in UTF-16 or UTF-32, with anchors, merge keys (`<<: *other`) and several
-        documents, of which later ones go over earlier ones.
-      - A value that cannot be read, and a key under `zeebe.` that nobody knows, stop the start. The message
-        names the key, the value, what is accepted, where it was set, and the key that is nearest. A key
-        that Zeebe has and Skep does not support is warned about, or stops the start where to do without it
-        would be dangerous.
-      - Every key below `zeebe.`, `camunda.`, `server.` and `management.` is taken, named in a warning, or stops
-        the start, unless its value asks for what holds anyway. An unknown key that looks like a protection
-        stops it. Variables of clients (`CAMUNDA_CLIENT_ID`, `ZEEBE_ADDRESS`) and of Kubernetes' services are no keys.
+      - Lists: separated by commas, or indexed as `key[0]` or `KEY_0`. YAML lists also work.
+      - `${NAME}` and `${NAME:default}` in a value are replaced with an environment variable.
+      - Paths: `~/` is the home directory. A relative path starts from the working directory. If it does not exist
+        there but exists in the installation directory (which contains `bin`), Skep uses the installation directory.
+        For `zeebe.broker.data.directory`, Skep uses the location that already contains broker data. If both do, Skep
+        uses the working directory and logs a warning.
+      - A file `FILE.data-directory` next to the YAML file sets the default of `zeebe.broker.data.directory`, as in the
+        [Debian package](../start/install.md#the-debian-package). If that directory contains data, it overrides the
+        YAML file, and Skep logs a warning.
+      - Files: YAML in UTF-8, UTF-16 or UTF-32. Anchors, merge keys (`<<: *other`) and multiple documents are
+        supported. Later documents override earlier ones.
+      - An invalid value or an unknown key under `zeebe.` prevents startup. The error message shows the key, the value,
+        the accepted values, where the key was set, and the most similar key. A Zeebe key that Skep does not support
+        causes a warning, or prevents startup if ignoring it would be unsafe.
+      - Skep ignores no key under `zeebe.`, `camunda.`, `server.` or `management.` silently, unless its value matches
+        what Skep does anyway. Each key is applied, causes a warning, or prevents startup. An unknown key that looks
+        like a security setting prevents startup. Client variables (`CAMUNDA_CLIENT_ID`, `ZEEBE_ADDRESS`) and
+        Kubernetes service variables are not treated as keys.
 
-      ## With the settings of a Zeebe container
+      ## Reusing the configuration of a Zeebe container
 
-      - `SPRING_CONFIG_LOCATION` names files, or folders with an `application.yaml` or `application.yml`, to read
-        instead of those in `config`; `SPRING_CONFIG_ADDITIONAL_LOCATION` names more, which go over them. Both are
-        lists separated by commas, in which `optional:` says that something may be missing. `SPRING_CONFIG_NAME`
-        stands for another name than `application`.
-      - `SPRING_PROFILES_ACTIVE`, or `spring.profiles.active` in a file, names profiles. `application-broker.yaml` is
-        read for the profile `broker`, and a document with `spring.config.activate.on-profile` only if that holds.
-      - All of these may be system properties and options of the command line, too:
+      - `SPRING_CONFIG_LOCATION` lists files, or directories with an `application.yaml` or `application.yml`, to read
+        instead of the files in `config`. `SPRING_CONFIG_ADDITIONAL_LOCATION` lists additional files, which override
+        them. Both are comma-separated lists, in which the prefix `optional:` marks a location that can be missing.
+        `SPRING_CONFIG_NAME` replaces the file name `application`.
+      - `SPRING_PROFILES_ACTIVE`, or `spring.profiles.active` in a file, activates profiles. For the profile `broker`,
+        Skep also reads `application-broker.yaml`. A YAML document with `spring.config.activate.on-profile` applies
+        only if the active profiles match.
+      - You can also set all of these as system properties or command-line options:
         `--spring.config.location=/config/`.
-      - The names that Zeebe's keys have since version 8.8 (`camunda.cluster.size`) are taken as well, where they
-        are [listed](#other-names). Two names of a key for TLS, tenants or an address to bind must not differ
-        in one source.
-      - Unsupported keys that narrow the Monitoring API (`management.endpoint.*`) stop the start, but only get a warning if
-        `camunda.security.authentication.unprotected-api` is `true`.
-      - Camunda's own exporters (Elasticsearch, OpenSearch, `CamundaExporter`, RDBMS) get a warning and no
-        records, unless their jar is there.
+      - The key names that Camunda introduced in 8.8, such as `camunda.cluster.size`, also work if they are
+        [listed below](#other-names). Within one source, two names of the same key for TLS, tenants or a bind address
+        must have the same value.
+      - Unsupported keys that restrict the Monitoring API (`management.endpoint.*`) prevent startup. They only cause a
+        warning if `camunda.security.authentication.unprotected-api` is `true`.
+      - Camunda's own exporters (Elasticsearch, OpenSearch, `CamundaExporter`, RDBMS) cause a warning and receive no
+        records, unless you provide their jar.
       """;
 
   private static final String VARIABLES =
       """
-      ## Variables that are no keys
+      ## Other environment variables
 
       | Variable | Meaning |
       |---|---|
-      | `SKEP_CONFIG` | the configuration file |
-      | `SKEP_LOG_LEVEL`, else `ZEEBE_LOG_LEVEL` | what is logged: `error`, `warn`, `info` (the default), `debug`, `trace` |
+      | `SKEP_CONFIG` | The configuration file |
+      | `SKEP_LOG_LEVEL`, otherwise `ZEEBE_LOG_LEVEL` | The log level: `error`, `warn`, `info` (the default), `debug`, `trace` |
       | `ZEEBE_STANDALONE_GATEWAY` | `true` starts a gateway if no command is given |
-      | `JAVA_HOME` | the JDK that `bin/skep` takes |
-      | `SKEP_MEMORY` | how much memory the process may take with `bin/skep`, such as `512m` or `2GB`; else the limit of its container or service, else `1g`. See [Sizing](../operate/sizing.md#memory) |
-      | `JAVA_OPTS`, `JAVA_TOOL_OPTIONS`, `JDK_JAVA_OPTIONS` | further options for the JVM; `bin/skep` leaves out its own where they are the same |
+      | `JAVA_HOME` | The JDK that `bin/skep` uses |
+      | `SKEP_MEMORY` | The total memory of a process that `bin/skep` starts, such as `512m` or `2GB`. Defaults to the memory limit of the container or service, otherwise `1g`. See [Sizing](../operate/sizing.md#memory) |
+      | `JAVA_OPTS`, `JAVA_TOOL_OPTIONS`, `JDK_JAVA_OPTIONS` | Additional JVM options. They replace the same options of `bin/skep` |
 
-      The files of a broker or gateway are readable for their owner only, whatever the umask.
+      Files that a broker or gateway creates are readable only by their owner, regardless of the umask.
       """;
 
   private Reference() {}
@@ -130,14 +132,14 @@ final class Reference {
                 HistoryKeys.ALL,
                 BackupKeys.ALL)),
         keys(
-            "Gateway in a broker",
+            "Embedded gateway",
             """
-            The same keys under `zeebe.gateway` count as well; those under `zeebe.broker.gateway` go over
+            The same keys under `zeebe.gateway` also apply. Keys under `zeebe.broker.gateway` override
             them.
             """,
             Lists.concat(GatewayKeys.EMBEDDED.common(), SecurityKeys.EMBEDDED_GATEWAY.all())),
         keys(
-            "Gateway",
+            "Standalone gateway",
             "",
             Lists.concat(
                 GatewayKeys.STANDALONE.common(),
@@ -145,48 +147,48 @@ final class Reference {
                 ProcessTestKeys.ALL,
                 SecurityKeys.GATEWAY.all(),
                 SecurityKeys.GATEWAY_CLUSTER.all())),
-        keys("REST API", "Of a gateway, and of a broker with one.\n", RestKeys.ALL),
+        keys("REST API", "For standalone and embedded gateways.\n", RestKeys.ALL),
         keys(
             "Documents",
-            "Of brokers and gateways: see [Documents](rest.md#documents).\n",
+            "For brokers and gateways. See [Documents](rest.md#documents).\n",
             DocumentKeys.ALL),
         keys(
             "Secrets",
-            "Of a gateway, and of a broker with one: see [Secrets](../develop/secrets.md).\n",
+            "For standalone and embedded gateways. See [Secrets](../develop/secrets.md).\n",
             SecretKeys.ALL),
         keys(
             "Connectors",
-            "Of a gateway, and of a broker with one: see [Connectors](../develop/connectors.md).\n",
+            "For standalone and embedded gateways. See [Connectors](../develop/connectors.md).\n",
             ConnectorKeys.ALL),
-        keys("Traces", "Of brokers and gateways: see [Traces](../operate/tracing.md).\n", TracingKeys.ALL),
+        keys("Traces", "For brokers and gateways. See [Traces](../operate/tracing.md).\n", TracingKeys.ALL),
         keys(
             "Access",
-            "Who may do what, with a gateway and with a broker that has one: see [Security](../secure/security.md).\n",
+            "Authentication and roles, for standalone and embedded gateways. See [Security](../secure/security.md).\n",
             AccessKeys.ALL),
         keys(
             "Personal data",
-            "Of brokers and gateways, the same on all: see [Personal data](../secure/personal-data.md).\n",
+            "For brokers and gateways. Must be the same on all nodes. See [Personal data](../secure/personal-data.md).\n",
             PersonalDataKeys.ALL),
         keys(
             "Audit log",
-            "Of a gateway, and of a broker with one: see [Audit log](../secure/audit.md).\n",
+            "For standalone and embedded gateways. See [Audit log](../secure/audit.md).\n",
             AuditKeys.ALL),
         keys(
-            "Members",
-            "Of brokers and gateways: see [Security](../secure/security.md#members-prove-themselves).\n",
+            "Authentication between nodes",
+            "For brokers and gateways. See [Security](../secure/security.md#members-prove-themselves).\n",
             MemberKeys.ALL),
-        keys("Endpoints of the Monitoring API", "Of brokers and gateways.\n", ExposureKeys.ALL),
+        keys("Endpoints of the Monitoring API", "For brokers and gateways.\n", ExposureKeys.ALL),
         keys(
             "TLS of the HTTP ports",
-            "Of brokers and gateways, by the names of Spring Boot.\n",
+            "For brokers and gateways. These keys have Spring Boot's names.\n",
             HttpTlsKeys.ALL),
         keys(
             "Camunda's keys for authentication",
-            "Of brokers and gateways. What closes Camunda's API closes Skep's, or stops the start.\n",
+            "For brokers and gateways. A setting that protects Camunda's API either protects Skep's API or prevents startup.\n",
             AuthenticationKeys.ALL),
         keys(
             "Signing in",
-            "Of brokers and gateways: see [Signing in](../secure/sign-in.md). Each key below `authentication.oidc` is also below `skep.access.oidc`, as in `skep.access.oidc.clientId`.\n",
+            "For brokers and gateways. See [Signing in](../secure/sign-in.md). Each key under `authentication.oidc` also exists under `skep.access.oidc`, for example `skep.access.oidc.clientId`.\n",
             SignInKeys.ALL),
         groups(),
         aliases(),
@@ -212,8 +214,8 @@ final class Reference {
             """
             ## Initial entries and further providers
 
-            Of brokers and gateways: see [the first administrator](../secure/security.md#the-first-administrator). A list replaces those of weaker
-            sources. Lists within an entry are written with commas or with indices.
+            For brokers and gateways. See [the first administrator](../secure/security.md#the-first-administrator). A list replaces the lists from
+            sources with lower precedence. Write a list within an entry with commas or with indexes.
 
             """);
     for (KeyGroup group : Catalogue.of(Role.BROKER).groups()) {
@@ -243,7 +245,7 @@ final class Reference {
             """
             ## Other names
 
-            | Name | Is taken as |
+            | Name | Alias of |
             |---|---|
             """);
     Set<String> rows = new LinkedHashSet<>();
@@ -268,7 +270,7 @@ final class Reference {
             """
             ## Keys of Zeebe that are not supported
 
-            | Key | What holds instead | Otherwise |
+            | Key | Explanation | Effect if set |
             |---|---|---|
             """);
     Set<String> rows = new LinkedHashSet<>();
@@ -276,7 +278,7 @@ final class Reference {
       for (KnownKey key : Catalogue.of(role).known()) {
         rows.add(
             "| `%s` | %s | %s |\n"
-                .formatted(key.name(), key.note(), key.refused() ? refusal(key) : "a warning"));
+                .formatted(key.name(), key.note(), key.refused() ? refusal(key) : "warning"));
       }
     }
     rows.forEach(text::append);
@@ -289,6 +291,6 @@ final class Reference {
             .filter(value -> !value.isEmpty())
             .map("`%s`"::formatted)
             .collect(Collectors.joining(", "));
-    return harmless.isEmpty() ? "no start" : "no start, unless " + harmless;
+    return harmless.isEmpty() ? "startup fails" : "startup fails, unless " + harmless;
   }
 }

@@ -59,7 +59,7 @@ final class ValueChecks {
     for (Listener port : ports) {
       if (port.port != 0 && port.port + 10 * offset > 65535) {
         problems.add(
-            "Expected %s and ten times %s to be at most 65535 together, but they are %d and %d (%s; %s)"
+            "Expected %s plus ten times %s to be at most 65535, but they are %d and %d (%s; %s)"
                 .formatted(
                     port.key.name(),
                     NetworkKeys.PORT_OFFSET.name(),
@@ -94,7 +94,7 @@ final class ValueChecks {
             listener(GatewayKeys.MONITORING_HOST, keys.host, GatewayKeys.MONITORING_PORT)));
     if (configuration.of(GatewayKeys.CONTACT_POINTS).isEmpty()) {
       problems.add(
-          "Expected %s to name a broker at least, but it is empty (%s)"
+          "Expected %s to list at least one broker, but it is empty (%s)"
               .formatted(
                   GatewayKeys.CONTACT_POINTS.name(),
                   configuration.source(GatewayKeys.CONTACT_POINTS)));

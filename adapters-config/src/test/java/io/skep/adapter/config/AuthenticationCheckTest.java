@@ -225,7 +225,7 @@ class AuthenticationCheckTest {
             .problem(Role.BROKER);
 
     // then
-    assertTrue(problem.contains("camunda.api.grpc.ssl.enabled to say the same"), problem);
+    assertTrue(problem.contains("camunda.api.grpc.ssl.enabled to have the same value"), problem);
   }
 
   private static AccessSettings access(Configuration configuration) {

@@ -23,21 +23,21 @@ class BadValuesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "zeebe.broker.network.commandApi.port, 70000, 'a port of 1 to 65535, or 0 for any that is free'",
-    "zeebe.broker.network.commandApi.port, -1, 'a port of 1 to 65535, or 0 for any that is free'",
-    "zeebe.broker.network.commandApi.port, http, 'a port of 1 to 65535, or 0 for any that is free'",
-    "zeebe.broker.cluster.partitionsCount, 0, 'a whole number of 1 to 4095'",
-    "zeebe.broker.cluster.partitionsCount, 4096, 'a whole number of 1 to 4095'",
+    "zeebe.broker.network.commandApi.port, 70000, 'a port from 1 to 65535, or 0 for any free port'",
+    "zeebe.broker.network.commandApi.port, -1, 'a port from 1 to 65535, or 0 for any free port'",
+    "zeebe.broker.network.commandApi.port, http, 'a port from 1 to 65535, or 0 for any free port'",
+    "zeebe.broker.cluster.partitionsCount, 0, 'a whole number from 1 to 4095'",
+    "zeebe.broker.cluster.partitionsCount, 4096, 'a whole number from 1 to 4095'",
     "zeebe.broker.gateway.enable, maybe, 'true or false (or yes and no, on and off, 1 and 0)'",
-    "zeebe.broker.network.maxMessageSize, 4 apples, 'a size of 16KB to 256MB, such as 512KB, 4MB or a number of bytes'",
+    "zeebe.broker.network.maxMessageSize, 4 apples, 'a size from 16KB to 256MB, such as 512KB, 4MB or a number of bytes'",
     "zeebe.broker.data.snapshotPeriod, 30s, 'a duration of 1m or more, such as 500ms, 10s, 5m, 1h, PT10S or a number of milliseconds'",
     "zeebe.broker.data.snapshotPeriod, soon, 'a duration of 1m or more, such as 500ms, 10s, 5m, 1h, PT10S or a number of milliseconds'",
     "skep.broker.data.logBetweenSnapshots, 1000KB, 'a size of 1MB or more, such as 512MB, 2GB or a number of bytes'",
     "zeebe.broker.backpressure.algorithm, vegas, 'one of aimd, fixed'",
     "zeebe.broker.cluster.initialContactPoints, 'a:1,b', 'addresses like host:26502, separated by commas'",
-    "zeebe.broker.cluster.clusterName, ' ', 'text that is not empty'",
-    "zeebe.broker.data.directory, $HOME/data, 'a path such as /var/lib/skep, ~/skep or ${HOME}/skep; a relative one starts from the working directory'",
-    "zeebe.broker.data.directory, ~ada/data, 'a path such as /var/lib/skep, ~/skep or ${HOME}/skep; a relative one starts from the working directory'",
+    "zeebe.broker.cluster.clusterName, ' ', 'a non-empty string'",
+    "zeebe.broker.data.directory, $HOME/data, 'a path such as /var/lib/skep, ~/skep or ${HOME}/skep; a relative path starts from the working directory'",
+    "zeebe.broker.data.directory, ~ada/data, 'a path such as /var/lib/skep, ~/skep or ${HOME}/skep; a relative path starts from the working directory'",
   })
   void shouldRefuseAValueAndNameKeyValueSourceAndWhatIsAccepted(
       String key, String value, String accepted) {
@@ -88,7 +88,7 @@ class BadValuesTest {
     "zeebe.broker.cluster.nodeId=1, 'to be less than zeebe.broker.cluster.clusterSize, but they are 1 and 1'",
     "zeebe.broker.data.logSegmentSize=4MB, 'to be more than zeebe.broker.network.maxMessageSize, but they are 4MB and 4MB'",
     "zeebe.broker.data.disk.freeSpace.processing=1GB, 'freeSpace.replication to be less than zeebe.broker.data.disk.freeSpace.processing, but they are 1GB and 1GB'",
-    "zeebe.broker.network.portOffset=3904, 'to be at most 65535 together, but they are 26500 and 3904'",
+    "zeebe.broker.network.portOffset=3904, 'to be at most 65535, but they are 26500 and 3904'",
     "zeebe.broker.network.monitoringApi.port=26500, 'to be different ports, but both are 26500'",
   })
   void shouldRefuseValuesThatDoNotGoTogether(String argument, String problem) {

@@ -65,7 +65,7 @@ class LocationsTest {
     // then
     assertEquals(here.resolve("data"), dataDirectory());
     assertEquals(
-        "There are data of a broker in %s as well. Those in %s are taken"
+        "Broker data also exists in %s. Using the data in %s"
             .formatted(installation.resolve("data"), here.resolve("data")),
         given.broker().warnings().getFirst());
   }

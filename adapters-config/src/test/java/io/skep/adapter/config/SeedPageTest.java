@@ -115,7 +115,7 @@ class SeedPageTest {
     // then
     assertEquals(9700, BrokerConfig.of(configuration).monitoring().port());
     assertTrue(
-        configuration.warnings().getFirst().contains("misspelt"),
+        configuration.warnings().getFirst().contains("misspelled"),
         () -> configuration.warnings().toString());
   }
 
@@ -223,7 +223,7 @@ class SeedPageTest {
     assertEquals(
         List.of(new Address("broker", 26502)),
         GatewayConfig.of(configuration).member().contactPoints());
-    assertTrue(configuration.warnings().getFirst().contains("out of date"));
+    assertTrue(configuration.warnings().getFirst().contains("deprecated"));
   }
 
   @Test

@@ -89,7 +89,7 @@ class SpringFilesTest {
     String problem = given.variable("SPRING_CONFIG_LOCATION", "there/").problem(Role.BROKER);
 
     // then
-    assertTrue(problem.startsWith("Expected a folder with configuration files at "), problem);
+    assertTrue(problem.startsWith("Expected a directory with configuration files at "), problem);
   }
 
   @Test

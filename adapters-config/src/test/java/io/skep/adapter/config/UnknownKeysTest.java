@@ -36,7 +36,7 @@ class UnknownKeysTest {
 
     // then
     assertEquals(
-        "Expected a key that exists, but there is no %s (config/skep.yaml:2). The nearest is %s"
+        "Expected a key that exists, but there is no %s (config/skep.yaml:2). The closest match is %s"
             .formatted(key, nearest),
         problem);
   }
@@ -55,7 +55,7 @@ class UnknownKeysTest {
 
     // then
     assertEquals(
-        "Expected '%s' to be below '%s', but it stands alone (config/skep.yaml:1). Its name is %s.%s"
+        "Expected '%s' to be nested under '%s', but it is at the top level (config/skep.yaml:1). Its full name is %s.%s"
             .formatted(key, parent, parent, key),
         problem);
   }
@@ -69,7 +69,7 @@ class UnknownKeysTest {
             .problem(Role.BROKER);
 
     // then
-    assertTrue(problem.contains("'broker.network.host' to be below 'zeebe'"), problem);
+    assertTrue(problem.contains("'broker.network.host' to be nested under 'zeebe'"), problem);
     assertTrue(problem.contains("(config/skep.yaml:3)"), problem);
   }
 
@@ -85,7 +85,7 @@ class UnknownKeysTest {
 
     // then
     assertEquals(
-        "Expected a key that exists, but there is no %s (environment variable %s). The nearest is %s"
+        "Expected a key that exists, but there is no %s (environment variable %s). The closest match is %s"
             .formatted(variable, variable, nearest),
         problem);
   }

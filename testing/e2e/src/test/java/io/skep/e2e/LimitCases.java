@@ -41,7 +41,7 @@ record LimitCases(RestApi rest, GatewayBlockingStub grpc) {
   record Limit(String what, int max) {
     static List<Limit> stated() throws IOException {
       return Files.readAllLines(SkepProcess.home().resolve("docs/reference/limits.md")).stream()
-          .dropWhile(line -> !line.startsWith("| **counts of a request**"))
+          .dropWhile(line -> !line.startsWith("| **Counts per request**"))
           .skip(1)
           .takeWhile(line -> !line.startsWith("| **"))
           .map(line -> line.split("\\|", -1))

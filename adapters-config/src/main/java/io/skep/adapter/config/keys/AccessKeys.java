@@ -27,74 +27,74 @@ public final class AccessKeys {
       Key.optional(
           "skep.access.users",
           path(),
-          "nobody has to say who they are",
-          "File of users with their passwords, a line each, as `skep user` writes them");
+          "no authentication is required",
+          "Users file: one user and password per line, in the format that `skep user` writes");
 
   public static final Key<String> ISSUER =
       Key.optional(
           OIDC + "issuer",
           text(),
-          "no tokens are taken",
-          "Identity provider whose tokens are taken, as its tokens name it");
+          "tokens are not accepted",
+          "Identity provider whose tokens are accepted, exactly as in the tokens' `iss` claim");
 
   public static final Key<String> KEYS =
       Key.optional(
           OIDC + "keys",
           text(),
-          "the provider is asked",
-          "Where the provider's keys are (its `jwks_uri`)");
+          "discovered from the issuer",
+          "URL of the provider's signing keys (its `jwks_uri`)");
 
   public static final Key<List<String>> AUDIENCE =
       Key.of(
           OIDC + "audience",
           ValueType.names(),
           "zeebe-api",
-          "A token has to be made out for one of these; without `aud` its `client_id` counts");
+          "Accepted audiences. A token must have one of them; if it has no `aud` claim, its `client_id` is used");
 
   public static final Key<String> NAME_CLAIM =
-      Key.of(OIDC + "nameClaim", text(), "sub", "Where a token says who it is");
+      Key.of(OIDC + "nameClaim", text(), "sub", "Claim that contains the caller's name");
 
   static final Key<String> CLIENT_CLAIM =
       Key.optional(
           OIDC + "clientIdClaim",
           text(),
-          "no token is a client's",
-          "Where a token names its client. A token that has this claim is a client's, not a user's");
+          "no token is treated as a client token",
+          "Claim that contains the client ID. A token with this claim identifies a client, not a user");
 
   static final Key<String> GROUPS_CLAIM =
       Key.optional(
           OIDC + "groupsClaim",
           text(),
-          "groups have the members that were assigned",
-          "Where a token names the ids of its groups, for authorizations and for candidates of tasks");
+          "only assigned group memberships apply",
+          "Claim that contains the caller's group IDs, used for authorizations and for candidate groups of user tasks");
 
   static final Key<String> ROLES_CLAIM =
       Key.of(
           OIDC + "rolesClaim",
           text(),
           "roles",
-          "Where a token names roles: `look`, `work`, `operate`, `administer`; such as `realm_access.roles`");
+          "Claim that contains the caller's roles (`look`, `work`, `operate`, `administer`), such as `realm_access.roles`");
 
   static final Key<String> TENANTS_CLAIM =
       Key.of(
           OIDC + "tenantsClaim",
           text(),
           "tenants",
-          "Where a token names tenants; one that names none has `<default>`");
+          "Claim that contains the caller's tenants. A token that lists no tenants has access to `<default>`");
 
   public static final Key<String> ROLES =
       Key.of(
           OIDC + "roles",
           text(),
           "work",
-          "Roles of every token, beside those it names; `none` to go by [authorizations](../secure/access.md). The defaults of this key and of the two before it do not hold where Camunda's keys turn authorizations on");
+          "Roles granted to every token, in addition to those in its roles claim; set `none` to rely on [authorizations](../secure/access.md). The defaults of this key, `rolesClaim` and `tenantsClaim` do not apply when Camunda's keys enable authorizations");
 
   static final Key<String> READ_ROLE =
       Key.of(
           "skep.access.monitoring.readRole",
           text(),
           "none",
-          "Role that other machines need to read the Monitoring API, but for its probes: `look`, `work`, `operate`, `administer` or `none`");
+          "Role that remote callers need to read the Monitoring API, except for its probes: `look`, `work`, `operate`, `administer` or `none`");
 
   public static final List<Key<?>> ALL =
       List.of(
@@ -168,7 +168,7 @@ public final class AccessKeys {
     for (IdentityProvider provider : providers) {
       if (!issuers.add(provider.issuerName()) || !ids.add(provider.id())) {
         throw new IllegalArgumentException(
-            "Expected each identity provider to have an id and an issuer of its own, but '%s' (%s) has not. List several audiences with one provider"
+            "Expected each identity provider to have a unique ID and issuer, but '%s' (%s) does not. To accept several audiences, list them under one provider"
                 .formatted(provider.id(), provider.issuerName()));
       }
     }
@@ -201,7 +201,7 @@ public final class AccessKeys {
         && !hasIssuer(configuration)
         && !AuthenticationKeys.isProtected(configuration))
       throw new IllegalArgumentException(
-          "Expected %s or %s with %s, but there is neither: nobody could have the role"
+          "Expected %s or %s with %s, but there is neither: no caller could have the role"
               .formatted(USERS.name(), ISSUER.name(), READ_ROLE.name()));
     return roles.iterator().next();
   }
@@ -215,7 +215,7 @@ public final class AccessKeys {
         if (role.name().equalsIgnoreCase(name.strip())) found = roles.add(role) || found;
       if (!found)
         throw new IllegalArgumentException(
-            "Expected %s to be of look, work, operate, administer or none, but it has '%s'"
+            "Expected %s to contain only look, work, operate, administer or none, but it has '%s'"
                 .formatted(key.name(), name.strip()));
     }
     return roles;

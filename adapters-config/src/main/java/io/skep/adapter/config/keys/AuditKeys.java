@@ -21,35 +21,35 @@ public final class AuditKeys {
           PREFIX + "enabled",
           ValueType.bool(),
           "true",
-          "Whether calls through this gateway leave entries in the [audit log](../secure/audit.md)");
+          "Whether requests through this gateway are recorded in the [audit log](../secure/audit.md)");
 
   static final Key<List<AuditCategory>> USER_CATEGORIES =
       Key.of(
           PREFIX + "user.categories",
           listOf("list of categories", AuditCategory.class),
           "DEPLOYED_RESOURCES,USER_TASKS,ADMIN",
-          "What is kept of the calls of users");
+          "Categories of operations that are recorded for users");
 
   static final Key<List<AuditEntityType>> USER_EXCLUDES =
       Key.optional(
           PREFIX + "user.excludes",
           listOf("list of entity types", AuditEntityType.class),
           "none",
-          "The entity types that are left out of that");
+          "Entity types that are not recorded for users");
 
   static final Key<List<AuditCategory>> CLIENT_CATEGORIES =
       Key.of(
           PREFIX + "client.categories",
           listOf("list of categories", AuditCategory.class),
           "ADMIN",
-          "What is kept of the calls of clients");
+          "Categories of operations that are recorded for clients");
 
   static final Key<List<AuditEntityType>> CLIENT_EXCLUDES =
       Key.optional(
           PREFIX + "client.excludes",
           listOf("list of entity types", AuditEntityType.class),
           "none",
-          "The entity types that are left out of that");
+          "Entity types that are not recorded for clients");
 
   public static final List<Key<?>> ALL =
       List.of(ENABLED, USER_CATEGORIES, USER_EXCLUDES, CLIENT_CATEGORIES, CLIENT_EXCLUDES);

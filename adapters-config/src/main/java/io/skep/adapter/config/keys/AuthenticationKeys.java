@@ -23,89 +23,89 @@ public final class AuthenticationKeys {
       Key.optional(
           PREFIX + "unprotected-api",
           bool(),
-          "`false` with a method, a provider, authorizations, initial users or tenants, or a profile such as `identity-auth`, else `true`",
-          "If `false`, callers have to say who they are. If `true`, the other keys of this section have no effect; it does not turn"
-              + " `skep.access.*` off");
+          "`false` if a method, a provider, authorizations, initial users or tenants, or a profile such as `identity-auth` is configured, otherwise `true`",
+          "If `false`, callers must authenticate. If `true`, the other keys in this section"
+              + " have no effect, but `skep.access.*` still applies");
 
   public static final Key<String> METHOD =
       Key.optional(
           PREFIX + "method",
           choice("basic", "oidc", "none"),
           "`basic`, unless `skep.access.oidc.issuer` is set and there are no initial users",
-          "How callers of a protected API say who they are: by the password of a user, or by a token");
+          "How callers of a protected API authenticate: with a username and password, or with a token");
   public static final Key<Boolean> AUTHORIZATIONS =
       Key.optional(
           "camunda.security.authorizations.enabled",
           bool(),
-          "`true` with a protected API",
-          "If `false`, whoever is known may do everything, [but for callers who have Skep's roles](../secure/security.md#authorizations-off)");
+          "`true` if the API is protected",
+          "If `false`, every authenticated caller has all permissions, [except callers that have Skep's roles](../secure/security.md#authorizations-off)");
   public static final Key<Boolean> TENANT_API =
       Key.of(
           "camunda.security.multi-tenancy.api-enabled",
           bool(),
           "true",
-          "If `false`, the calls below `/v2/tenants` are refused");
+          "If `false`, requests to the endpoints under `/v2/tenants` are rejected");
   public static final Key<String> ID_PATTERN =
       Key.optional(
           "camunda.security.id-validation-pattern",
           text(),
           "`[a-zA-Z0-9_~@.+-]+`",
-          "Regular expression that the ids of new users, roles and mapping rules have to match");
+          "Regular expression that the IDs of new users, roles and mapping rules must match");
 
   public static final Key<String> ISSUER =
       Key.optional(
           OIDC + "issuer-uri",
           text(),
           "none",
-          "Identity provider whose tokens are taken, as its tokens name it");
+          "Identity provider whose tokens are accepted, exactly as in the tokens' `iss` claim");
   public static final Key<String> KEYS =
       Key.optional(
           OIDC + "jwk-set-uri",
           text(),
-          "the issuer is asked",
-          "Where the provider's keys are. Without `issuer-uri` a token that they have signed may name any issuer");
+          "discovered from the issuer",
+          "URL of the provider's signing keys. Without `issuer-uri`, a token signed with these keys can have any issuer");
   public static final Key<List<String>> MORE_KEYS =
       Key.optional(
           OIDC + "additional-jwk-set-uris",
           texts(),
           "none",
-          "More places with keys of the provider");
+          "Additional URLs of the provider's signing keys");
   public static final Key<List<String>> AUDIENCES =
       Key.optional(
           OIDC + "audiences",
           texts(),
           "any; `zeebe-api` for [tokens with Skep's roles](../secure/security.md#authorizations-off)",
-          "A token has to be made out for one of these");
+          "Accepted audiences. A token must have one of them");
   public static final Key<String> NAME_CLAIM =
       Key.optional(
           OIDC + "username-claim",
           text(),
           "`sub`",
-          "[Where](../secure/security.md#tokens) a token names its user");
+          "[Claim](../secure/security.md#tokens) that contains the username");
   public static final Key<String> CLIENT_CLAIM =
       Key.optional(
           OIDC + "client-id-claim",
           text(),
-          "no token is a client's",
-          "Where a token names its client");
+          "no token is treated as a client token",
+          "Claim that contains the client ID");
   public static final Key<Boolean> PREFER_NAME =
       Key.of(
           OIDC + "prefer-username-claim",
           bool(),
           "false",
-          "Whether a token that names both a user and a client is the user's");
+          "Whether a token with both a username and a client ID identifies the user");
   public static final Key<String> GROUPS_CLAIM =
       Key.optional(
           OIDC + "groups-claim",
           text(),
-          "groups have the members that were assigned",
-          "Where a token names the ids of its groups, in place of those to which its caller is assigned");
+          "only assigned group memberships apply",
+          "Claim that contains the caller's group IDs. These replace the groups to which the caller is assigned");
   public static final Key<Duration> CLOCK_SKEW =
       Key.of(
           OIDC + "clock-skew",
           ValueType.duration(Duration.ZERO),
           "1m",
-          "For so long a token counts before its beginning and after its end");
+          "Allowed clock skew: how long a token is accepted before it becomes valid and after it expires");
 
   public static final List<Key<?>> OF_PROVIDER =
       List.of(
@@ -129,7 +129,7 @@ public final class AuthenticationKeys {
           PREFIX + "providers.oidc",
           false,
           List.of(),
-          "Further identity providers, each with the keys that are below `camunda.security.authentication.oidc`");
+          "Additional identity providers, each with the same keys as `camunda.security.authentication.oidc`");
 
   private AuthenticationKeys() {}
 

@@ -26,68 +26,68 @@ public final class BackupKeys {
               PREFIX + "store",
               ValueType.choice("NONE", "FILESYSTEM", "S3"),
               "NONE",
-              "Where [backups](../operate/run.md#back-up-and-restore) are kept: in a directory, or in a bucket of a"
-                  + " service that speaks S3. The same on all brokers")
+              "Where [backups](../operate/run.md#back-up-and-restore) are stored: in a directory"
+                  + " or in an S3-compatible bucket. Must be the same on all brokers")
           .alias(CAMUNDA + "store", "");
 
   public static final Key<Path> DIRECTORY =
       Key.optional(
               PREFIX + "filesystem.basePath",
               ValueType.path(),
-              "none; needed with store FILESYSTEM",
-              "With store FILESYSTEM, the directory: on a volume that all brokers mount, and not on a"
-                  + " broker's own disk")
+              "none; required with store FILESYSTEM",
+              "Backup directory for store FILESYSTEM. Use a volume that all brokers mount, not a"
+                  + " broker's local disk")
           .alias(CAMUNDA + "filesystem.base-path", "");
 
   static final Key<String> BUCKET =
       Key.optional(
               S3 + "bucketName",
               ValueType.name(),
-              "none; needed with store S3",
-              "With store S3, the bucket, which has to be there")
+              "none; required with store S3",
+              "Bucket for store S3. The bucket must already exist")
           .alias(CAMUNDA + "s3.bucket-name", "");
   static final Key<String> BASE_PATH =
       Key.optional(
               S3 + "basePath",
               ValueType.name(),
               "the root of the bucket",
-              "Where in the bucket backups are; each cluster needs a place of its own")
+              "Path of the backups within the bucket. Each cluster needs its own path")
           .alias(CAMUNDA + "s3.base-path", "");
   static final Key<String> ENDPOINT =
       Key.optional(
               S3 + "endpoint",
               ValueType.name(),
-              "that of AWS",
-              "Address of the service, with `https://`")
+              "the AWS endpoint",
+              "URL of the S3 service, including `https://`")
           .alias(CAMUNDA + "s3.endpoint", "");
   static final Key<String> REGION =
       Key.optional(
-              S3 + "region", ValueType.name(), "what the environment says", "Region of the bucket")
+              S3 + "region", ValueType.name(), "read from the environment", "Region of the bucket")
           .alias(CAMUNDA + "s3.region", "");
   static final Key<String> ACCESS_KEY =
       Key.optional(
               S3 + "accessKey",
               ValueType.name(),
-              "what the environment has, as with the tools of AWS",
-              "Name of the key by which the broker proves itself; with `secretKey`")
+              "read from the environment, as by the AWS tools",
+              "Access key ID with which the broker authenticates. Set it together with `secretKey`")
           .alias(CAMUNDA + "s3.access-key", "");
   static final Key<String> SECRET_KEY =
-      Key.optional(S3 + "secretKey", ValueType.name(), "what the environment has", "The key itself")
+      Key.optional(S3 + "secretKey", ValueType.name(), "read from the environment", "Secret access key")
           .alias(CAMUNDA + "s3.secret-key", "");
   static final Key<Duration> CALL_TIMEOUT =
       Key.of(
               S3 + "apiCallTimeout",
               ValueType.duration(Duration.ofSeconds(1)),
               "3m",
-              "How long one request may take, with all its repetitions: that for a file, too")
+              "Timeout of one S3 request, including all retries. It also applies to the transfer of a file")
           .alias(CAMUNDA + "s3.api-call-timeout", "");
   static final Key<Boolean> PATH_STYLE =
       Key.of(
               S3 + "forcePathStyleAccess",
               ValueType.bool(),
               "false",
-              "Whether the bucket's name stands in the path and not in the host's name, which most services"
-                  + " but AWS need")
+              "Whether the bucket name is sent in the path instead of the host name. Most"
+                  + " services other than AWS require this")
           .alias(CAMUNDA + "s3.force-path-style-access", "");
 
   public static final Key<String> SCHEDULE =
@@ -95,21 +95,21 @@ public final class BackupKeys {
               PREFIX + "schedule",
               BackupSchedules.type(),
               "none",
-              "When [backups](../operate/run.md#backups-by-the-clock) are taken without being asked for")
+              "Schedule for automatic [backups](../operate/run.md#backups-by-the-clock)")
           .alias(CAMUNDA + "schedule", "");
   static final Key<Duration> WINDOW =
       Key.optional(
               PREFIX + "retention.window",
               ValueType.duration(Duration.ofMinutes(1)),
-              "they stay",
-              "After so long backups are deleted, but never the last one that can be restored")
+              "backups are not deleted by age",
+              "Age at which backups are deleted. The last restorable backup is never deleted")
           .alias(CAMUNDA + "retention.window", "");
   static final Key<Integer> KEEP =
       Key.of(
           "skep.broker.backup.keep",
           ValueType.number(0, Integer.MAX_VALUE),
           "0",
-          "So many backups that can be restored are kept, and older ones deleted; 0 for all");
+          "Number of restorable backups to keep. Older backups are deleted; 0 keeps all");
 
   public static final List<Key<?>> ALL =
       List.of(
@@ -167,7 +167,7 @@ public final class BackupKeys {
   public static List<String> problems(Configuration configuration) {
     if (kind(configuration) == Kind.NONE && !plan(configuration).cycle().isEmpty())
       return List.of(
-          "Expected %s to be set, as backups are to be taken by %s (%s)"
+          "Expected %s to be set, because %s schedules backups (%s)"
               .formatted(STORE.name(), SCHEDULE.name(), configuration.source(SCHEDULE)));
     String endpoint = configuration.of(ENDPOINT);
     if (kind(configuration) == Kind.S3 && endpoint != null && !isHttpAddress(endpoint))
@@ -182,7 +182,7 @@ public final class BackupKeys {
         };
     if (needed == null || configuration.of(needed) != null) return List.of();
     return List.of(
-        "Expected %s to be set, as %s is %s (%s)"
+        "Expected %s to be set, because %s is %s (%s)"
             .formatted(
                 needed.name(), STORE.name(), configuration.of(STORE), configuration.source(STORE)));
   }

@@ -25,10 +25,10 @@ public final class BrokerKeys {
   private static final String BROKER = "zeebe.broker.";
 
   public static final Key<Boolean> GATEWAY_ENABLE =
-      Key.of(BROKER + "gateway.enable", bool(), "true", "Whether the broker serves clients itself");
+      Key.of(BROKER + "gateway.enable", bool(), "true", "Whether the broker runs an embedded gateway");
 
   public static final Key<Path> DIRECTORY =
-      Key.of(BROKER + "data.directory", path(), "data", "Where the broker keeps all that lasts")
+      Key.of(BROKER + "data.directory", path(), "data", "Directory in which the broker stores its persistent data")
           .alias("camunda.data.primary-storage.directory", "");
 
   /// Not a key of Zeebe's.
@@ -37,15 +37,15 @@ public final class BrokerKeys {
           "skep.broker.data.inMemory",
           bool(),
           "false",
-          "Whether the broker keeps its data in memory and loses them when it stops, for tests;"
-              + " clusterSize is 1 then");
+          "Whether the broker keeps its data in memory only and loses it when it stops. For"
+              + " tests; clusterSize must be 1");
 
   public static final Key<Integer> LOG_SEGMENT_SIZE =
       Key.of(
               BROKER + "data.logSegmentSize",
               size(1 << 20, 1 << 30),
               "16MB",
-              "Size of one file of a partition's log; larger than maxMessageSize")
+              "Size of one segment file of a partition's log. Must be larger than maxMessageSize")
           .alias("camunda.data.primary-storage.logstream.log-segment-size", "");
   public static final Key<Duration> SNAPSHOT_PERIOD =
       Key.of(
@@ -61,9 +61,10 @@ public final class BrokerKeys {
           "skep.broker.data.logBetweenSnapshots",
           diskSize(1 << 20),
           "128MB",
-          "A partition takes a snapshot before snapshotPeriod is over if its log has grown by this since"
-              + " the last one, and by as much as the last one took on disk. So a restart runs about so"
-              + " much of the log again at most, and the log takes up about three times as much on disk");
+          "Log growth that triggers a snapshot before snapshotPeriod has elapsed. The log"
+              + " must also have grown by the size of the last snapshot on disk. A restart replays"
+              + " at most about this much of the log, and the log uses about three times as much"
+              + " disk space");
 
   /// Not a key of Zeebe's.
   public static final Key<Integer> LOG_ENTRIES_KEPT =
@@ -71,39 +72,41 @@ public final class BrokerKeys {
           "skep.broker.data.logEntriesKept",
           number(0, 100_000_000),
           String.valueOf(InternalApiSettings.ENTRIES_KEPT),
-          "How many entries a replicated log keeps though a snapshot has them. A replica that is"
-              + " further behind is sent a snapshot, and fetches history and records");
+          "Number of entries that a replicated log retains after a snapshot covers them. A"
+              + " replica that is further behind receives a snapshot, and fetches the history and"
+              + " records");
 
   public static final Key<Boolean> DISK_WATCHED =
       Key.of(
               BROKER + "data.disk.enableMonitoring",
               bool(),
               "true",
-              "Whether the broker looks at how much is free on the disk of data.directory")
+              "Whether the broker monitors free space on the disk of data.directory")
           .alias("camunda.data.primary-storage.disk.monitoring-enabled", "");
   public static final Key<Duration> DISK_INTERVAL =
       Key.of(
               BROKER + "data.disk.monitoringInterval",
               duration(Duration.ofMillis(10)),
               "1s",
-              "How often it looks")
+              "How often the broker checks free disk space")
           .alias("camunda.data.primary-storage.disk.monitoring-interval", "");
   public static final Key<Long> DISK_PROCESSING =
       Key.of(
               BROKER + "data.disk.freeSpace.processing",
               diskSize(1),
               "2GB",
-              "With less free, commands are refused with RESOURCE_EXHAUSTED, and timers and messages"
-                  + " between partitions wait; all of it goes on when there is a twentieth more than"
-                  + " this")
+              "Free disk space below which commands are rejected with RESOURCE_EXHAUSTED, and"
+                  + " timers and messages between partitions are paused. Processing resumes when free"
+                  + " space is 5% above this value")
           .alias("camunda.data.primary-storage.disk.free-space.processing", "");
   public static final Key<Long> DISK_REPLICATION =
       Key.of(
               BROKER + "data.disk.freeSpace.replication",
               diskSize(0),
               "1GB",
-              "With less free, a follower takes nothing more from the leader and catches up when there"
-                  + " is a twentieth more than this; less than freeSpace.processing")
+              "Free disk space below which a follower stops replicating from the leader. It"
+                  + " catches up when free space is 5% above this value. Must be less than"
+                  + " freeSpace.processing")
           .alias("camunda.data.primary-storage.disk.free-space.replication", "");
 
   /// Not a key of Zeebe's.
@@ -112,17 +115,17 @@ public final class BrokerKeys {
           "skep.broker.data.readmit",
           bool(),
           "false",
-          "Whether a broker whose data were lost may come back with an empty directory; to be set for"
-              + " one start, while all other brokers are up");
+          "Whether a broker that lost its data can rejoin the cluster with an empty"
+              + " directory. Set it for one start only, while all other brokers are running");
 
   public static final Key<Boolean> UNIQUE_BUSINESS_IDS =
       Key.of(
           "camunda.process-instance-creation.business-id-uniqueness-enabled",
           bool(),
           "false",
-          "Whether only one running root instance of a process may have a"
-              + " [business id](bpmn.md#business-ids); the same on all brokers. The whole cluster goes by"
-              + " the broker that leads partition 1");
+          "Whether a [business ID](bpmn.md#business-ids) must be unique among the running"
+              + " root instances of a process. Set the same value on all brokers: the whole cluster"
+              + " uses the value of the leader of partition 1");
 
   /// Not a key of Zeebe's.
   public static final Key<Boolean> ACCEPT_CHANGED_OUTCOMES =
@@ -130,9 +133,9 @@ public final class BrokerKeys {
           "skep.broker.data.acceptChangedOutcomes",
           bool(),
           "false",
-          "Whether a partition goes on where commands of its log do something else than when they were"
-              + " written, as after a change of the JVM, and takes that for what happened; to be set for"
-              + " one start");
+          "Whether a partition continues, and accepts the new outcome, when replaying a"
+              + " command gives a different outcome than the original run, for example after a JVM"
+              + " change. Set it for one start only");
 
   /// Not a key of Zeebe's.
   public static final Key<Integer> RESIDENT_INSTANCES =
@@ -140,31 +143,31 @@ public final class BrokerKeys {
           "skep.broker.state.residentInstances",
           number(0, 100_000_000),
           String.valueOf(PartitionSettings.RESIDENT_LIMIT),
-          "The most process instances, kept messages and subscriptions to messages that a partition"
-              + " keeps in memory while they are not in use; an eighth of that while few are needed"
-              + " again. The others are read from disk when they are needed. 20,000 small instances"
-              + " take about 40 MB");
+          "Maximum number of idle process instances, buffered messages and message"
+              + " subscriptions that a partition keeps in memory. It keeps an eighth of this number"
+              + " while few of them are used again. The others are read from disk on demand. 20,000"
+              + " small instances use about 40 MB");
 
   public static final Key<Integer> NODE_ID =
       Key.of(
               BROKER + "cluster.nodeId",
               number(0, 8191),
               "0",
-              "Number of this broker, from 0 and below clusterSize; no two brokers have the same")
+              "Unique ID of this broker, from 0 to clusterSize minus 1")
           .alias("camunda.cluster.node-id", "");
   public static final Key<Integer> PARTITIONS_COUNT =
       Key.of(
               BROKER + "cluster.partitionsCount",
               number(1, Routing.MAX_PARTITIONS),
               "1",
-              "Number of partitions, the same on all brokers")
+              "Number of partitions. Must be the same on all brokers")
           .alias("camunda.cluster.partition-count", "");
   public static final Key<Integer> REPLICATION_FACTOR =
       Key.of(
               BROKER + "cluster.replicationFactor",
               number(1, 8192),
               "1",
-              "Number of brokers that hold each partition, clusterSize at most")
+              "Number of replicas of each partition, at most clusterSize")
           .alias("camunda.cluster.replication-factor", "");
   public static final Key<Integer> CLUSTER_SIZE =
       Key.of(BROKER + "cluster.clusterSize", number(1, 8192), "1", "Number of brokers")
@@ -174,22 +177,22 @@ public final class BrokerKeys {
               BROKER + "cluster.clusterName",
               name(),
               "zeebe-cluster",
-              "Name of the cluster, the same on all members")
+              "Name of the cluster. Must be the same on all nodes")
           .alias("camunda.cluster.name", "");
   public static final Key<List<Address>> INITIAL_CONTACT_POINTS =
       Key.of(
               BROKER + "cluster.initialContactPoints",
               addresses(),
               "",
-              "Internal APIs of some brokers, to find the others by; may hold this broker's own")
+              "Internal API addresses of brokers through which this broker discovers the cluster. The list can include this broker")
           .alias("camunda.cluster.initial-contact-points", "");
   public static final Key<Duration> ELECTION_TIMEOUT =
       Key.of(
               BROKER + "cluster.electionTimeout",
               duration(Duration.ofMillis(50)),
               "300ms",
-              "Without a word from the leader for a time between this and its double, a follower stands"
-                  + " for election; the leader sends a heartbeat each half of it")
+              "A follower starts an election if it does not hear from the leader for between one"
+                  + " and two times this timeout. The leader sends heartbeats at half this interval")
           .alias("camunda.cluster.raft.election-timeout", "");
 
   public static final Key<Boolean> PRIORITY_ELECTION =
@@ -197,8 +200,9 @@ public final class BrokerKeys {
               BROKER + "cluster.raft.enablePriorityElection",
               bool(),
               "true",
-              "Whether this broker hands its leads to replicas of higher priority by itself. If not, it"
-                  + " keeps them until it stops or is asked by POST /actuator/rebalance")
+              "Whether this broker automatically transfers leadership to replicas with a higher"
+                  + " priority. If false, it remains leader until it stops or receives POST"
+                  + " /actuator/rebalance")
           .alias("camunda.cluster.raft.priority-election-enabled", "");
 
   public static final Key<Boolean> BACKPRESSURE_ENABLED =
@@ -206,55 +210,54 @@ public final class BrokerKeys {
           BROKER + "backpressure.enabled",
           bool(),
           "true",
-          "Whether commands are refused when too many are under way");
+          "Whether commands are rejected when too many are in flight");
   public static final Key<String> BACKPRESSURE_ALGORITHM =
       Key.of(
           BROKER + "backpressure.algorithm",
           choice("aimd", "fixed"),
           "aimd",
-          "Whether the limit follows what commands take, or stays where it is");
+          "Whether the limit on in-flight commands adapts to latency or is fixed");
   public static final Key<Duration> AIMD_LATENCY =
       Key.of(
           BROKER + "backpressure.aimd.requestTimeout",
           duration(Duration.ofMillis(1)),
           "200ms",
-          "With algorithm aimd, the limit falls when commands take longer than this, and rises when"
-              + " they do not and it is needed");
+          "Target latency for algorithm aimd. The limit decreases when commands take longer,"
+              + " and increases when they are faster and the load requires it");
   public static final Key<Integer> AIMD_INITIAL_LIMIT =
       Key.of(
           BROKER + "backpressure.aimd.initialLimit",
           number(1, 1_000_000),
           "1000",
-          "How many commands may be under way on a partition at first, with algorithm aimd; the limit"
-              + " rises by a tenth of this, ten times a second at most, and at once to what the partition"
-              + " runs within requestTimeout. If it is not between minLimit and maxLimit, the nearer one"
-              + " holds");
+          "Initial limit on in-flight commands per partition, for algorithm aimd. The limit"
+              + " increases by a tenth of this value at most ten times per second, and immediately"
+              + " to the number of commands that the partition processes within requestTimeout. The"
+              + " value is clamped to the range from minLimit to maxLimit");
   public static final Key<Integer> AIMD_MIN_LIMIT =
       Key.of(
           BROKER + "backpressure.aimd.minLimit",
           number(1, 1_000_000),
           "20",
-          "What the limit never falls below, with algorithm aimd. Commands share their way to the"
-              + " disk, so that fewer of them are hardly faster there. If it is more than maxLimit, that one"
-              + " holds");
+          "Minimum limit for algorithm aimd. Commands are written to disk in batches, so a"
+              + " lower limit barely reduces latency. If it exceeds maxLimit, maxLimit applies");
   public static final Key<Integer> AIMD_MAX_LIMIT =
       Key.of(
           BROKER + "backpressure.aimd.maxLimit",
           number(1, 1_000_000),
           "10000",
-          "What the limit never exceeds, with algorithm aimd");
+          "Maximum limit for algorithm aimd");
   public static final Key<Double> AIMD_BACKOFF_RATIO =
       Key.of(
           BROKER + "backpressure.aimd.backoffRatio",
           ratio(),
           "0.9",
-          "By what the limit is multiplied when it falls, with algorithm aimd");
+          "Factor by which the limit is multiplied when it decreases, for algorithm aimd");
   public static final Key<Integer> BACKPRESSURE_FIXED_LIMIT =
       Key.of(
           BROKER + "backpressure.fixed.limit",
           number(1, 1_000_000),
           "20",
-          "How many commands may be under way on a partition, with algorithm fixed");
+          "Limit on in-flight commands per partition, for algorithm fixed");
 
   public static final List<Key<?>> ALL =
       List.of(

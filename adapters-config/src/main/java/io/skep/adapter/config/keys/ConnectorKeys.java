@@ -33,19 +33,19 @@ public final class ConnectorKeys {
           PREFIX + "enabled",
           bool(),
           "false",
-          "Whether this gateway runs the connectors REST, send message and webhook");
+          "Whether this gateway runs the REST, send message and webhook connectors");
   static final Key<List<String>> DISABLED_TYPES =
       Key.optional(
           PREFIX + "disabledTypes",
           checked("types separated by commas, of " + String.join(", ", TYPES), ConnectorKeys::type),
           "none",
-          "Connectors that are left to another runtime, such as `io.camunda:http-json:1`");
+          "Connector types that this gateway leaves to another runtime, such as `io.camunda:http-json:1`");
   static final Key<Integer> MAX_CALLS =
       Key.of(
           PREFIX + "maxCalls",
           number(1, 1_000),
           "32",
-          "How many jobs of each connector this gateway works on at once");
+          "Maximum number of jobs per connector that this gateway runs concurrently");
   static final Key<List<String>> ALLOWED_HOSTS =
       Key.optional(
           HttpSettings.ALLOWED_HOSTS_KEY,
@@ -54,19 +54,19 @@ public final class ConnectorKeys {
                   + " 10.1.0.0/16 or [fd00::1]:443",
               ConnectorKeys::host),
           "none",
-          "The hosts that connectors may call, also for tokens and keys");
+          "Hosts that connectors are allowed to call, including to fetch tokens and keys");
   static final Key<Integer> MAX_BODY =
       Key.of(
           HttpSettings.MAX_BODY_KEY,
           size(1 << 10, 64 << 20),
           "4MB",
-          "The largest body of a call or its response, but for documents that are streamed");
+          "Maximum size of a request or response body, except for streamed documents");
   static final Key<Duration> MAX_DURATION =
       Key.of(
           HttpSettings.MAX_DURATION_KEY,
           duration(Duration.ofSeconds(1)),
           "10m",
-          "How long a call may take with its redirects, whatever time-outs the model sets");
+          "Maximum duration of a call including redirects, regardless of the timeouts in the model");
   private static final ProxyKeys HTTP_PROXY = ProxyKeys.of("http");
   private static final ProxyKeys HTTPS_PROXY = ProxyKeys.of("https");
   static final Key<List<String>> NON_PROXY_HOSTS =
@@ -74,7 +74,7 @@ public final class ConnectorKeys {
               PREFIX + "http.nonProxyHosts",
               texts(),
               "none",
-              "Hosts that are called without a proxy; `*` stands for any characters")
+              "Hosts that are called without a proxy; `*` matches any characters")
           .alias("connector.http.non.proxy.hosts", "");
 
   static final Key<Integer> WEBHOOK_BODY =
@@ -82,19 +82,19 @@ public final class ConnectorKeys {
           WebhookSettings.MAX_BODY_KEY,
           size(1 << 10, 64 << 20),
           "4MB",
-          "The largest body of a request to a [webhook](../develop/webhooks.md); a larger one gets 413");
+          "Maximum body size of a [webhook](../develop/webhooks.md) request. Larger requests are rejected with 413");
   static final Key<Integer> WEBHOOK_RATE =
       Key.of(
           WebhookSettings.MAX_RATE_KEY,
           number(1, 1_000_000),
           "1000",
-          "How many requests a second this gateway takes for one webhook's context; more get 429");
+          "Maximum number of requests per second that this gateway accepts for one webhook context. Further requests are rejected with 429");
   static final Key<Duration> MESSAGE_TTL =
       Key.of(
           "camunda.connector.inbound.message.ttl",
           duration(Duration.ZERO),
           "1h",
-          "How long a webhook's message is kept if its element has no `messageTtl`");
+          "Time to live of a webhook's message if its element has no `messageTtl`");
 
   public static final List<Key<?>> ALL =
       Lists.concat(
@@ -117,11 +117,11 @@ public final class ConnectorKeys {
       return new ProxyKeys(
           aliased(
               Key.optional(
-                  prefix + "host", name(), "none", "The proxy for `" + scheme + ":` addresses")),
-          aliased(Key.of(prefix + "port", number(1, 65_535), "3128", "Its port")),
-          aliased(Key.of(prefix + "scheme", choice("http", "https"), "http", "How it is reached")),
-          aliased(Key.optional(prefix + "user", name(), "none", "The user, if it asks for one")),
-          aliased(Key.optional(prefix + "password", text(), "none", "That user's password")));
+                  prefix + "host", name(), "none", "Host of the proxy for `" + scheme + ":` addresses")),
+          aliased(Key.of(prefix + "port", number(1, 65_535), "3128", "Port of the proxy")),
+          aliased(Key.of(prefix + "scheme", choice("http", "https"), "http", "Protocol used to connect to the proxy")),
+          aliased(Key.optional(prefix + "user", name(), "none", "Username, if the proxy requires authentication")),
+          aliased(Key.optional(prefix + "password", text(), "none", "Password of the proxy user")));
     }
 
     /// Also by the name of its variable in Camunda's runtime, such as CONNECTOR_HTTP_PROXY_HOST.

@@ -20,23 +20,24 @@ public final class DocumentKeys {
           DocumentSettings.DIRECTORY_KEY,
           path(),
           "the data directory; gateways need none",
-          "Where a broker keeps its copies of documents, in a directory of its own. Files `ID.document` in it are"
-              + " imported into the cluster, by gateways as well");
+          "Directory in which a broker stores its copies of documents, in its own"
+              + " subdirectory. Brokers and gateways import files named `ID.document` from it into"
+              + " the cluster");
   static final Key<Long> SIZE =
       Key.of(
           DocumentLimits.SIZE_KEY,
           diskSize(0),
           "1GB",
-          "How much all documents may take together. The gateway that takes an upload goes by its own value");
+          "Maximum total size of all documents. The gateway that receives an upload applies its own value");
   static final Key<Integer> COUNT =
       Key.of(
           DocumentLimits.COUNT_KEY,
           number(0, 10_000_000),
           "50000",
-          "How many documents there may be; each takes about 600 bytes of a broker's heap. The gateway that takes an"
-              + " upload goes by its own value");
+          "Maximum number of documents. Each uses about 600 bytes of a broker's heap. The"
+              + " gateway that receives an upload applies its own value");
   static final Key<Long> FILE_SIZE =
-      Key.of(DocumentSettings.FILE_SIZE_KEY, diskSize(0), "100MB", "How large one document may be");
+      Key.of(DocumentSettings.FILE_SIZE_KEY, diskSize(0), "100MB", "Maximum size of one document");
 
   public static final List<Key<?>> ALL = List.of(DIRECTORY, SIZE, COUNT, FILE_SIZE);
 

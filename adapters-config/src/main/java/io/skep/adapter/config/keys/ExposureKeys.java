@@ -15,14 +15,14 @@ public final class ExposureKeys {
           PREFIX + "include",
           ValueType.texts(),
           "*",
-          "Endpoints below `/actuator` that are served, such as `prometheus,backups`; others answer"
-              + " 404. The probes and `/metrics` are always served");
+          "Endpoints under `/actuator` to expose, such as `prometheus,backups`. Other"
+              + " endpoints return 404. The probes and `/metrics` are always exposed");
   static final Key<List<String>> EXCLUDE =
       Key.optional(
           PREFIX + "exclude",
           ValueType.texts(),
           "none",
-          "Endpoints below `/actuator` that are not served, though included");
+          "Endpoints under `/actuator` to hide, even if they are included");
 
   public static final List<Key<?>> ALL = List.of(INCLUDE, EXCLUDE);
 

@@ -22,7 +22,7 @@ public final class GatewayKeys {
 
   private static final Duration POSITIVE = Duration.ofMillis(1);
   private static final String SLIP =
-      "the name is a slip of the documentation; it is taken as zeebe.gateway.network.port";
+      "the name is an error in Zeebe's documentation; it is read as zeebe.gateway.network.port";
 
   public static final GatewayKeys STANDALONE = new GatewayKeys(OWN);
   public static final GatewayKeys EMBEDDED = new GatewayKeys(IN_BROKER);
@@ -32,31 +32,31 @@ public final class GatewayKeys {
               OWN + "cluster.initialContactPoints",
               addresses(),
               "127.0.0.1:26502",
-              "Internal APIs of some brokers, to find the others by")
+              "Internal API addresses of brokers through which this gateway discovers the cluster")
           .alias(
               OWN + "cluster.contactPoint",
-              "the name is out of date; zeebe.gateway.cluster.initialContactPoints takes several")
+              "the name is deprecated; use zeebe.gateway.cluster.initialContactPoints, which accepts several addresses")
           .alias("camunda.cluster.initial-contact-points", "");
   public static final Key<String> CLUSTER_NAME =
       Key.of(
               OWN + "cluster.clusterName",
               name(),
               "zeebe-cluster",
-              "Name of the cluster, the same on all members")
+              "Name of the cluster. Must be the same on all nodes")
           .alias("camunda.cluster.name", "");
   public static final Key<String> MEMBER_ID =
       Key.of(
               OWN + "cluster.memberId",
               name(),
               "gateway",
-              "Tells this gateway from all others; no two have the same")
+              "Unique ID of this gateway")
           .alias("camunda.cluster.gateway-id", "");
   public static final Key<String> MONITORING_HOST =
       Key.optional(
               OWN + "monitoring.host",
               name(),
               "`zeebe.gateway.network.host`",
-              "Address that the Monitoring API binds")
+              "Bind address of the Monitoring API")
           .alias("management.server.address", "");
   public static final Key<Integer> MONITORING_PORT =
       Key.of(OWN + "monitoring.port", port(), "9600", "Port of the Monitoring API")
@@ -67,11 +67,11 @@ public final class GatewayKeys {
       Key.optional(
           "skep.gateway.maxCalls",
           number(1, 10_000_000),
-          "as many as take an eighth of the heap with 4 kB each, but 1,000 or more",
-          "How many calls of clients may be open at a time, those included that wait for jobs and"
-              + " results; more are refused with RESOURCE_EXHAUSTED. Calls that wait may be half of"
-              + " them, those that complete and fail jobs, cancel instances and ask for the topology"
-              + " all, others three quarters");
+          "an eighth of the heap divided by 4 kB, and at least 1,000",
+          "Maximum number of open client requests, including those that wait for jobs or"
+              + " results. Further requests are rejected with RESOURCE_EXHAUSTED. Waiting requests"
+              + " can use half of the limit; requests that complete or fail jobs, cancel instances"
+              + " or get the topology can use all of it; other requests can use three quarters");
 
   public final Key<String> host;
   public final Key<Integer> port;
@@ -90,13 +90,13 @@ public final class GatewayKeys {
     this.prefix = prefix;
     host =
         prefix.equals(OWN)
-            ? key("network.host", name(), "0.0.0.0", "Address that the Gateway API binds")
+            ? key("network.host", name(), "0.0.0.0", "Bind address of the Gateway API")
             : shared(
                 Key.optional(
                     prefix + "network.host",
                     name(),
                     "`zeebe.broker.network.host`",
-                    "Address that the Gateway API binds"));
+                    "Bind address of the Gateway API"));
     port =
         key("network.port", port(), "26500", "Port of the Gateway API")
             .alias(OWN + "cluster.network.port", SLIP);
@@ -105,49 +105,49 @@ public final class GatewayKeys {
             "network.minKeepAliveInterval",
             duration(POSITIVE),
             "30s",
-            "How often a client may ping at most");
+            "Minimum interval between a client's keep-alive pings");
     maxMessageSize =
         key(
             "network.maxMessageSize",
             size(16 << 10, 256 << 20),
             "4MB",
-            "Largest message to and from clients");
+            "Maximum size of a message to or from a client");
     requestTimeout =
         key(
             "cluster.requestTimeout",
             duration(POSITIVE),
             "15s",
-            "How long a command may take unless the client says otherwise");
+            "Timeout of a command, unless the client sets its own");
     longPollingEnabled =
         key(
             "longPolling.enabled",
             bool(),
             "true",
-            "Whether requests for jobs wait until there are some");
+            "Whether job activation requests wait until jobs are available (long polling)");
     longPollingTimeout =
         key(
             "longPolling.timeout",
             duration(POSITIVE),
             "10s",
-            "How long a request for jobs waits that does not say how long");
+            "Long polling timeout for job activation requests that do not set their own");
     longPollingProbeTimeout =
         key(
             "longPolling.probeTimeout",
             duration(POSITIVE),
             "10s",
-            "How often jobs are looked for without a sign that there are any");
+            "How often the gateway polls for jobs when it has not been notified of any");
     minEmptyResponses =
         key(
             "longPolling.minEmptyResponses",
             number(1, 1_000_000),
             "3",
-            "After how many looks without jobs requests wait without a look of their own");
+            "Number of empty responses after which new activation requests wait without polling the brokers");
     multiTenancy =
         key(
                 "multiTenancy.enabled",
                 bool(),
                 "false",
-                "Whether tenants are kept apart, see [Security](../secure/security.md#tenants). The same on every gateway")
+                "Whether [multi-tenancy](../secure/security.md#tenants) is enabled. Must be the same on all gateways")
             .alias("camunda.security.multi-tenancy.checks-enabled", "");
   }
 

@@ -17,7 +17,7 @@ public final class HistoryKeys {
           HistorySettings.ENABLED_KEY,
           ValueType.bool(),
           "true",
-          "Whether process instances and what belongs to them can be searched for, see"
+          "Whether process instances and their related data are searchable. See"
               + " [History](../operate/history.md)");
 
   static final Key<Boolean> FROM_START =
@@ -25,67 +25,68 @@ public final class HistoryKeys {
           "skep.broker.history.fromStart",
           ValueType.bool(),
           "true",
-          "Has no effect: a history that is enabled is kept from the broker's start");
+          "Has no effect: an enabled history is always recorded from the broker's start");
 
   static final Key<Duration> KEEP_FOR =
       Key.of(
           "skep.broker.history.keepFor",
           ValueType.duration(Duration.ZERO),
           "30d",
-          "How long process instances can be searched for after they have ended, with all that belongs"
-              + " to them");
+          "How long finished process instances and their related data remain searchable");
 
   static final Key<Integer> KEEP_INSTANCES =
       Key.of(
           "skep.broker.history.keepInstances",
           ValueType.number(0, Integer.MAX_VALUE),
           "1000000",
-          "The most process instances that have ended and can still be searched for, in each partition;"
-              + " those that ended first go first, called instances with their root");
+          "Maximum number of finished process instances that remain searchable in each"
+              + " partition. The instances that ended first are removed first; called instances are"
+              + " removed with their root instance");
 
   static final Key<Duration> KEEP_AUDIT_FOR =
       Key.of(
           "skep.broker.history.keepAuditFor",
           ValueType.duration(Duration.ZERO),
           "365d",
-          "How long entries of the [audit log](../secure/audit.md) are kept, where there is no PostgreSQL to take them");
+          "How long [audit log](../secure/audit.md) entries are kept if they are not archived to PostgreSQL");
 
   static final Key<Integer> KEEP_AUDIT_ENTRIES =
       Key.of(
           "skep.broker.history.keepAuditEntries",
           ValueType.number(0, Integer.MAX_VALUE),
           "1000000",
-          "The most entries of the audit log in each partition: so many starts, so many failures, and so"
-              + " many others; the oldest go first");
+          "Maximum number of audit log entries in each partition, counted separately for"
+              + " starts, failures and all other entries. The oldest entries are removed first");
 
   public static final Key<String> POSTGRES_URL =
       Key.optional(
           "skep.broker.history.postgres.url",
           postgresUrl(),
-          "none: they are deleted",
-          "A PostgreSQL database that takes process instances when their time here is over, see"
-              + " [History](../operate/history.md#more-than-a-machine-holds); the same for all brokers");
+          "none: expired instances are deleted",
+          "PostgreSQL database to which process instances are archived when their retention"
+              + " on the broker ends. Must be the same on all brokers. See"
+              + " [History](../operate/history.md#more-than-a-machine-holds)");
 
   static final Key<String> POSTGRES_USER =
       Key.optional(
           "skep.broker.history.postgres.user",
           ValueType.name(),
-          "as the URL says, or the system's user",
-          "Who the broker is to PostgreSQL");
+          "the user in the URL, or the operating system user",
+          "Username with which the broker connects to PostgreSQL");
 
   static final Key<String> POSTGRES_PASSWORD =
       Key.optional(
           "skep.broker.history.postgres.password",
           ValueType.text(),
           "none",
-          "Password of that user");
+          "Password of the PostgreSQL user");
 
   static final Key<Duration> POSTGRES_KEEP_FOR =
       Key.optional(
           "skep.broker.history.postgres.keepFor",
           ValueType.duration(Duration.ZERO),
-          "for ever",
-          "How long after their end process instances are kept in PostgreSQL");
+          "forever",
+          "How long process instances are kept in PostgreSQL after they end");
 
   public static final List<Key<?>> ALL =
       List.of(
@@ -105,7 +106,7 @@ public final class HistoryKeys {
   private static ValueType<String> postgresUrl() {
     return new ValueType<>(
         "text",
-        "an URL such as jdbc:postgresql://host:5432/database",
+        "a URL such as jdbc:postgresql://host:5432/database",
         text -> {
           String url = Blanks.strip(text);
           if (!url.startsWith("jdbc:postgresql:")) throw new IllegalArgumentException();

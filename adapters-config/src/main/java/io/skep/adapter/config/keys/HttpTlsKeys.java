@@ -20,14 +20,14 @@ public final class HttpTlsKeys {
       new HttpTlsKeys(
           "server.ssl.",
           "the REST API",
-          "`true` with a certificate or key store of these keys, else as for the Gateway API",
-          "that of the Gateway API");
+          "`true` if these keys set a certificate or key store, otherwise the same as for the Gateway API",
+          "the same as for the Gateway API");
   public static final HttpTlsKeys MONITORING =
       new HttpTlsKeys(
           "management.server.ssl.",
           "the Monitoring API",
-          "`true` with a certificate or key store of these keys, else `false`",
-          "that of the REST API");
+          "`true` if these keys set a certificate or key store, otherwise `false`",
+          "the same as for the REST API");
 
   public static final List<Key<?>> ALL = Lists.concat(REST.all(), MONITORING.all());
 
@@ -40,32 +40,32 @@ public final class HttpTlsKeys {
   private final Key<String> keyPassword;
 
   private HttpTlsKeys(String prefix, String what, String whether, String otherCertificate) {
-    enabled = Key.optional(prefix + "enabled", bool(), whether, "Whether " + what + " has TLS");
+    enabled = Key.optional(prefix + "enabled", bool(), whether, "Whether " + what + " uses TLS");
     certificate =
         Key.optional(
             prefix + "certificate",
             resource(),
             otherCertificate,
-            "File with the certificate of %s in PEM, and those that vouch for it after it"
+            "PEM file with the certificate of %s, followed by its certificate chain"
                 .formatted(what));
     privateKey =
         Key.optional(
             prefix + "certificate-private-key",
             resource(),
             "none",
-            "File with the certificate's private key in PEM");
+            "PEM file with the certificate's private key");
     keyStore =
         Key.optional(
             prefix + "key-store",
             resource(),
             "none",
-            "PKCS #12 or JKS file with certificates and private key, instead of the two files");
+            "PKCS #12 or JKS file with the certificates and private key, as an alternative to the two PEM files");
     storePassword =
         Key.optional(prefix + "key-store-password", text(), "none", "Password of the key store");
     alias =
-        Key.optional(prefix + "key-alias", text(), "the first", "Which key of the store is taken");
+        Key.optional(prefix + "key-alias", text(), "the first key", "Alias of the key in the key store");
     keyPassword =
-        Key.optional(prefix + "key-password", text(), "that of the store", "Password of that key");
+        Key.optional(prefix + "key-password", text(), "the key store password", "Password of the key");
   }
 
   /// Spring Boot gives its management port the TLS of `server.ssl`; here that has to be asked for,
@@ -75,7 +75,7 @@ public final class HttpTlsKeys {
         || MONITORING.isAskedFor(configuration)
         || configuration.isSet(MONITORING.enabled)) return Optional.empty();
     return Optional.of(
-        "server.ssl.* is for the REST API alone, and the Monitoring API has no TLS. Set %s to true or false"
+        "server.ssl.* applies only to the REST API, and the Monitoring API has no TLS. Set %s to true or false"
             .formatted(MONITORING.enabled.name()));
   }
 
@@ -118,11 +118,11 @@ public final class HttpTlsKeys {
               CredentialFiles.keyStore(store, password, name, ofKey.isEmpty() ? password : ofKey));
     }
     throw new IllegalArgumentException(
-        "Expected %s and %s, or instead of both %s, for TLS, but %s"
+        "Expected either %s and %s, or %s, for TLS, but %s"
             .formatted(
                 certificate.name(),
                 privateKey.name(),
                 keyStore.name(),
-                store != null ? "there is something of both" : "there is not all of it"));
+                store != null ? "keys of both alternatives are set" : "a required key is missing"));
   }
 }

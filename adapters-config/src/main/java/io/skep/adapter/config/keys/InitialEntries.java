@@ -155,7 +155,7 @@ public final class InitialEntries {
     if (identities.stream()
         .anyMatch(each -> each.type() == identity.type() && each.id().equals(identity.id()))) {
       throw new IllegalArgumentException(
-          "Expected each %s once, but '%s' is there twice"
+          "Expected each %s once, but '%s' appears twice"
               .formatted(identity.type().noun(), identity.id()));
     }
     identities.add(identity);

@@ -40,7 +40,7 @@ public final class InitialKeys {
   public static final KeyGroup USERS =
       list(
           "users",
-          "Users with passwords. A user has no role by itself",
+          "Users to create, with their passwords. A user has no role unless you assign one",
           USERNAME,
           PASSWORD,
           NAME,
@@ -48,7 +48,7 @@ public final class InitialKeys {
   static final KeyGroup RULES =
       list(
           "mapping-rules",
-          "Mapping rules: each stands for the tokens whose claim has a value",
+          "Mapping rules to create. Each rule matches tokens in which a claim has a given value",
           RULE_ID,
           NAME,
           CLAIM_NAME,
@@ -89,7 +89,7 @@ public final class InitialKeys {
   public static final KeyGroup AUTHORIZATIONS =
       list(
           "authorizations",
-          "Authorizations, each on a `resource-id`, which may be `*`, or on user tasks by a `resource-property-name`",
+          "Authorizations to create. Each applies to a `resource-id`, which can be `*`, or to user tasks by a `resource-property-name`",
           OWNER_ID,
           OWNER_TYPE,
           RESOURCE_TYPE,
@@ -101,7 +101,7 @@ public final class InitialKeys {
           PREFIX + "default-roles",
           false,
           List.of(OF_USERS, OF_CLIENTS, OF_GROUPS, OF_RULES, OF_MAPPINGS),
-          "Members of a predefined role such as `admin`, or of one that is listed here");
+          "Members of a predefined role such as `admin`, or of a role that is listed here");
 
   public static final List<KeyGroup> ALL =
       List.of(USERS, RULES, GROUPS, ROLES, TENANTS, AUTHORIZATIONS, DEFAULT_ROLES);

@@ -21,15 +21,15 @@ public final class ListenerKeys {
           "camunda.cluster.global-listeners.user-task",
           new ValueType<>(
               "tree",
-              "for each listener id, type and event-types (creating, assigning, updating, completing,"
-                  + " canceling or all), and if need be retries (3), after-non-global (false) and"
-                  + " priority (0 to 100; 50): user-task[0].id",
+              "for each listener id, type and event-types (creating, assigning, updating,"
+                  + " completing, canceling or all), and optionally retries (3), after-non-global"
+                  + " (false) and priority (0 to 100; 50): user-task[0].id",
               ListenerKeys::parse,
               ListenerKeys::show),
           "none",
-          "Who is asked before user tasks of any process take a step; the same on all brokers. What"
-              + " clients define by `/v2/global-task-listeners` comes beside it, and gives way to a"
-              + " listener with the same id. See [listeners](bpmn.md#listeners)");
+          "Global user task listeners, which apply to all processes. Must be the same on all"
+              + " brokers. Listeners created with `/v2/global-task-listeners` also apply, unless a"
+              + " configured listener has the same ID. See [listeners](bpmn.md#listeners)");
 
   public static final List<Key<?>> ALL = List.of(USER_TASK);
 

@@ -17,28 +17,28 @@ public final class MemberKeys {
           "skep.cluster.secret",
           ValueType.text(),
           "none",
-          "Secret by which brokers and gateways prove to each other that they are members; 16 characters or more");
+          "Shared secret with which brokers and gateways authenticate to each other; at least 16 characters");
 
   static final Key<String> PREVIOUS_SECRET =
       Key.optional(
           "skep.cluster.previousSecret",
           ValueType.text(),
           "none",
-          "A second secret that counts as well, while the secret is being changed");
+          "Second secret that is also accepted while you rotate the secret");
 
   static final Key<Path> SECRET_FILE =
       Key.optional(
           "skep.cluster.secretFile",
           ValueType.path(),
           "none",
-          "File with such secrets, one a line, which is read at the start");
+          "File with cluster secrets, one per line. It is read at startup");
 
   public static final Key<String> AUTHENTICATION =
       Key.optional(
           "skep.cluster.authentication",
           ValueType.choice("required", "optional"),
           "`required` if there is a secret",
-          "Whether members without the secret are refused. `optional` only logs them, and is for the first round of restarts that brings a secret to a running cluster");
+          "Whether nodes without the secret are rejected. `optional` only logs them; use it for the first rolling restart when you add a secret to a running cluster");
 
   public static final List<Key<?>> ALL =
       List.of(SECRET, PREVIOUS_SECRET, SECRET_FILE, AUTHENTICATION);
@@ -64,7 +64,7 @@ public final class MemberKeys {
       return MemberSecrets.of(List.copyOf(secrets), !mode.equals("optional"));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "%s. Set %s or %s to what `openssl rand -hex 32` prints"
+          "%s. Set %s or %s to the output of `openssl rand -hex 32`"
               .formatted(e.getMessage(), SECRET.name(), SECRET_FILE.name()),
           e);
     }

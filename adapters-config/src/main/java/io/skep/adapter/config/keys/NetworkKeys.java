@@ -13,29 +13,29 @@ import java.util.List;
 public final class NetworkKeys {
   private static final String NETWORK = "zeebe.broker.network.";
   private static final String SLIP =
-      "the name is misspelt; it is taken as zeebe.broker.network.monitoringApi";
+      "the name is misspelled; it is read as zeebe.broker.network.monitoringApi";
 
   public static final Key<String> HOST =
-      Key.of(NETWORK + "host", name(), "0.0.0.0", "Address that all APIs bind unless they have one")
+      Key.of(NETWORK + "host", name(), "0.0.0.0", "Bind address of all APIs that do not set their own")
           .alias("camunda.cluster.network.host", "");
   public static final Key<String> ADVERTISED_HOST =
       Key.optional(
           NETWORK + "advertisedHost",
           name(),
-          "the bound address, or if that is every address, the first that is not loopback",
-          "Where others reach this broker, unless an API has its own");
+          "the bind address or, if that is a wildcard, the first non-loopback address",
+          "Host at which other nodes reach this broker, unless an API sets its own");
   public static final Key<Integer> PORT_OFFSET =
       Key.of(
           NETWORK + "portOffset",
           number(0, 6500),
           "0",
-          "Ten times this is added to every port, so that several brokers fit on one machine");
+          "Offset for running several brokers on one machine. Ten times this value is added to every port");
   public static final Key<Integer> MAX_MESSAGE_SIZE =
       Key.of(
           NETWORK + "maxMessageSize",
           size(16 << 10, 256 << 20),
           "4MB",
-          "Largest message between brokers and gateways, and largest command");
+          "Maximum size of a command, and of a message between brokers and gateways");
 
   public static final Api COMMAND_API = Api.of(NETWORK + "commandApi", "26501", "the Command API");
   public static final Api INTERNAL_API =
@@ -65,12 +65,12 @@ public final class NetworkKeys {
               prefix + ".advertisedHost",
               ValueType.name(),
               "`zeebe.broker.network.advertisedHost`",
-              "Host under which others reach " + what),
+              "Host at which other nodes reach " + what),
           Key.optional(
               prefix + ".advertisedPort",
               ValueType.port(),
-              "the port that is bound",
-              "Port under which others reach " + what));
+              "the bound port",
+              "Port at which other nodes reach " + what));
     }
 
     static Key<String> host(String prefix, String what) {

@@ -17,15 +17,16 @@ public final class PartitioningKeys {
           PREFIX + "scheme",
           ValueType.choice("ROUND_ROBIN", FIXED_SCHEME),
           "ROUND_ROBIN",
-          "Whether partitions are spread over brokers in turn, or as `fixed` says; the same on all"
-              + " brokers, and not to be changed once there is data");
+          "Whether partitions are distributed over brokers round-robin or as listed in"
+              + " `fixed`. Must be the same on all brokers, and must not change once the cluster"
+              + " has data");
   public static final Key<List<Replicas>> FIXED =
       Key.optional(
           PREFIX + "fixed",
           FixedPartitions.TYPE,
           "none",
-          "With scheme FIXED: for each partition its brokers, and of these the one with the highest"
-              + " priority should lead; without priorities the first one should");
+          "Brokers of each partition, for scheme FIXED. The broker with the highest priority"
+              + " is the preferred leader; without priorities, the first broker is");
 
   public static final List<Key<?>> ALL = List.of(SCHEME, FIXED);
 

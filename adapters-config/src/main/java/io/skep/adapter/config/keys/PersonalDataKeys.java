@@ -14,22 +14,22 @@ public final class PersonalDataKeys {
           "skep.personalData.variables",
           ValueType.texts(),
           "none",
-          "Names of the variables whose values are masked, with `*` and `?`: `email,*Iban`");
+          "Names of the variables whose values are masked. Supports the wildcards `*` and `?`: `email,*Iban`");
   static final Key<List<String>> UNMASKED_EXPORTERS =
       Key.optional(
           "skep.personalData.unmaskedExporters",
           ValueType.texts(),
           "none",
-          "Ids of the exporters that get those values all the same; `recordLog` is the file of"
-              + " `skep.broker.recordLog.file`");
+          "IDs of the exporters that receive unmasked values. Use `recordLog` for the file"
+              + " set by `skep.broker.recordLog.file`");
   static final Key<String> OVERWRITE =
       Key.of(
           "skep.personalData.overwrite",
           ValueType.choice("ALLOW", "IGNORE", "REJECT"),
           "ALLOW",
-          "What happens when a caller sends a value for a variable that is masked for that caller:"
-              + " it is stored, it is left out, or the request is refused. See"
-              + " [Personal data](../secure/personal-data.md#protect-masked-values)");
+          "What happens when a caller sets a variable that is masked for that caller: the"
+              + " value is stored, the value is ignored, or the request is rejected. See [Personal"
+              + " data](../secure/personal-data.md#protect-masked-values)");
 
   public static final List<Key<?>> ALL = List.of(VARIABLES, UNMASKED_EXPORTERS, OVERWRITE);
 

@@ -14,8 +14,9 @@ public final class ProcessTestKeys {
           "zeebe.clock.controlled",
           bool(),
           "false",
-          "Whether the time of processes can be moved by `/actuator/clock`, and everything deleted by"
-              + " `/actuator/cluster/purge`, both on the Monitoring API. For tests only");
+          "Whether the Monitoring API allows changing the engine's clock with"
+              + " `/actuator/clock` and purging the cluster with `/actuator/cluster/purge`. For"
+              + " tests only");
 
   /// Not a key of Zeebe's.
   static final Key<Boolean> PURGE_ENABLED =
@@ -23,7 +24,7 @@ public final class ProcessTestKeys {
           "skep.broker.purge.enabled",
           bool(),
           "false",
-          "Whether everything can be deleted by `/actuator/cluster/purge` though the clock is not"
+          "Whether `/actuator/cluster/purge` can purge the cluster even if the clock is not"
               + " controlled. For tests only");
 
   public static final List<Key<?>> ALL = List.of(CLOCK_CONTROLLED, PURGE_ENABLED);

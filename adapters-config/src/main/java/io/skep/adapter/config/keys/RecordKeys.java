@@ -19,14 +19,14 @@ public final class RecordKeys {
           "zeebe.broker.exporters",
           new ValueType<>(
               "tree",
-              "for each exporter, under an id of your choice, className, jarPath and args:"
+              "for each exporter, under an ID of your choice, className, jarPath and args:"
                   + " exporters.kafka.className",
               _ -> {
                 throw new IllegalArgumentException();
               },
               ExporterTree::show),
           "none",
-          "Who is given the records of everything that happens; the same on all brokers. See"
+          "Exporters that receive all records. Must be the same on all brokers. See"
               + " [Exporters](../operate/exporters.md)");
 
   static final Key<Duration> DISTRIBUTION_INTERVAL =
@@ -34,8 +34,8 @@ public final class RecordKeys {
           "zeebe.broker.exporting.distributionInterval",
           ValueType.duration(Duration.ofMillis(100)),
           "5s",
-          "How often a leader tells the other replicas which records exporters have; after a crash they"
-              + " are given those of about this time again");
+          "How often a leader sends the exporter positions to the other replicas. After a"
+              + " crash, exporters receive the records of about this interval again");
 
   /// Not a key of Zeebe's.
   static final Key<Long> BACKLOG_SIZE =
@@ -43,8 +43,8 @@ public final class RecordKeys {
           "skep.broker.exporting.backlogSize",
           ValueType.diskSize(64 << 20),
           "4GB",
-          "How much a partition keeps on disk for exporters that do not keep up. Beyond it the oldest"
-              + " records are deleted, and an exporter that does not have them misses them");
+          "Maximum disk space per partition for records that exporters have not yet exported."
+              + " Beyond it, the oldest records are deleted, and a lagging exporter misses them");
 
   /// Not a key of Zeebe's.
   static final Key<Path> FILE =
@@ -52,7 +52,7 @@ public final class RecordKeys {
           "skep.broker.recordLog.file",
           ValueType.path(),
           "no records are written",
-          "File to which every record is appended, one JSON object a line");
+          "File to which every record is appended, as one JSON object per line");
 
   public static final List<Key<?>> ALL =
       List.of(EXPORTERS, DISTRIBUTION_INTERVAL, BACKLOG_SIZE, FILE);

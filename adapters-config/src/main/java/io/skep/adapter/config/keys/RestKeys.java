@@ -25,47 +25,47 @@ public final class RestKeys {
       Key.optional(
           RestSettings.PORT_KEY,
           port(),
-          "8080, moved by `zeebe.broker.network.portOffset`; if another program has that port, there is"
-              + " a warning and no REST API",
+          "8080, shifted by `zeebe.broker.network.portOffset`; if that port is in use, Skep"
+              + " logs a warning and starts without the REST API",
           "Port of the REST API and the console");
   static final Key<Boolean> ENABLED =
       Key.of(
           "camunda.rest.enabled",
           bool(),
           "true",
-          "Whether there is a REST API, and with it the console");
+          "Whether the REST API and the console are enabled");
 
   static final Key<String> CONTEXT_PATH =
       Key.optional(
           "server.servlet.context-path",
           prefix(),
           "none",
-          "A path below which the REST API and the console are served as well, for a [proxy](../secure/proxy.md)");
+          "Path prefix under which the REST API and the console are also served, for use behind a [proxy](../secure/proxy.md)");
   static final Key<String> MONITORING_PATH =
       Key.optional(
           "management.server.base-path",
           prefix(),
           "none",
-          "A path below which the Monitoring API is served as well");
+          "Path prefix under which the Monitoring API is also served");
   static final Key<List<String>> ALLOWED_HOSTS =
       Key.optional(
           RestSettings.HOSTS_KEY,
           ValueType.names(),
-          "any name, but straight to loopback only the machine's own",
-          "The [names](../secure/proxy.md#names-that-browsers-may-use) by which browsers may reach the REST API and the console, besides the machine's own");
+          "any name; on direct connections to loopback, only the machine's own names",
+          "[Host names](../secure/proxy.md#names-that-browsers-may-use) that browsers can use for the REST API and the console, in addition to the machine's own names");
   static final Key<Duration> IDLE_TIMEOUT =
       Key.of(
           "server.tomcat.keep-alive-timeout",
           ValueType.duration(Duration.ofSeconds(1)),
           "2m",
-          "How long a connection to the REST API may be without a request. Clients and load balancers must give theirs up sooner");
+          "Idle timeout of a connection to the REST API. Clients and load balancers must use a shorter idle timeout");
 
   static final Key<List<String>> FORM_HOSTS =
       Key.optional(
           "skep.gateway.formHosts",
           Origins.type(),
           "none",
-          "The hosts from which [forms](../operate/console.md#forms) in the console may show images and frames. Such a host learns who opens a form, and what the form puts into the address");
+          "Hosts from which [forms](../operate/console.md#forms) in the console can load images and frames. Such a host can see who opens a form, and any data that the form puts into the URL");
 
   static final Key<Boolean> MCP_ENABLED =
       Key.of(
@@ -78,8 +78,8 @@ public final class RestKeys {
       Key.optional(
           "server.address",
           ValueType.name(),
-          "that of the Gateway API",
-          "Address that the REST API binds");
+          "the same as for the Gateway API",
+          "Bind address of the REST API");
 
   public static final List<Key<?>> ALL =
       List.of(

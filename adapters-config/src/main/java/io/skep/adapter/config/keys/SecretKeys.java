@@ -22,43 +22,43 @@ public final class SecretKeys {
           "camunda.secrets.stores.file.default.path",
           path(),
           "no directory",
-          "A directory with a file for each secret. It is asked before the environment");
+          "Directory with one file per secret. It takes precedence over the environment");
   static final Key<Boolean> ENABLED =
       Key.optional(
           ENVIRONMENT + "enabled",
           bool(),
-          "whether `prefix` or `tenantaware` is set",
-          "Whether environment variables with the prefix are secrets");
+          "`true` if `prefix` or `tenantaware` is set",
+          "Whether environment variables with the prefix are available as secrets");
   static final Key<String> PREFIX =
       Key.of(
           ENVIRONMENT + "prefix",
           name(),
           "SECRET_",
-          "What stands before a secret's name in the environment. Every model can read each variable that begins so");
+          "Prefix of the environment variables that hold secrets. Every model can read every variable with this prefix");
   static final Key<Boolean> PER_TENANT =
       Key.of(
           ENVIRONMENT + "tenantaware",
           bool(),
           "false",
-          "Whether each tenant has secrets of its own: the variables `SECRET_tenant_NAME`, and the files `tenant/NAME`");
+          "Whether each tenant has its own secrets, in the variables `SECRET_tenant_NAME` and the files `tenant/NAME`");
   static final Key<Duration> CACHE_TTL =
       Key.of(
           "camunda.secrets.cache.ttl",
           duration(Duration.ZERO),
           "20s",
-          "How long a value is used before its file is read again");
+          "How long a secret is cached before its file is read again");
   static final Key<Integer> CACHE_SIZE =
       Key.of(
           "camunda.secrets.cache.max-size",
           number(0, 100_000),
           "1000",
-          "How many values are kept in memory");
+          "Maximum number of cached secrets");
   static final Key<Boolean> ANONYMOUS =
       Key.of(
           SecretSettings.ANONYMOUS_KEY,
           bool(),
           "false",
-          "Whether `POST /v2/secrets/resolve` gives values where callers need not say who they are");
+          "Whether `POST /v2/secrets/resolve` returns values when authentication is disabled");
 
   public static final List<Key<?>> ALL =
       List.of(DIRECTORY, ENABLED, PREFIX, PER_TENANT, CACHE_TTL, CACHE_SIZE, ANONYMOUS);

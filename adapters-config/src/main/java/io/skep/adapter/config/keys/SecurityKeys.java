@@ -15,7 +15,7 @@ import java.util.List;
 public final class SecurityKeys {
   private static final String OF_CLIENTS = "between clients and the Gateway API";
   private static final String OF_MEMBERS =
-      "between members of the cluster, on the Command API and the Internal API; the same on all";
+      "between cluster nodes, on the Command API and the Internal API. Must be the same on all nodes";
 
   public static final SecurityKeys GATEWAY =
       new SecurityKeys(GatewayKeys.OWN + "security.", OF_CLIENTS, false);
@@ -38,28 +38,28 @@ public final class SecurityKeys {
   private SecurityKeys(String prefix, String where, boolean shared) {
     this.prefix = prefix;
     this.shared = shared;
-    enabled = key(Key.of(prefix + "enabled", bool(), "false", "Whether there is TLS " + where));
+    enabled = key(Key.of(prefix + "enabled", bool(), "false", "Whether TLS is enabled " + where));
     certificateChain =
         key(
             Key.optional(
                 prefix + "certificateChainPath",
                 path(),
                 "none",
-                "File with the certificate in PEM, and those that vouch for it after it"));
+                "PEM file with the certificate, followed by its certificate chain"));
     privateKey =
         key(
             Key.optional(
                 prefix + "privateKeyPath",
                 path(),
                 "none",
-                "File with the certificate's private key in PEM (PKCS #8, PKCS #1 or SEC 1), without a password"));
+                "PEM file with the certificate's unencrypted private key (PKCS #8, PKCS #1 or SEC 1)"));
     keyStore =
         key(
             Key.optional(
                 prefix + "keyStore.filePath",
                 path(),
                 "none",
-                "PKCS #12 file with certificates and private key, instead of the two files"));
+                "PKCS #12 file with the certificates and private key, as an alternative to the two PEM files"));
     keyStorePassword =
         key(
             Key.optional(
@@ -91,12 +91,12 @@ public final class SecurityKeys {
       return new Credentials(() -> CredentialFiles.pem(chain, key));
     }
     throw new IllegalArgumentException(
-        "Expected %s and %s, or instead of both %s, because %s is true, but %s"
+        "Expected either %s and %s, or %s, because %s is true, but %s"
             .formatted(
                 certificateChain.name(),
                 privateKey.name(),
                 keyStore.name(),
                 enabled.name(),
-                store != null ? "there is something of both" : "there is not all of it"));
+                store != null ? "keys of both alternatives are set" : "a required key is missing"));
   }
 }

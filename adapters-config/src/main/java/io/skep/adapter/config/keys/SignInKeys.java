@@ -21,77 +21,77 @@ import java.util.Locale;
 /// Keys for signing in with a browser or the command line.
 public final class SignInKeys {
   private static final String SESSION = "skep.access.session.";
-  private static final String DISCOVERED = "the issuer is asked";
+  private static final String DISCOVERED = "discovered from the issuer";
 
   static final Key<String> CLIENT_ID =
       optional(
           "client-id",
-          "browsers do not sign in at the provider",
-          "The client as which gateways [sign browsers in](../secure/sign-in.md)");
+          "browser sign-in through the provider is disabled",
+          "Client ID that gateways use for [browser sign-in](../secure/sign-in.md)");
   static final Key<String> CLIENT_SECRET =
-      optional("client-secret", "the client is public", "Its secret");
+      optional("client-secret", "the client is public", "Client secret");
   static final Key<String> CLIENT_NAME =
-      optional("client-name", "the issuer's host", "What the console calls the provider");
+      optional("client-name", "the issuer's host", "Name of the provider that the console displays");
   static final Key<String> CLI_CLIENT_ID =
       ofBoth(
           Key.of(
               OIDC + "cli-client-id",
               text(),
               "skep-cli",
-              "The public client as which `skep login` signs in"));
+              "ID of the public client that `skep login` uses"));
   static final Key<String> REDIRECT_URI =
       optional(
           "redirect-uri",
           "`" + BASE_URL + CALLBACK + "`",
-          "Where the provider sends browsers back to; it has to lead to `" + CALLBACK + "`");
+          "URL to which the provider redirects browsers after sign-in. It must lead to `" + CALLBACK + "`");
   static final Key<List<String>> SCOPE =
-      ofBoth(Key.of(OIDC + "scope", texts(), "openid,profile", "What the provider is asked for"));
+      ofBoth(Key.of(OIDC + "scope", texts(), "openid,profile", "Scopes to request from the provider"));
   static final Key<String> AUTHORIZATION_URI =
       optional(
           "authorization-uri",
           DISCOVERED,
-          "Where browsers sign in. This and the next three [do not count](../secure/sign-in.md#addresses) beside `issuer-uri`");
+          "Authorization endpoint, where browsers sign in. This key and the next three [are ignored](../secure/sign-in.md#addresses) if `issuer-uri` is set");
   static final Key<String> TOKEN_URI =
-      optional("token-uri", DISCOVERED, "Where gateways get tokens");
+      optional("token-uri", DISCOVERED, "Token endpoint, where gateways get tokens");
   static final Key<String> USER_INFO_URI =
-      optional("user-info-uri", DISCOVERED, "Where gateways get further claims");
+      optional("user-info-uri", DISCOVERED, "UserInfo endpoint, where gateways get additional claims");
   static final Key<String> END_SESSION_URI =
-      optional("end-session-endpoint-uri", DISCOVERED, "Where browsers sign out");
+      optional("end-session-endpoint-uri", DISCOVERED, "End session endpoint, where browsers sign out");
   static final Key<String> METHOD =
       ofBoth(
           Key.of(
               OIDC + "client-authentication-method",
               choice("client_secret_basic", "private_key_jwt"),
               "client_secret_basic",
-              "How the client proves itself"));
+              "How the client authenticates to the provider"));
   static final Key<Path> KEYSTORE =
       ofBoth(
           Key.optional(
               OIDC + "assertion.keystore.path",
               path(),
               "none",
-              "PKCS 12 or JKS file with the key for `private_key_jwt`, RSA or EC"));
+              "PKCS #12 or JKS key store with the RSA or EC key for `private_key_jwt`"));
   static final Key<String> KEYSTORE_PASSWORD =
-      optional("assertion.keystore.password", "none", "Of that file");
+      optional("assertion.keystore.password", "none", "Password of the key store");
   static final Key<String> KEY_ALIAS =
-      optional("assertion.keystore.key-alias", "its only entry", "The key's name in it");
+      optional("assertion.keystore.key-alias", "the only entry of the key store", "Alias of the key in the key store");
   static final Key<String> KEY_PASSWORD =
-      optional("assertion.keystore.key-password", "that of the file", "Of the key");
+      optional("assertion.keystore.key-password", "the key store password", "Password of the key");
   static final Key<String> ID_TOKEN_ALGORITHM =
       ofBoth(
           Key.optional(
               OIDC + "id-token-algorithm",
               choice(
                   "RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512"),
-              "any with a public key",
-              "The only one with which ID tokens may be signed"));
+              "any public-key algorithm",
+              "The only signature algorithm that is accepted for ID tokens"));
   static final Key<Boolean> USER_INFO =
       ofBoth(
           Key.of(
               OIDC + "user-info-enabled",
               bool(),
               "true",
-              "Whether the claims of the provider's `userinfo` are added"));
+              "Whether claims from the provider's `userinfo` endpoint are added to those of the token"));
   static final Key<Boolean> PROVIDER_LOGOUT =
       ofBoth(
           Key.of(
@@ -105,32 +105,32 @@ public final class SignInKeys {
           SESSION + "idleTimeout",
           duration(Duration.ofMinutes(1)),
           "1h",
-          "A session ends when no page of the console has been open for so long");
+          "Idle timeout of a session. The session ends when no console page has been open for this long");
   static final Key<Duration> MAX_AGE =
       Key.of(
           SESSION + "maxAge",
           duration(Duration.ofMinutes(1)),
           "12h",
-          "Every session ends so long after its sign-in");
+          "Maximum lifetime of a session, measured from sign-in");
   static final Key<Boolean> CSRF =
       Key.of(
               "camunda.security.csrf.enabled",
               bool(),
               "true",
-              "Whether changes with a session need the header `X-CSRF-TOKEN`. Pages of other sites are refused either way")
+              "Whether requests that use a session to change data require the header `X-CSRF-TOKEN`. Cross-site requests are rejected in either case")
           .alias(SESSION + "csrf", "");
   static final Key<Duration> REFRESH_INTERVAL =
       Key.optional(
           "camunda.security.authentication.authentication-refresh-interval",
           duration(Duration.ZERO),
           "any",
-          "Is always met: memberships are read for each request");
+          "Has no effect: memberships are read for each request");
   static final Key<Boolean> PERSISTENT =
       Key.optional(
           "camunda.persistent.sessions.enabled",
           bool(),
           "either",
-          "Changes nothing: every gateway takes every session, also after a restart");
+          "Has no effect: every gateway accepts every session, even after a restart");
 
   public static final List<Key<?>> ALL =
       List.of(

@@ -27,7 +27,7 @@ public final class TracingKeys {
           "skep.tracing.enabled",
           bool(),
           "false",
-          "Whether a broker sends spans, and a gateway passes the `traceparent` of calls on. `OTEL_*` variables alone switch nothing on");
+          "Whether brokers send spans and gateways propagate the `traceparent` of requests. `OTEL_*` variables alone do not enable tracing");
   static final Key<String> ENDPOINT =
       Key.optional(
           "skep.tracing.endpoint",
@@ -36,21 +36,21 @@ public final class TracingKeys {
               "an address such as http://collector:4318, without a user or a query",
               text -> endpoint(text.strip()),
               Function.identity()),
-          "`OTEL_EXPORTER_OTLP_ENDPOINT`, else port 4318 of localhost, or 4317 for gRPC",
-          "The OTLP receiver. For `http/protobuf`, `/v1/traces` is added");
+          "`OTEL_EXPORTER_OTLP_ENDPOINT`, otherwise port 4318 of localhost, or 4317 for gRPC",
+          "URL of the OTLP receiver. For `http/protobuf`, `/v1/traces` is appended");
   static final Key<String> PROTOCOL =
       Key.optional(
           "skep.tracing.protocol",
           choice("http/protobuf", "grpc"),
-          "`OTEL_EXPORTER_OTLP_PROTOCOL`, else `http/protobuf`",
-          "How spans are sent");
+          "`OTEL_EXPORTER_OTLP_PROTOCOL`, otherwise `http/protobuf`",
+          "Protocol used to send spans");
   static final Key<Double> RATIO =
       Key.optional(
           "skep.tracing.ratio",
           new ValueType<>(
               "ratio", "a number from 0 to 1, such as 0.05", TracingKeys::ratio, String::valueOf),
-          "`OTEL_TRACES_SAMPLER`, else 1",
-          "The share of instances that is sampled, of those whose caller has not decided that");
+          "`OTEL_TRACES_SAMPLER`, otherwise 1",
+          "Fraction of process instances to sample when the caller has made no sampling decision");
   static final Key<String> LINK =
       Key.optional(
           "skep.tracing.link",
@@ -60,7 +60,7 @@ public final class TracingKeys {
               text -> link(text.strip()),
               Function.identity()),
           "no link",
-          "Where a browser finds a trace, for the console and the command line");
+          "URL template for the trace links that the console and the CLI show");
 
   public static final List<Key<?>> ALL = List.of(ENABLED, ENDPOINT, PROTOCOL, RATIO, LINK);
 

@@ -54,7 +54,7 @@ public record ServiceDirectory(Path note, Path directory) {
     Path other = locations.absolute(named.value());
     if (!Locations.holdsData(directory) || isSame(other)) return named;
     warnings.accept(
-        "%s names the data directory %s, but there are data in %s, which are taken. Move them there while the broker is stopped"
+        "%s names the data directory %s, but the broker uses the existing data in %s. Move the data to the named directory while the broker is stopped"
             .formatted(named.source(), other, directory));
     return own;
   }

@@ -64,8 +64,8 @@ public final class CredentialFiles {
       }
       if (text.contains("PRIVATE KEY-----")) {
         throw new IllegalArgumentException(
-            ("Expected a private key in PKCS #8, PKCS #1 or SEC 1 without a password in '%s', but it"
-                    + " is of another kind. openssl pkcs8 -topk8 -nocrypt -in %s makes one of it")
+            ("Expected a private key in PKCS #8, PKCS #1 or SEC 1 without a password in '%s',"
+                    + " but it has another format. Convert it with: openssl pkcs8 -topk8 -nocrypt -in %s")
                 .formatted(file, file));
       }
       throw new IllegalArgumentException(
@@ -114,7 +114,7 @@ public final class CredentialFiles {
     }
     if (!belongTogether(identity)) {
       throw new IllegalArgumentException(
-          "Expected the private key in '%s' to be that of the first certificate in '%s', but it is not"
+          "Expected the private key in '%s' to match the first certificate in '%s', but it does not"
               .formatted(keyFile, chainFile));
     }
     return identity;

@@ -17,7 +17,7 @@ public final class FilePaths {
       boolean isLocale = text.chars().anyMatch(c -> c > 127);
       throw new IllegalArgumentException(
           isLocale
-              ? "'%s' has letters that file names cannot have in the locale of this process. Set LC_ALL=C.UTF-8"
+              ? "'%s' contains characters that are not valid in file names in the locale of this process. Set LC_ALL=C.UTF-8"
                   .formatted(text)
               : "'%s' cannot be a path: %s".formatted(text, e.getReason()),
           e);

@@ -16,8 +16,9 @@ public final class Origins {
     ValueType<List<String>> texts = ValueType.texts();
     return new ValueType<>(
         "list of hosts",
-        "hosts without a path, separated by commas, such as images.example.com, *.example.com or"
-            + " http://intranet:8000; without a scheme https is meant, and * is any host",
+        "hosts without a path, separated by commas, such as images.example.com,"
+            + " *.example.com or http://intranet:8000; the default scheme is https, and * matches"
+            + " any host",
         text -> texts.parser().apply(text).stream().map(Origins::origin).toList(),
         texts.show());
   }

@@ -25,7 +25,7 @@ public record ValueType<T>(
   public static ValueType<String> name() {
     return new ValueType<>(
         "text",
-        "text that is not empty",
+        "a non-empty string",
         text -> {
           String name = Blanks.strip(text);
           if (name.isEmpty()) throw new IllegalArgumentException();
@@ -37,8 +37,8 @@ public record ValueType<T>(
   public static ValueType<Path> path() {
     return new ValueType<>(
         "path",
-        "a path such as /var/lib/skep, ~/skep or ${HOME}/skep; a relative one starts from the working"
-            + " directory",
+        "a path such as /var/lib/skep, ~/skep or ${HOME}/skep; a relative path starts from"
+            + " the working directory",
         text -> {
           String path = Blanks.strip(text);
           // What a shell would have replaced: a folder of that name is a trap for who removes it.
@@ -68,7 +68,7 @@ public record ValueType<T>(
   public static ValueType<List<String>> texts() {
     return new ValueType<>(
         "list of texts",
-        "texts separated by commas",
+        "strings separated by commas",
         text ->
             Arrays.stream(text.split(",")).map(Blanks::strip).filter(t -> !t.isEmpty()).toList(),
         texts -> String.join(",", texts));
@@ -76,7 +76,7 @@ public record ValueType<T>(
 
   /// 0 stands for any free port.
   public static ValueType<Integer> port() {
-    return number("port", 0, 65535, "a port of 1 to 65535, or 0 for any that is free");
+    return number("port", 0, 65535, "a port from 1 to 65535, or 0 for any free port");
   }
 
   public static ValueType<Integer> number(int min, int max) {
@@ -86,7 +86,7 @@ public record ValueType<T>(
         max,
         max == Integer.MAX_VALUE
             ? "a whole number of %d or more".formatted(min)
-            : "a whole number of %d to %d".formatted(min, max));
+            : "a whole number from %d to %d".formatted(min, max));
   }
 
   private static ValueType<Integer> number(String kind, int min, int max, String accepts) {
@@ -119,7 +119,7 @@ public record ValueType<T>(
   public static ValueType<Integer> size(long min, long max) {
     return new ValueType<>(
         "size",
-        "a size of %s to %s, such as 512KB, 4MB or a number of bytes"
+        "a size from %s to %s, such as 512KB, 4MB or a number of bytes"
             .formatted(Sizes.show(min), Sizes.show(max)),
         text -> {
           long bytes = Sizes.parse(text);

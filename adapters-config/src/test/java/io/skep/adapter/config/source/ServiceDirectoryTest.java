@@ -64,7 +64,7 @@ class ServiceDirectoryTest {
 
     // then
     assertEquals(service, configuration.dataDirectory());
-    assertTrue(configuration.warnings().getFirst().contains("Move them there"));
+    assertTrue(configuration.warnings().getFirst().contains("Move the data to the named directory"));
   }
 
   @Test

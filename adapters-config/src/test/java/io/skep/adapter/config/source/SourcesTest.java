@@ -170,7 +170,7 @@ class SourcesTest {
   @CsvSource({
     "${NOPE}, 'the environment variable NOPE is not set, and ${NOPE} gives no default after a colon'",
     "${A, a placeholder has no closing brace",
-    "${LOOP}, the placeholders never end",
+    "${LOOP}, the placeholders are circular or nested too deeply",
   })
   void shouldRefuseAPlaceholderThatCannotBeFilled(String value, String reason) {
     // when
