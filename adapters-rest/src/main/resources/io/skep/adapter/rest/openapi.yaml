@@ -4,12 +4,12 @@ info:
   version: "2"
   license: {name: Apache-2.0, identifier: Apache-2.0}
   description: >-
-    Deploys processes, starts instances, hands out work and finds what happened.
-    Keys are texts, times are ISO 8601 in UTC, and fields without a value are null.
-    In requests an empty list counts as not given, and a field that does not exist is refused.
-    Each call tells by `x-access` who may make it: `everybody`; `identified`, any known caller; `permitted`, who has one
-    of its `x-permissions` on the resource, or one of its `x-roles` or a higher one; `filtered`, likewise, but the
-    answer leaves out what is not permitted.
+    Deploy processes, start process instances, activate jobs and search the history. Keys are strings, timestamps are ISO 8601 in
+    UTC, and fields without a value are null. In requests, an empty list is treated as absent, and unknown fields are rejected.
+    The `x-access` extension of each operation states who can call it. `everybody`: no authentication is required. `identified`:
+    any authenticated caller. `permitted`: a caller with one of the `x-permissions` on the resource, or with one of the `x-roles`
+    or a higher role. `filtered`: the same as `permitted`, but the response omits the items that the caller is not permitted to
+    see.
 servers:
   - url: /
 paths:
@@ -17,60 +17,60 @@ paths:
     get:
       tags: [search]
       operationId: changes
-      summary: Hear what changes, as server-sent events
+      summary: Stream change notifications as server-sent events
       description: >-
-        An event `change` comes some times a second at most, and a comment when there is nothing to tell. Its data are the
-        process instances that have changed and the kinds of things that searches may find other than before.
+        The server sends a `change` event at most a few times per second, and a comment when nothing has changed. The event lists
+        the process instances that changed and the kinds of entities whose search results may have changed.
       responses:
-        '200': {description: 'Events, for as long as the client listens.', content: {text/event-stream: {schema: {$ref: '#/components/schemas/ChangeEvent'}}}}
+        '200': {description: An event stream that stays open until the client disconnects., content: {text/event-stream: {schema: {$ref: '#/components/schemas/ChangeEvent'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/topology:
     get:
       tags: [cluster]
       operationId: topology
-      summary: Which broker leads and follows which partition
+      summary: Get the cluster topology
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/Topology'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/Topology'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/status:
     get:
       tags: [cluster]
       operationId: status
-      summary: Whether any partition can work
+      summary: Check whether at least one partition is available
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/history/status:
     get:
       tags: [cluster]
       operationId: historyStatus
-      summary: Whether searches find everything
+      summary: Get the history status
       description: >-
-        Skep's own. Tells what the leader of each partition says of its history. A gap is a time of which no replica has the
-        history: what ended within it is not found. Gaps that are older than anything that is kept are left out.
+        Skep extension. Returns the history status that each partition leader reports. A gap is a period for which no replica has
+        the history, so searches do not find what ended in that period. Gaps that are older than all retained data are omitted.
       responses:
-        '200': {description: How the history is., content: {application/json: {schema: {$ref: '#/components/schemas/HistoryStatus'}}}}
+        '200': {description: The history status., content: {application/json: {schema: {$ref: '#/components/schemas/HistoryStatus'}}}}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/cluster:
     get:
       tags: [cluster]
       operationId: cluster
-      summary: How brokers, partitions, histories, exporters and backups are
+      summary: Get the health of brokers, partitions, history, exporters and backups
       description: >-
-        Skep's own, for the role administer. Any gateway asks all brokers and answers within three seconds; a broker that
-        has not answered by then is AWAY.
+        Skep extension. Requires the role administer. The gateway queries all brokers and responds within three seconds. A broker
+        that has not responded by then is reported as AWAY.
       responses:
-        '200': {description: 'How the cluster is, also if it is not healthy.', content: {application/json: {schema: {$ref: '#/components/schemas/Cluster'}}}}
+        '200': {description: The cluster health. An unhealthy cluster also returns 200., content: {application/json: {schema: {$ref: '#/components/schemas/Cluster'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/exporting:
     get:
       tags: [cluster]
       operationId: exportingStatus
-      summary: Whether exporters run or are paused
+      summary: Get the exporting status
       responses:
-        '200': {description: EXPORTING also where there are no exporters., content: {application/json: {schema: {$ref: '#/components/schemas/ExportingStatus'}}}}
+        '200': {description: The exporting status. It is also EXPORTING if no exporters are configured., content: {application/json: {schema: {$ref: '#/components/schemas/ExportingStatus'}}}}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/exporting/pause:
@@ -79,37 +79,37 @@ paths:
       operationId: pauseExporting
       summary: Pause all exporters
       parameters:
-        - {name: soft, in: query, description: 'They go on, and their records are kept as if they did not', schema: {type: boolean, default: false}}
+        - {name: soft, in: query, description: 'Exporters keep running, but records are retained as if they had not been exported', schema: {type: boolean, default: false}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/exporting/resume:
     post:
       tags: [cluster]
       operationId: resumeExporting
-      summary: Have all exporters go on
+      summary: Resume all exporters
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/backups/runtime:
     post:
       tags: [cluster]
       operationId: takeBackup
-      summary: Take a backup of all partitions, with their history
+      summary: Take a backup of all partitions and their history
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TakeBackupRequest'}}}}
       responses:
-        '202': {description: It has begun., content: {application/json: {schema: {$ref: '#/components/schemas/TriggeredBackup'}}}}
+        '202': {description: The backup has started., content: {application/json: {schema: {$ref: '#/components/schemas/TriggeredBackup'}}}}
         '409': {$ref: '#/components/responses/OtherState'}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
     get:
       tags: [cluster]
       operationId: listBackups
-      summary: All backups, the newest first
+      summary: List backups, newest first
       parameters:
-        - {name: prefix, in: query, description: The first digits of their ids and a star, schema: {type: string}}
+        - {name: prefix, in: query, description: A backup ID prefix followed by *, schema: {type: string}}
       responses:
         '200': {description: The backups., content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/RuntimeBackup'}}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -119,7 +119,7 @@ paths:
     get:
       tags: [cluster]
       operationId: getBackup
-      summary: How far a backup is
+      summary: Get the status of a backup
       responses:
         '200': {description: The backup., content: {application/json: {schema: {$ref: '#/components/schemas/RuntimeBackup'}}}}
         '404': {$ref: '#/components/responses/Unknown'}
@@ -129,15 +129,15 @@ paths:
       operationId: deleteBackup
       summary: Delete a backup
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         default: {$ref: '#/components/responses/Problem'}
   /cluster/v2/exporting:
     get:
       tags: [cluster]
       operationId: exportingStatusOfCluster
-      summary: Whether exporters run or are paused
+      summary: Get the exporting status
       responses:
-        '200': {description: EXPORTING also where there are no exporters., content: {application/json: {schema: {$ref: '#/components/schemas/ExportingStatus'}}}}
+        '200': {description: The exporting status. It is also EXPORTING if no exporters are configured., content: {application/json: {schema: {$ref: '#/components/schemas/ExportingStatus'}}}}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
   /cluster/v2/exporting/pause:
@@ -146,37 +146,37 @@ paths:
       operationId: pauseExportingOfCluster
       summary: Pause all exporters
       parameters:
-        - {name: soft, in: query, description: 'They go on, and their records are kept as if they did not', schema: {type: boolean, default: false}}
+        - {name: soft, in: query, description: 'Exporters keep running, but records are retained as if they had not been exported', schema: {type: boolean, default: false}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
   /cluster/v2/exporting/resume:
     post:
       tags: [cluster]
       operationId: resumeExportingOfCluster
-      summary: Have all exporters go on
+      summary: Resume all exporters
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
   /cluster/v2/backups/runtime:
     post:
       tags: [cluster]
       operationId: takeBackupOfCluster
-      summary: Take a backup of all partitions, with their history
+      summary: Take a backup of all partitions and their history
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TakeBackupRequest'}}}}
       responses:
-        '202': {description: It has begun., content: {application/json: {schema: {$ref: '#/components/schemas/TriggeredClusterBackup'}}}}
+        '202': {description: The backup has started., content: {application/json: {schema: {$ref: '#/components/schemas/TriggeredClusterBackup'}}}}
         '409': {$ref: '#/components/responses/OtherState'}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
     get:
       tags: [cluster]
       operationId: listBackupsOfCluster
-      summary: All backups, the newest first
+      summary: List backups, newest first
       parameters:
-        - {name: prefix, in: query, description: The first digits of their ids and a star, schema: {type: string}}
+        - {name: prefix, in: query, description: A backup ID prefix followed by *, schema: {type: string}}
       responses:
         '200': {description: The backups., content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/ClusterRuntimeBackup'}}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -186,7 +186,7 @@ paths:
     get:
       tags: [cluster]
       operationId: getBackupOfCluster
-      summary: How far a backup is
+      summary: Get the status of a backup
       responses:
         '200': {description: The backup., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterRuntimeBackup'}}}}
         '404': {$ref: '#/components/responses/Unknown'}
@@ -196,13 +196,13 @@ paths:
       operationId: deleteBackupOfCluster
       summary: Delete a backup
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         default: {$ref: '#/components/responses/Problem'}
   /cluster/v2/status:
     get:
       tags: [cluster]
       operationId: clusterStatus
-      summary: Whether all, some or no partitions are well
+      summary: Get the cluster status
       responses:
         '200': {description: HEALTHY or DEGRADED., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterStatus'}}}}
         '503': {description: DOWN., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterStatus'}}}}
@@ -211,44 +211,44 @@ paths:
     get:
       tags: [cluster]
       operationId: clusterTopology
-      summary: The topology by physical tenants, of which there is one
+      summary: Get the topology by physical tenant (Skep has one)
       responses:
-        '200': {description: Brokers and the physical tenant default., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterTopology'}}}}
+        '200': {description: The brokers and the physical tenant default., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterTopology'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/license:
     get:
       tags: [cluster]
       operationId: license
-      summary: Under which licence the server runs
+      summary: Get the license status
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/License'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/License'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/authentication/me:
     get:
       tags: [cluster]
       operationId: whoAmI
-      summary: Whom the server takes you for
+      summary: Get the current user
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/CurrentUser'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CurrentUser'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/authentication/me/authorizations/search:
     post:
       tags: [directory]
       operationId: searchOwnAuthorizations
-      summary: Find your authorizations, with those of your groups, roles and mapping rules
+      summary: Search your own authorizations, including those of your groups, roles and mapping rules
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/AuthorizationPage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/AuthorizationPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/clock:
     put:
       tags: [cluster]
       operationId: pinClock
-      summary: Have the time of processes stand still, for tests
-      description: 'Only with zeebe.clock.controlled=true.'
+      summary: Pin the engine clock, for tests
+      description: Requires zeebe.clock.controlled=true.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/PinClockRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '403': {$ref: '#/components/responses/Forbidden'}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
@@ -256,9 +256,9 @@ paths:
     post:
       tags: [cluster]
       operationId: resetClock
-      summary: Have processes go by the machines' clocks again
+      summary: Reset the engine clock to the system time
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '403': {$ref: '#/components/responses/Forbidden'}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
@@ -266,10 +266,10 @@ paths:
     post:
       tags: [definitions]
       operationId: deploy
-      summary: Deploy files, all of them or none
+      summary: Deploy resources atomically
       requestBody: {required: true, content: {multipart/form-data: {schema: {$ref: '#/components/schemas/DeployRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/Deployment'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/Deployment'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
@@ -279,20 +279,20 @@ paths:
     post:
       tags: [definitions]
       operationId: deleteResource
-      summary: Delete a version of a process, of decisions, of a form or of another file
+      summary: Delete a deployed version of a process, decision requirements, form or other resource
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DeleteResourceRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/DeletedResource'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/DeletedResource'}}}}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances:
     post:
       tags: [instances]
       operationId: createProcessInstance
-      summary: Start a process
+      summary: Create a process instance
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/CreateProcessInstanceRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedProcessInstance'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedProcessInstance'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Unknown'}
         '503': {$ref: '#/components/responses/NotNow'}
@@ -304,10 +304,10 @@ paths:
     post:
       tags: [instances]
       operationId: cancelProcessInstance
-      summary: End an instance with all that is active in it
+      summary: Cancel a process instance
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/OperationReferenceRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{processInstanceKey}/business-id-assignment:
@@ -316,11 +316,11 @@ paths:
     post:
       tags: [instances]
       operationId: assignProcessInstanceBusinessId
-      summary: Give a business id to a running root instance that has none
-      description: Refused while business ids are unique. To repeat it with the same id changes nothing.
+      summary: Assign a business ID to a running root instance that has none
+      description: Rejected if business ID uniqueness is enabled. Repeating the request with the same ID has no effect.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/AssignProcessInstanceBusinessIdRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
@@ -329,20 +329,20 @@ paths:
     post:
       tags: [instances]
       operationId: importProcessInstances
-      summary: Install running instances, each all or nothing, and once for its id
+      summary: Import running process instances, each atomically and only once per ID
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/InstanceImport'}}}}
       responses:
-        '200': {description: 'One result for each instance, in their order.', content: {application/json: {schema: {$ref: '#/components/schemas/InstanceImportResults'}}}}
+        '200': {description: 'One result for each instance, in request order.', content: {application/json: {schema: {$ref: '#/components/schemas/InstanceImportResults'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/import/dry-run:
     post:
       tags: [instances]
       operationId: tryProcessInstanceImport
-      summary: Check instances and work out what they leave out, without installing them
+      summary: Validate an import and derive the omitted data, without importing
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/InstanceImport'}}}}
       responses:
-        '200': {description: 'One result for each instance, in their order.', content: {application/json: {schema: {$ref: '#/components/schemas/InstanceImportResults'}}}}
+        '200': {description: 'One result for each instance, in request order.', content: {application/json: {schema: {$ref: '#/components/schemas/InstanceImportResults'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{processInstanceKey}/export:
@@ -351,11 +351,11 @@ paths:
     get:
       tags: [instances]
       operationId: exportProcessInstance
-      summary: Write a running root instance down, with those it has called
+      summary: Export a running root instance and its called instances
       parameters:
-        - {name: source, in: query, schema: {type: string, maxLength: 256, default: skep}, description: What the result calls this cluster}
+        - {name: source, in: query, schema: {type: string, maxLength: 256, default: skep}, description: The name of this cluster in the export}
       responses:
-        '200': {description: The instance as it is now., content: {application/json: {schema: {$ref: '#/components/schemas/RunningInstance'}}}}
+        '200': {description: The current state of the instance., content: {application/json: {schema: {$ref: '#/components/schemas/RunningInstance'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
@@ -366,10 +366,10 @@ paths:
     post:
       tags: [instances]
       operationId: suspendProcessInstance
-      summary: Have an instance stand still
+      summary: Suspend a process instance
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/OperationReferenceRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
         default: {$ref: '#/components/responses/Problem'}
@@ -379,10 +379,10 @@ paths:
     post:
       tags: [instances]
       operationId: resumeProcessInstance
-      summary: Have a suspended instance go on
+      summary: Resume a suspended process instance
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/OperationReferenceRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
         default: {$ref: '#/components/responses/Problem'}
@@ -392,10 +392,10 @@ paths:
     post:
       tags: [instances]
       operationId: modifyProcessInstance
-      summary: Begin and end elements of an instance, all or nothing
+      summary: Modify a process instance by activating and terminating elements atomically
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ModifyProcessInstanceRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
@@ -405,10 +405,10 @@ paths:
     post:
       tags: [instances]
       operationId: tryModification
-      summary: Tell what a modification would do, or be refused as it would be
+      summary: Preview a modification, or get the rejection that it would cause
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ModifyProcessInstanceRequest'}}}}
       responses:
-        '200': {description: What would happen. Nothing has changed., content: {application/json: {schema: {$ref: '#/components/schemas/DryRun'}}}}
+        '200': {description: The effects that the request would have. Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/DryRun'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
@@ -418,10 +418,10 @@ paths:
     post:
       tags: [instances]
       operationId: migrateProcessInstance
-      summary: Have an instance go on by another version or process
+      summary: Migrate a process instance to another process definition
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/MigrateProcessInstanceRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
@@ -432,10 +432,10 @@ paths:
     post:
       tags: [instances]
       operationId: tryMigration
-      summary: Tell what a migration would do, or be refused as it would be
+      summary: Preview a migration, or get the rejection that it would cause
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/MigrateProcessInstanceRequest'}}}}
       responses:
-        '200': {description: What would happen. Nothing has changed., content: {application/json: {schema: {$ref: '#/components/schemas/DryRun'}}}}
+        '200': {description: The effects that the request would have. Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/DryRun'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
@@ -446,10 +446,10 @@ paths:
     put:
       tags: [instances]
       operationId: setVariables
-      summary: Set variables of an element or a process instance
+      summary: Set variables of an element instance or process instance
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SetVariablesRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
@@ -459,10 +459,10 @@ paths:
     post:
       tags: [instances]
       operationId: activateAdHocActivities
-      summary: Begin activities of an ad-hoc sub-process
+      summary: Activate activities in an ad-hoc sub-process
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ActivateAdHocActivitiesRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
@@ -473,21 +473,21 @@ paths:
     post:
       tags: [instances]
       operationId: resolveIncident
-      summary: Try the step again that an incident has stopped
-      description: A job without retries needs some first.
+      summary: Resolve an incident and retry the failed step
+      description: If the job has no retries left, update its retries first.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/OperationReferenceRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/jobs/activation:
     post:
       tags: [jobs]
       operationId: activateJobs
-      summary: Get work of one type, or wait for some
+      summary: Activate jobs of one type, with optional long polling
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ActivateJobsRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/ActivatedJobs'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/ActivatedJobs'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
@@ -497,10 +497,10 @@ paths:
     patch:
       tags: [jobs]
       operationId: updateJob
-      summary: Change the retries, the time-out or the priority of a job
+      summary: Update the retries, timeout or priority of a job
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/UpdateJobRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
@@ -511,10 +511,10 @@ paths:
     post:
       tags: [jobs]
       operationId: completeJob
-      summary: Say that a job is done
+      summary: Complete a job
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/CompleteJobRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
@@ -525,10 +525,10 @@ paths:
     post:
       tags: [jobs]
       operationId: failJob
-      summary: Say that a job could not be done
+      summary: Fail a job
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/FailJobRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
         default: {$ref: '#/components/responses/Problem'}
@@ -538,10 +538,10 @@ paths:
     post:
       tags: [jobs]
       operationId: throwJobError
-      summary: Have the process handle an error
+      summary: Throw a BPMN error for a job
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ThrowJobErrorRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
         default: {$ref: '#/components/responses/Problem'}
@@ -549,10 +549,10 @@ paths:
     post:
       tags: [messages]
       operationId: publishMessage
-      summary: Send a message, which is kept for a while if nobody waits for it
+      summary: Publish a message, which is buffered for its time to live
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/PublishMessageRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/PublishedMessage'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/PublishedMessage'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
@@ -560,10 +560,10 @@ paths:
     post:
       tags: [messages]
       operationId: importMessage
-      summary: Keep a message that another engine has kept, without starting instances by it
+      summary: Import a buffered message from another engine, without starting instances
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ImportMessageRequest'}}}}
       responses:
-        '200': {description: 'Its key; 0 if its deadline has passed, and it is not kept.', content: {application/json: {schema: {$ref: '#/components/schemas/PublishedMessage'}}}}
+        '200': {description: 'The message key, or 0 if the deadline has passed and the message was not buffered.', content: {application/json: {schema: {$ref: '#/components/schemas/PublishedMessage'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
@@ -571,10 +571,10 @@ paths:
     post:
       tags: [messages]
       operationId: correlateMessage
-      summary: Send a message to somebody who waits already, and learn who that is
+      summary: Correlate a message to an open subscription and return the process instance
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/CorrelateMessageRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/CorrelatedMessage'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CorrelatedMessage'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Unknown'}
         '503': {$ref: '#/components/responses/NotNow'}
@@ -584,10 +584,10 @@ paths:
     post:
       tags: [messages]
       operationId: broadcastSignal
-      summary: Tell everybody who listens
+      summary: Broadcast a signal
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BroadcastSignalRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/BroadcastSignal'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/BroadcastSignal'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
@@ -595,10 +595,10 @@ paths:
     post:
       tags: [messages]
       operationId: evaluateConditionals
-      summary: Start processes whose condition is true for some variables
+      summary: Evaluate conditional start events against the given variables
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/EvaluateConditionalsRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/ConditionalEvaluation'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/ConditionalEvaluation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
@@ -606,10 +606,10 @@ paths:
     post:
       tags: [definitions]
       operationId: evaluateDecision
-      summary: Evaluate a decision without a process
+      summary: Evaluate a decision
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/EvaluateDecisionRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/DecisionEvaluation'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/DecisionEvaluation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/user-tasks/{userTaskKey}/assignment:
@@ -618,10 +618,10 @@ paths:
     post:
       tags: [tasks]
       operationId: assignTask
-      summary: Give a task to somebody, also one with a job
+      summary: Assign a user task, including a job-based one
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/AssignTaskRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
@@ -632,9 +632,9 @@ paths:
     delete:
       tags: [tasks]
       operationId: unassignTask
-      summary: Take a task from whoever has it
+      summary: Unassign a user task
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
         default: {$ref: '#/components/responses/Problem'}
@@ -644,10 +644,10 @@ paths:
     post:
       tags: [tasks]
       operationId: completeTask
-      summary: Say that a task is done
+      summary: Complete a user task
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/CompleteTaskRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
         default: {$ref: '#/components/responses/Problem'}
@@ -657,10 +657,10 @@ paths:
     patch:
       tags: [tasks]
       operationId: updateTask
-      summary: Change dates, candidates or priority of a task
+      summary: Update the dates, candidates or priority of a user task
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/UpdateTaskRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
@@ -668,9 +668,9 @@ paths:
     get:
       tags: [search]
       operationId: get-user-tasks
-      summary: Get one of the user tasks by its key
+      summary: Get a user task
       responses:
-        '200': {description: The item., content: {application/json: {schema: {$ref: '#/components/schemas/UserTask'}}}}
+        '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/UserTask'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{key}/sequence-flows:
     parameters:
@@ -678,9 +678,9 @@ paths:
     get:
       tags: [search]
       operationId: flowsOfInstance
-      summary: Which flows an instance has taken
+      summary: Get the sequence flows that a process instance has taken
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/SequenceFlows'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/SequenceFlows'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{key}/trace:
     parameters:
@@ -688,9 +688,9 @@ paths:
     get:
       tags: [search]
       operationId: traceOfInstance
-      summary: The OpenTelemetry trace of an instance
+      summary: Get the OpenTelemetry trace of a process instance
       responses:
-        '200': {description: Both are null unless the instance is traced and sampled., content: {application/json: {schema: {$ref: '#/components/schemas/Trace'}}}}
+        '200': {description: Both fields are null unless the instance is traced and sampled., content: {application/json: {schema: {$ref: '#/components/schemas/Trace'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{key}/call-hierarchy:
     parameters:
@@ -698,9 +698,9 @@ paths:
     get:
       tags: [search]
       operationId: callersOfInstance
-      summary: Through which instances an instance was called
+      summary: Get the call hierarchy of a process instance
       responses:
-        '200': {description: From the outermost on., content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/CallHierarchyEntry'}}}}}
+        '200': {description: 'The call hierarchy, starting with the root instance.', content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/CallHierarchyEntry'}}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{key}/statistics/element-instances:
     parameters:
@@ -708,9 +708,9 @@ paths:
     get:
       tags: [search]
       operationId: countElementsOfInstance
-      summary: How many instances each element has in a process instance
+      summary: Get element instance statistics of a process instance
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/ElementStatisticsList'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/ElementStatisticsList'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{key}/incidents/search:
     parameters:
@@ -718,10 +718,10 @@ paths:
     post:
       tags: [search]
       operationId: incidentsOfInstance
-      summary: Find incidents of an instance and of those that it has called
+      summary: Search incidents of a process instance and its called instances
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/IncidentSearch'}}}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/IncidentPage'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/IncidentPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/element-instances/{key}/incidents/search:
     parameters:
@@ -729,10 +729,10 @@ paths:
     post:
       tags: [search]
       operationId: incidentsOfElement
-      summary: Find incidents of an element and of what lies in it
+      summary: Search incidents of an element instance and its descendants
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/IncidentSearch'}}}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/IncidentPage'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/IncidentPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-definitions/{key}/statistics/element-instances:
     parameters:
@@ -740,64 +740,64 @@ paths:
     post:
       tags: [search]
       operationId: countElementsOfDefinition
-      summary: How many instances each element of a process has
+      summary: Get element instance statistics of a process definition
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ElementStatisticsRequest'}}}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/ElementStatisticsList'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/ElementStatisticsList'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-definitions/statistics/process-instances:
     post:
       tags: [search]
       operationId: countInstancesByProcess
-      summary: How many instances each process has, and how many of them have incidents
+      summary: Count process instances, with and without incidents, by process
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ProcessInstanceStatisticsRequest'}}}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/ProcessStatisticsPage'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/ProcessStatisticsPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-definitions/statistics/process-instances-by-version:
     post:
       tags: [search]
       operationId: countInstancesByVersion
-      summary: The same for each version of a process
+      summary: Count process instances, with and without incidents, by process version
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ProcessInstanceStatisticsRequest'}}}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/VersionStatisticsPage'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/VersionStatisticsPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/incidents/statistics/process-instances-by-error:
     post:
       tags: [search]
       operationId: countInstancesByError
-      summary: How many instances have which error
+      summary: Count process instances by error
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/IncidentStatisticsRequest'}}}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/ErrorStatisticsPage'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/ErrorStatisticsPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/incidents/statistics/process-instances-by-error-pattern:
     post:
       tags: [search]
       operationId: countInstancesByErrorPattern
-      summary: How many instances have which error, whatever numbers and ids stand in its message
+      summary: Count process instances by error pattern, ignoring numbers and IDs in the message
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/IncidentStatisticsRequest'}}}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/ErrorPatternStatisticsPage'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/ErrorPatternStatisticsPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/incidents/statistics/process-instances-by-element:
     post:
       tags: [search]
       operationId: countInstancesWithErrorByElement
-      summary: How many instances have an error at which element
+      summary: Count process instances with an error by element
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/IncidentStatisticsRequest'}}}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/ErrorElementStatisticsPage'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/ErrorElementStatisticsPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/incidents/statistics/process-instances-by-definition:
     post:
       tags: [search]
       operationId: countInstancesWithErrorByDefinition
-      summary: How many instances of which version have an error
+      summary: Count process instances with an error by process definition
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/IncidentStatisticsRequest'}}}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/ErrorDefinitionStatisticsPage'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/ErrorDefinitionStatisticsPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/user-tasks/{key}/variables/search:
     parameters:
@@ -805,10 +805,10 @@ paths:
     post:
       tags: [search]
       operationId: variablesOfTask
-      summary: Find variables that a task sees, hidden ones as well
+      summary: Search the variables of a user task, including shadowed ones
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/VariableSearch'}}}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/VariablePage'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/VariablePage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/user-tasks/{key}/audit-logs/search:
     parameters:
@@ -816,10 +816,10 @@ paths:
     post:
       tags: [search]
       operationId: auditLogOfTask
-      summary: Find who has changed a task, or tried to
+      summary: Search the audit log of a user task
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/AuditLogSearch'}}}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/AuditLogPage'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/AuditLogPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/user-tasks/{key}/effective-variables/search:
     parameters:
@@ -827,10 +827,10 @@ paths:
     post:
       tags: [search]
       operationId: effectiveVariablesOfTask
-      summary: Find variables that a task sees, each name once
+      summary: Search the effective variables of a user task, one per name
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/VariableSearch'}}}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/VariablePage'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/VariablePage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-definitions/{key}/xml:
     parameters:
@@ -838,9 +838,9 @@ paths:
     get:
       tags: [search]
       operationId: xml-process-definitions
-      summary: The model of a process
+      summary: Get the BPMN XML of a process definition
       responses:
-        '200': {description: The file in UTF-8 whatever encoding it was deployed in, content: {text/xml: {schema: {type: string}}}}
+        '200': {description: 'The file in UTF-8, regardless of the encoding in which it was deployed.', content: {text/xml: {schema: {type: string}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/decision-definitions/{key}/xml:
     parameters:
@@ -848,9 +848,9 @@ paths:
     get:
       tags: [search]
       operationId: xml-decision-definitions
-      summary: The model of a decision
+      summary: Get the DMN XML of a decision definition
       responses:
-        '200': {description: The file in UTF-8 whatever encoding it was deployed in, content: {text/xml: {schema: {type: string}}}}
+        '200': {description: 'The file in UTF-8, regardless of the encoding in which it was deployed.', content: {text/xml: {schema: {type: string}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/decision-requirements/{key}/xml:
     parameters:
@@ -858,9 +858,9 @@ paths:
     get:
       tags: [search]
       operationId: xml-decision-requirements
-      summary: The model of decisions
+      summary: Get the DMN XML of decision requirements
       responses:
-        '200': {description: The file in UTF-8 whatever encoding it was deployed in, content: {text/xml: {schema: {type: string}}}}
+        '200': {description: 'The file in UTF-8, regardless of the encoding in which it was deployed.', content: {text/xml: {schema: {type: string}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-definitions/{key}/form:
     parameters:
@@ -868,9 +868,9 @@ paths:
     get:
       tags: [search]
       operationId: startForm
-      summary: The form that starts a process; 204 if there is none
+      summary: Get the start form of a process
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Form'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/Form'}}}}
         '204': {description: There is no form.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/tasks/{key}/form:
@@ -879,10 +879,10 @@ paths:
     get:
       tags: [search]
       operationId: formOfAnyTask
-      summary: The deployed or embedded form of a task, with or without a job; 204 if there is none
+      summary: Get the deployed or embedded form of a task, including a job-based one
       responses:
         '200': {description: The form., content: {application/json: {schema: {$ref: '#/components/schemas/TaskForm'}}}}
-        '204': {description: It has no form that is known here.}
+        '204': {description: 'The task has no form, or its form is not stored in Skep.'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/tasks/{key}/documentation:
     parameters:
@@ -890,7 +890,7 @@ paths:
     get:
       tags: [search]
       operationId: documentationOfTask
-      summary: What the model says about a task, as text
+      summary: Get the element documentation of a task
       responses:
         '200': {description: 'The text, or null.', content: {application/json: {schema: {$ref: '#/components/schemas/TaskDocumentation'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -900,20 +900,20 @@ paths:
     post:
       tags: [search]
       operationId: effectiveVariablesOfAnyTask
-      summary: Find variables that a task with or without a job sees, each name once
+      summary: Search the effective variables of a task, including a job-based one
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/VariableSearch'}}}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/VariablePage'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/VariablePage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/tasks/variables:
     post:
       tags: [search]
       operationId: variablesOfTasks
-      summary: Some variables of many tasks, for the columns of a list
-      description: Of each name the innermost among those of the task, of the scope that it is in, and of its process instance.
+      summary: Get selected variables of several tasks, for example for list columns
+      description: For each name, returns the innermost variable among those of the task, its enclosing scope and its process instance.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/VariablesOfTasksRequest'}}}}
       responses:
-        '200': {description: Those that are there., content: {application/json: {schema: {$ref: '#/components/schemas/TaskVariables'}}}}
+        '200': {description: The requested variables that exist., content: {application/json: {schema: {$ref: '#/components/schemas/TaskVariables'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/tasks/{key}/documents:
     parameters:
@@ -921,10 +921,10 @@ paths:
     post:
       tags: [documents]
       operationId: createDocumentForTask
-      summary: Keep a file for an open task that the caller may complete; needs no permission on documents
+      summary: Upload a document for an open task that the caller can complete, without document permissions
       requestBody: {required: true, content: {multipart/form-data: {schema: {$ref: '#/components/schemas/CreateDocumentForTaskRequest'}}}}
       responses:
-        '201': {description: It is synced on a majority of its brokers., content: {application/json: {schema: {$ref: '#/components/schemas/DocumentReference'}}}}
+        '201': {description: The document is stored durably on a majority of its brokers., content: {application/json: {schema: {$ref: '#/components/schemas/DocumentReference'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/tasks/{key}/documents/{documentId}:
     parameters:
@@ -933,9 +933,9 @@ paths:
     get:
       tags: [documents]
       operationId: getDocumentOfTask
-      summary: The content of a document to which a task's variables refer; needs no permission on documents
+      summary: Download a document that a task's variables refer to, without document permissions
       parameters:
-        - {name: contentHash, in: query, schema: {type: string}, description: As in the reference; required of callers who may not read all documents}
+        - {name: contentHash, in: query, schema: {type: string}, description: The hash from the document reference. Required unless the caller can read all documents}
       responses:
         '200': {description: The file., content: {'*/*': {schema: {type: string, format: binary}}}}
         '404': {$ref: '#/components/responses/Unknown'}
@@ -946,10 +946,10 @@ paths:
     post:
       tags: [tasks]
       operationId: completeAnyTask
-      summary: Complete a task with or without a job, and keep who did; 409 if it is somebody else's
+      summary: Complete a task, including a job-based one, and record who completed it; 409 if it is assigned to another user
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/CompleteAnyTaskRequest'}}}}
       responses:
-        '204': {description: Done.}
+        '204': {description: The request succeeded.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/user-tasks/{key}/form:
     parameters:
@@ -957,39 +957,39 @@ paths:
     get:
       tags: [search]
       operationId: taskForm
-      summary: The form of a task; 204 if there is none
+      summary: Get the form of a user task
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/Form'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/Form'}}}}
         '204': {description: There is no form.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/cancellation:
     post:
       tags: [batches]
       operationId: cancelMany
-      summary: End all running instances that a filter finds
+      summary: Cancel the running process instances that match a filter
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/suspension:
     post:
       tags: [batches]
       operationId: suspendMany
-      summary: Suspend all active instances that a filter finds
+      summary: Suspend the active process instances that match a filter
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/resumption:
     post:
       tags: [batches]
       operationId: resumeMany
-      summary: Resume all suspended instances that a filter finds
+      summary: Resume the suspended process instances that match a filter
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/jobs/{jobKey}/retry:
@@ -998,10 +998,10 @@ paths:
     post:
       tags: [jobs]
       operationId: retryJob
-      summary: End the back-off of a failed job
+      summary: Retry a failed job now, skipping its backoff
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/OperationReferenceRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
         default: {$ref: '#/components/responses/Problem'}
@@ -1011,10 +1011,10 @@ paths:
     post:
       tags: [instances]
       operationId: triggerTimer
-      summary: Fire a timer now
+      summary: Trigger a timer now
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/OperationReferenceRequest'}}}}
       responses:
-        '200': {description: 'The instance that has gone on, or was started.', content: {application/json: {schema: {$ref: '#/components/schemas/TriggeredTimer'}}}}
+        '200': {description: The process instance that continued or was started., content: {application/json: {schema: {$ref: '#/components/schemas/TriggeredTimer'}}}}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
         default: {$ref: '#/components/responses/Problem'}
@@ -1024,10 +1024,10 @@ paths:
     post:
       tags: [instances]
       operationId: rescheduleTimer
-      summary: Change the date of a timer
+      summary: Reschedule a timer
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RescheduleTimerRequest'}}}}
       responses:
-        '200': {description: The key that the timer has from now on., content: {application/json: {schema: {$ref: '#/components/schemas/RescheduledTimer'}}}}
+        '200': {description: The key of the timer after rescheduling., content: {application/json: {schema: {$ref: '#/components/schemas/RescheduledTimer'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
@@ -1035,7 +1035,7 @@ paths:
     post:
       tags: [batches]
       operationId: triggerTimers
-      summary: Fire all timers that a filter finds
+      summary: Trigger the timers that match a filter
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TriggerTimersRequest'}}}}
       responses:
         '200': {description: The batch operation., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
@@ -1045,7 +1045,7 @@ paths:
     post:
       tags: [batches]
       operationId: rescheduleTimers
-      summary: Change the dates of all timers that a filter finds
+      summary: Reschedule the timers that match a filter
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RescheduleTimersRequest'}}}}
       responses:
         '200': {description: The batch operation., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
@@ -1055,10 +1055,10 @@ paths:
     post:
       tags: [definitions]
       operationId: pauseStartTimers
-      summary: Pause the start timers of a process, in all its versions
+      summary: Pause the start timers of all versions of a process
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/PauseStartTimersRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
         default: {$ref: '#/components/responses/Problem'}
@@ -1069,14 +1069,14 @@ paths:
       summary: Resume the start timers of a process
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ResumeStartTimersRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '409': {$ref: '#/components/responses/OtherState'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/jobs/batch-update:
     post:
       tags: [batches]
       operationId: updateJobs
-      summary: Update all jobs that a filter finds and that have not ended
+      summary: Update the unfinished jobs that match a filter
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/UpdateJobsRequest'}}}}
       responses:
         '200': {description: The batch operation., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
@@ -1086,41 +1086,41 @@ paths:
     post:
       tags: [instances]
       operationId: restartInstance
-      summary: Begin an ended root instance anew, with its variables, tags and business id
-      description: "Skep's own. The new instance has the tag `restartOf:KEY`, by which a repeated call makes no second one."
+      summary: Restart a finished root instance with its variables, tags and business ID
+      description: Skep extension. The new instance has the tag `restartOf:KEY`, which prevents a repeated request from creating a second instance.
       parameters:
         - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/RestartInstanceRequest'}}}}
       responses:
-        '200': {description: There is a new instance., content: {application/json: {schema: {$ref: '#/components/schemas/Restart'}}}}
+        '200': {description: A new process instance exists., content: {application/json: {schema: {$ref: '#/components/schemas/Restart'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/restart:
     post:
       tags: [batches]
       operationId: restartMany
-      summary: Restart the ended root instances that a filter finds, 1,000 at most
+      summary: Restart up to 1,000 finished root instances that match a filter
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RestartManyRequest'}}}}
       responses:
-        '200': {description: What has become of each., content: {application/json: {schema: {$ref: '#/components/schemas/Restarts'}}}}
+        '200': {description: The result for each instance., content: {application/json: {schema: {$ref: '#/components/schemas/Restarts'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/erasure:
     post:
       tags: [batches]
       operationId: eraseMany
-      summary: Erase the ended instances that a filter finds, with their documents, from the history and from all files
-      description: Skep's own. The files are scrubbed also if the filter finds nothing. It can be repeated after a failure.
+      summary: Erase the finished process instances that match a filter, and their documents, from the history and all files
+      description: Skep extension. The files are scrubbed even if no instance matches the filter. You can repeat the request after a failure.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ErasureRequest'}}}}
       responses:
-        '200': {description: The erasure is in the logs of all partitions., content: {application/json: {schema: {$ref: '#/components/schemas/Erasure'}}}}
+        '200': {description: The erasure was written to the logs of all partitions., content: {application/json: {schema: {$ref: '#/components/schemas/Erasure'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/erasure/dry-run:
     post:
       tags: [batches]
       operationId: tryErasure
-      summary: Count what an erasure would take
+      summary: Count the data that an erasure would remove
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ErasureRequest'}}}}
       responses:
         '200': {description: Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/ErasureExtent'}}}}
@@ -1130,76 +1130,76 @@ paths:
     get:
       tags: [batches]
       operationId: erasureStatus
-      summary: Where values of the last erasure, and so of all before, may still be
+      summary: Get the places that may still contain erased values
       responses:
-        '200': {description: What all replicas and the store of backups tell., content: {application/json: {schema: {$ref: '#/components/schemas/ErasureStatus'}}}}
+        '200': {description: 'The status that the replicas and the backup store report, for the last erasure and all earlier ones.', content: {application/json: {schema: {$ref: '#/components/schemas/ErasureStatus'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/personal-data/masks:
     get:
       tags: [batches]
       operationId: masks
-      summary: Which variables are masked for the caller
+      summary: Get the variables that are masked for the caller
       responses:
-        '200': {description: 'The patterns of their names, none for who may see all.', content: {application/json: {schema: {$ref: '#/components/schemas/Masks'}}}}
+        '200': {description: The patterns of the masked variable names. Empty if the caller can see all variables., content: {application/json: {schema: {$ref: '#/components/schemas/Masks'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/deletion:
     post:
       tags: [batches]
       operationId: deleteMany
-      summary: Forget all ended instances that a filter finds
+      summary: Delete the finished process instances that match a filter
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/incident-resolution:
     post:
       tags: [batches]
       operationId: resolveMany
-      summary: Resolve the incidents of all instances that a filter finds
+      summary: Resolve the incidents of the process instances that match a filter
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/migration:
     post:
       tags: [batches]
       operationId: migrateMany
-      summary: Have all instances that a filter finds go on by another version
+      summary: Migrate the process instances that match a filter
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/MigrateManyRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/migration/dry-run:
     post:
       tags: [batches]
       operationId: tryMigrationOfMany
-      summary: Tell what a batch of migrations would do, and which would be refused
+      summary: Preview a batch migration, including the instances that would be rejected
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/MigrateManyRequest'}}}}
       responses:
-        '200': {description: What would happen. Nothing has changed., content: {application/json: {schema: {$ref: '#/components/schemas/BatchDryRun'}}}}
+        '200': {description: The effects that the request would have. Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/BatchDryRun'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/modification:
     post:
       tags: [batches]
       operationId: modifyMany
-      summary: Move all instances that a filter finds from one element to another
+      summary: Modify the process instances that match a filter by moving them from one element to another
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ModifyManyRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/modification/dry-run:
     post:
       tags: [batches]
       operationId: tryModificationOfMany
-      summary: Tell what a batch of modifications would do, and which would be refused
+      summary: Preview a batch modification, including the instances that would be rejected
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ModifyManyRequest'}}}}
       responses:
-        '200': {description: What would happen. Nothing has changed., content: {application/json: {schema: {$ref: '#/components/schemas/BatchDryRun'}}}}
+        '200': {description: The effects that the request would have. Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/BatchDryRun'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{key}/incident-resolution:
@@ -1208,9 +1208,9 @@ paths:
     post:
       tags: [batches]
       operationId: resolveAllOfInstance
-      summary: Resolve all incidents of an instance
+      summary: Resolve all incidents of a process instance
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/batch-operations/{key}/cancellation:
@@ -1219,9 +1219,9 @@ paths:
     post:
       tags: [batches]
       operationId: cancellationOfBatch
-      summary: End a batch early
+      summary: Cancel a batch operation
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
         default: {$ref: '#/components/responses/Problem'}
@@ -1231,9 +1231,9 @@ paths:
     post:
       tags: [batches]
       operationId: suspensionOfBatch
-      summary: Have a batch stand still
+      summary: Suspend a batch operation
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
         default: {$ref: '#/components/responses/Problem'}
@@ -1243,9 +1243,9 @@ paths:
     post:
       tags: [batches]
       operationId: resumptionOfBatch
-      summary: Have a batch go on
+      summary: Resume a batch operation
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
         '409': {$ref: '#/components/responses/OtherState'}
         default: {$ref: '#/components/responses/Problem'}
@@ -1253,21 +1253,21 @@ paths:
     post:
       tags: [definitions]
       operationId: evaluateExpression
-      summary: Evaluate an expression without a process
+      summary: Evaluate an expression
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/EvaluateExpressionRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/ExpressionEvaluation'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/ExpressionEvaluation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/cluster-variables/global:
     post:
       tags: [definitions]
       operationId: createGlobalClusterVariable
-      summary: Give all processes a value, which expressions see as camunda.vars.env.NAME
+      summary: Create a global cluster variable, which expressions read as camunda.vars.env.NAME
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/CreateClusterVariableRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterVariableValue'}}}}
-        '409': {description: There is one with this name., content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterVariableValue'}}}}
+        '409': {description: A cluster variable with this name already exists., content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/cluster-variables/global/{name}:
     parameters:
@@ -1275,26 +1275,26 @@ paths:
     get:
       tags: [definitions]
       operationId: getGlobalClusterVariable
-      summary: A value that all processes see
+      summary: Get a global cluster variable
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterVariableValue'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterVariableValue'}}}}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
     put:
       tags: [definitions]
       operationId: updateGlobalClusterVariable
-      summary: Change a value that all processes see
+      summary: Update a global cluster variable
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/UpdateClusterVariableRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterVariableValue'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterVariableValue'}}}}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [definitions]
       operationId: deleteGlobalClusterVariable
-      summary: Take a value away from all processes
+      summary: Delete a global cluster variable
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/cluster-variables/tenants/{tenantId}:
@@ -1303,11 +1303,11 @@ paths:
     post:
       tags: [definitions]
       operationId: createTenantClusterVariable
-      summary: Give the processes of a tenant a value, which expressions see as camunda.vars.env.NAME
+      summary: Create a tenant-scoped cluster variable, which expressions read as camunda.vars.env.NAME
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/CreateClusterVariableRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterVariableValue'}}}}
-        '409': {description: There is one with this name., content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterVariableValue'}}}}
+        '409': {description: A cluster variable with this name already exists., content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/cluster-variables/tenants/{tenantId}/{name}:
     parameters:
@@ -1316,33 +1316,33 @@ paths:
     get:
       tags: [definitions]
       operationId: getTenantClusterVariable
-      summary: A value that the processes of a tenant see
+      summary: Get a tenant-scoped cluster variable
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterVariableValue'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterVariableValue'}}}}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
     put:
       tags: [definitions]
       operationId: updateTenantClusterVariable
-      summary: Change a value that the processes of a tenant see
+      summary: Update a tenant-scoped cluster variable
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/UpdateClusterVariableRequest'}}}}
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterVariableValue'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterVariableValue'}}}}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [definitions]
       operationId: deleteTenantClusterVariable
-      summary: Take a value away from the processes of a tenant
+      summary: Delete a tenant-scoped cluster variable
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/secrets/list:
     post:
       tags: [definitions]
       operationId: listSecrets
-      summary: The references of the secrets that the caller may know of
+      summary: List the secret references that the caller is permitted to see
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ListSecretsRequest'}}}}
       responses:
         '200': {description: 'The references, sorted.', content: {application/json: {schema: {$ref: '#/components/schemas/SecretReferences'}}}}
@@ -1351,7 +1351,7 @@ paths:
     post:
       tags: [definitions]
       operationId: resolveSecrets
-      summary: The values of secrets
+      summary: Resolve secret references to their values
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ResolveSecretsRequest'}}}}
       responses:
         '200': {description: Each reference is in one of the two lists., content: {application/json: {schema: {$ref: '#/components/schemas/ResolvedSecrets'}}}}
@@ -1361,26 +1361,26 @@ paths:
     post:
       tags: [documents]
       operationId: createDocument
-      summary: Keep a file, to which processes refer
+      summary: Upload a document
       parameters:
-        - {name: documentId, in: query, schema: {type: string}, description: 'Letters, digits, dots, dashes and underscores; made up if it is left out'}
+        - {name: documentId, in: query, schema: {type: string}, description: 'Letters, digits, dots, dashes and underscores. Generated if omitted'}
         - {name: storeId, in: query, schema: {type: string, enum: [local]}}
       requestBody: {required: true, content: {multipart/form-data: {schema: {$ref: '#/components/schemas/CreateDocumentForTaskRequest'}}}}
       responses:
-        '201': {description: It is synced on a majority of its brokers., content: {application/json: {schema: {$ref: '#/components/schemas/DocumentReference'}}}}
-        '409': {description: There is one with this id., content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}}
+        '201': {description: The document is stored durably on a majority of its brokers., content: {application/json: {schema: {$ref: '#/components/schemas/DocumentReference'}}}}
+        '409': {description: A document with this ID already exists., content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}}
         '413': {description: The file is larger than skep.documents.maxFileSize., content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}}
-        '507': {description: All documents together are at a limit., content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}}
+        '507': {description: The limit on the total size or number of documents has been reached., content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/documents/batch:
     post:
       tags: [documents]
       operationId: createDocuments
-      summary: Keep files, each by itself
+      summary: Upload several documents, each of which succeeds or fails independently
       requestBody: {required: true, content: {multipart/form-data: {schema: {$ref: '#/components/schemas/CreateDocumentsRequest'}}}}
       responses:
-        '201': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedDocuments'}}}}
-        '207': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedDocuments'}}}}
+        '201': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedDocuments'}}}}
+        '207': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedDocuments'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/documents/{documentId}:
     parameters:
@@ -1388,10 +1388,10 @@ paths:
     get:
       tags: [documents]
       operationId: getDocument
-      summary: The content of a document, checked by its hash
+      summary: Download a document, verified against its hash
       parameters:
-        - {name: contentHash, in: query, schema: {type: string}, description: Refused if the content has another}
-        - {name: tenantId, in: query, schema: {type: string}, description: Finds the document only if this tenant can read it}
+        - {name: contentHash, in: query, schema: {type: string}, description: The request is rejected if the content has a different hash}
+        - {name: tenantId, in: query, schema: {type: string}, description: Returns the document only if this tenant can read it}
       responses:
         '200': {description: The file., content: {'*/*': {schema: {type: string, format: binary}}}}
         '404': {$ref: '#/components/responses/Unknown'}
@@ -1401,7 +1401,7 @@ paths:
       operationId: deleteDocument
       summary: Delete a document
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/documents/{documentId}/links:
@@ -1410,10 +1410,10 @@ paths:
     post:
       tags: [documents]
       operationId: linkDocument
-      summary: An address by which anybody can read this content for a while, at any gateway
+      summary: Create a temporary link that allows downloading a document from any gateway without authentication
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/LinkDocumentRequest'}}}}
       responses:
-        '201': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/DocumentLink'}}}}
+        '201': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/DocumentLink'}}}}
         '404': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{key}/statistics/wait-states:
@@ -1422,9 +1422,9 @@ paths:
     get:
       tags: [search]
       operationId: waitStateStatistics
-      summary: How many instances of each element wait
+      summary: Count the waiting element instances of a process instance by element
       responses:
-        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/WaitStateStatisticsList'}}}}
+        '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/WaitStateStatisticsList'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/users:
     post:
@@ -1433,16 +1433,16 @@ paths:
       summary: Create a user
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewUser'}}}}
       responses:
-        '201': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/User'}}}}
+        '201': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/User'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/users/search:
     post:
       tags: [directory]
       operationId: search-users
-      summary: Find users
+      summary: Search users
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/UserPage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/UserPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/users/{username}:
     parameters:
@@ -1450,24 +1450,24 @@ paths:
     get:
       tags: [directory]
       operationId: get-user
-      summary: One of the users
+      summary: Get a user
       responses:
-        '200': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/User'}}}}
+        '200': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/User'}}}}
         default: {$ref: '#/components/responses/Problem'}
     put:
       tags: [directory]
       operationId: updateUser
-      summary: Change a user
+      summary: Update a user
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/UserChange'}}}}
       responses:
-        '200': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/User'}}}}
+        '200': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/User'}}}}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [directory]
       operationId: deleteUser
-      summary: Delete a user with all that is assigned or granted to it
+      summary: Delete a user with its assignments and authorizations
       responses:
-        '204': {description: It is gone.}
+        '204': {description: The entity was deleted.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/groups:
     post:
@@ -1476,16 +1476,16 @@ paths:
       summary: Create a group
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewGroup'}}}}
       responses:
-        '201': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/Group'}}}}
+        '201': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/Group'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/groups/search:
     post:
       tags: [directory]
       operationId: search-groups
-      summary: Find groups
+      summary: Search groups
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/GroupPage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/GroupPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/groups/{groupId}:
     parameters:
@@ -1493,24 +1493,24 @@ paths:
     get:
       tags: [directory]
       operationId: get-group
-      summary: One of the groups
+      summary: Get a group
       responses:
-        '200': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/Group'}}}}
+        '200': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/Group'}}}}
         default: {$ref: '#/components/responses/Problem'}
     put:
       tags: [directory]
       operationId: updateGroup
-      summary: Change a group
+      summary: Update a group
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/GroupChange'}}}}
       responses:
-        '200': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/Group'}}}}
+        '200': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/Group'}}}}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [directory]
       operationId: deleteGroup
-      summary: Delete a group with all that is assigned or granted to it
+      summary: Delete a group with its assignments and authorizations
       responses:
-        '204': {description: It is gone.}
+        '204': {description: The entity was deleted.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/groups/{groupId}/users/search:
     parameters:
@@ -1518,10 +1518,10 @@ paths:
     post:
       tags: [directory]
       operationId: searchUsersOfGroup
-      summary: Find the users of a group
+      summary: Search the users of a group
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/MemberPage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/MemberPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/groups/{groupId}/users/{username}:
     parameters:
@@ -1530,16 +1530,16 @@ paths:
     put:
       tags: [directory]
       operationId: assignUserToGroup
-      summary: Make a user a member of a group
+      summary: Assign a user to a group
       responses:
-        '204': {description: It is one.}
+        '204': {description: The member is assigned.}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [directory]
       operationId: unassignUserFromGroup
-      summary: Take a user out of a group
+      summary: Unassign a user from a group
       responses:
-        '204': {description: It is no member any more.}
+        '204': {description: The member is unassigned.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/groups/{groupId}/clients/search:
     parameters:
@@ -1547,10 +1547,10 @@ paths:
     post:
       tags: [directory]
       operationId: searchClientsOfGroup
-      summary: Find the clients of a group
+      summary: Search the clients of a group
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/MemberPage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/MemberPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/groups/{groupId}/clients/{clientId}:
     parameters:
@@ -1559,16 +1559,16 @@ paths:
     put:
       tags: [directory]
       operationId: assignClientToGroup
-      summary: Make a client a member of a group
+      summary: Assign a client to a group
       responses:
-        '204': {description: It is one.}
+        '204': {description: The member is assigned.}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [directory]
       operationId: unassignClientFromGroup
-      summary: Take a client out of a group
+      summary: Unassign a client from a group
       responses:
-        '204': {description: It is no member any more.}
+        '204': {description: The member is unassigned.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/groups/{groupId}/mapping-rules/search:
     parameters:
@@ -1576,10 +1576,10 @@ paths:
     post:
       tags: [directory]
       operationId: searchMappingRulesOfGroup
-      summary: Find the mapping rules of a group
+      summary: Search the mapping rules of a group
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/MappingRulePage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/MappingRulePage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/groups/{groupId}/mapping-rules/{mappingRuleId}:
     parameters:
@@ -1588,16 +1588,16 @@ paths:
     put:
       tags: [directory]
       operationId: assignMappingRuleToGroup
-      summary: Make a mapping rule a member of a group
+      summary: Assign a mapping rule to a group
       responses:
-        '204': {description: It is one.}
+        '204': {description: The member is assigned.}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [directory]
       operationId: unassignMappingRuleFromGroup
-      summary: Take a mapping rule out of a group
+      summary: Unassign a mapping rule from a group
       responses:
-        '204': {description: It is no member any more.}
+        '204': {description: The member is unassigned.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/groups/{groupId}/roles/search:
     parameters:
@@ -1605,10 +1605,10 @@ paths:
     post:
       tags: [directory]
       operationId: searchRolesOfGroup
-      summary: Find the roles that a group has
+      summary: Search the roles of a group
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/RolePage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/RolePage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/roles:
     post:
@@ -1617,16 +1617,16 @@ paths:
       summary: Create a role
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewRole'}}}}
       responses:
-        '201': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/Role'}}}}
+        '201': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/Role'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/roles/search:
     post:
       tags: [directory]
       operationId: search-roles
-      summary: Find roles
+      summary: Search roles
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/RolePage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/RolePage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/roles/{roleId}:
     parameters:
@@ -1634,24 +1634,24 @@ paths:
     get:
       tags: [directory]
       operationId: get-role
-      summary: One of the roles
+      summary: Get a role
       responses:
-        '200': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/Role'}}}}
+        '200': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/Role'}}}}
         default: {$ref: '#/components/responses/Problem'}
     put:
       tags: [directory]
       operationId: updateRole
-      summary: Change a role
+      summary: Update a role
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RoleChange'}}}}
       responses:
-        '200': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/Role'}}}}
+        '200': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/Role'}}}}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [directory]
       operationId: deleteRole
-      summary: Delete a role with all that is assigned or granted to it
+      summary: Delete a role with its assignments and authorizations
       responses:
-        '204': {description: It is gone.}
+        '204': {description: The entity was deleted.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/roles/{roleId}/users/search:
     parameters:
@@ -1659,10 +1659,10 @@ paths:
     post:
       tags: [directory]
       operationId: searchUsersOfRole
-      summary: Find the users of a role
+      summary: Search the users of a role
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/MemberPage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/MemberPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/roles/{roleId}/users/{username}:
     parameters:
@@ -1671,16 +1671,16 @@ paths:
     put:
       tags: [directory]
       operationId: assignUserToRole
-      summary: Make a user a member of a role
+      summary: Assign a role to a user
       responses:
-        '204': {description: It is one.}
+        '204': {description: The member is assigned.}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [directory]
       operationId: unassignUserFromRole
-      summary: Take a user out of a role
+      summary: Unassign a role from a user
       responses:
-        '204': {description: It is no member any more.}
+        '204': {description: The member is unassigned.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/roles/{roleId}/clients/search:
     parameters:
@@ -1688,10 +1688,10 @@ paths:
     post:
       tags: [directory]
       operationId: searchClientsOfRole
-      summary: Find the clients of a role
+      summary: Search the clients of a role
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/MemberPage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/MemberPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/roles/{roleId}/clients/{clientId}:
     parameters:
@@ -1700,16 +1700,16 @@ paths:
     put:
       tags: [directory]
       operationId: assignClientToRole
-      summary: Make a client a member of a role
+      summary: Assign a role to a client
       responses:
-        '204': {description: It is one.}
+        '204': {description: The member is assigned.}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [directory]
       operationId: unassignClientFromRole
-      summary: Take a client out of a role
+      summary: Unassign a role from a client
       responses:
-        '204': {description: It is no member any more.}
+        '204': {description: The member is unassigned.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/roles/{roleId}/groups/search:
     parameters:
@@ -1717,10 +1717,10 @@ paths:
     post:
       tags: [directory]
       operationId: searchGroupsOfRole
-      summary: Find the groups of a role
+      summary: Search the groups of a role
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/MemberPage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/MemberPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/roles/{roleId}/groups/{groupId}:
     parameters:
@@ -1729,16 +1729,16 @@ paths:
     put:
       tags: [directory]
       operationId: assignGroupToRole
-      summary: Make a group a member of a role
+      summary: Assign a role to a group
       responses:
-        '204': {description: It is one.}
+        '204': {description: The member is assigned.}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [directory]
       operationId: unassignGroupFromRole
-      summary: Take a group out of a role
+      summary: Unassign a role from a group
       responses:
-        '204': {description: It is no member any more.}
+        '204': {description: The member is unassigned.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/roles/{roleId}/mapping-rules/search:
     parameters:
@@ -1746,10 +1746,10 @@ paths:
     post:
       tags: [directory]
       operationId: searchMappingRulesOfRole
-      summary: Find the mapping rules of a role
+      summary: Search the mapping rules of a role
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/MappingRulePage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/MappingRulePage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/roles/{roleId}/mapping-rules/{mappingRuleId}:
     parameters:
@@ -1758,16 +1758,16 @@ paths:
     put:
       tags: [directory]
       operationId: assignMappingRuleToRole
-      summary: Make a mapping rule a member of a role
+      summary: Assign a role to a mapping rule
       responses:
-        '204': {description: It is one.}
+        '204': {description: The member is assigned.}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [directory]
       operationId: unassignMappingRuleFromRole
-      summary: Take a mapping rule out of a role
+      summary: Unassign a role from a mapping rule
       responses:
-        '204': {description: It is no member any more.}
+        '204': {description: The member is unassigned.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/tenants:
     post:
@@ -1776,16 +1776,16 @@ paths:
       summary: Create a tenant
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewTenant'}}}}
       responses:
-        '201': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/Tenant'}}}}
+        '201': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/Tenant'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/tenants/search:
     post:
       tags: [directory]
       operationId: search-tenants
-      summary: Find tenants
+      summary: Search tenants
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/TenantPage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/TenantPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/tenants/{tenantId}:
     parameters:
@@ -1793,24 +1793,24 @@ paths:
     get:
       tags: [directory]
       operationId: get-tenant
-      summary: One of the tenants
+      summary: Get a tenant
       responses:
-        '200': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/Tenant'}}}}
+        '200': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/Tenant'}}}}
         default: {$ref: '#/components/responses/Problem'}
     put:
       tags: [directory]
       operationId: updateTenant
-      summary: Change a tenant
+      summary: Update a tenant
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TenantChange'}}}}
       responses:
-        '200': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/Tenant'}}}}
+        '200': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/Tenant'}}}}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [directory]
       operationId: deleteTenant
-      summary: Delete a tenant with all that is assigned or granted to it
+      summary: Delete a tenant with its assignments and authorizations
       responses:
-        '204': {description: It is gone.}
+        '204': {description: The entity was deleted.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/tenants/{tenantId}/users/search:
     parameters:
@@ -1818,10 +1818,10 @@ paths:
     post:
       tags: [directory]
       operationId: searchUsersOfTenant
-      summary: Find the users of a tenant
+      summary: Search the users of a tenant
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/MemberPage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/MemberPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/tenants/{tenantId}/users/{username}:
     parameters:
@@ -1830,16 +1830,16 @@ paths:
     put:
       tags: [directory]
       operationId: assignUserToTenant
-      summary: Make a user a member of a tenant
+      summary: Assign a user to a tenant
       responses:
-        '204': {description: It is one.}
+        '204': {description: The member is assigned.}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [directory]
       operationId: unassignUserFromTenant
-      summary: Take a user out of a tenant
+      summary: Unassign a user from a tenant
       responses:
-        '204': {description: It is no member any more.}
+        '204': {description: The member is unassigned.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/tenants/{tenantId}/clients/search:
     parameters:
@@ -1847,10 +1847,10 @@ paths:
     post:
       tags: [directory]
       operationId: searchClientsOfTenant
-      summary: Find the clients of a tenant
+      summary: Search the clients of a tenant
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/MemberPage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/MemberPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/tenants/{tenantId}/clients/{clientId}:
     parameters:
@@ -1859,16 +1859,16 @@ paths:
     put:
       tags: [directory]
       operationId: assignClientToTenant
-      summary: Make a client a member of a tenant
+      summary: Assign a client to a tenant
       responses:
-        '204': {description: It is one.}
+        '204': {description: The member is assigned.}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [directory]
       operationId: unassignClientFromTenant
-      summary: Take a client out of a tenant
+      summary: Unassign a client from a tenant
       responses:
-        '204': {description: It is no member any more.}
+        '204': {description: The member is unassigned.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/tenants/{tenantId}/groups/search:
     parameters:
@@ -1876,10 +1876,10 @@ paths:
     post:
       tags: [directory]
       operationId: searchGroupsOfTenant
-      summary: Find the groups of a tenant
+      summary: Search the groups of a tenant
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/MemberPage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/MemberPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/tenants/{tenantId}/groups/{groupId}:
     parameters:
@@ -1888,16 +1888,16 @@ paths:
     put:
       tags: [directory]
       operationId: assignGroupToTenant
-      summary: Make a group a member of a tenant
+      summary: Assign a group to a tenant
       responses:
-        '204': {description: It is one.}
+        '204': {description: The member is assigned.}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [directory]
       operationId: unassignGroupFromTenant
-      summary: Take a group out of a tenant
+      summary: Unassign a group from a tenant
       responses:
-        '204': {description: It is no member any more.}
+        '204': {description: The member is unassigned.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/tenants/{tenantId}/roles/search:
     parameters:
@@ -1905,10 +1905,10 @@ paths:
     post:
       tags: [directory]
       operationId: searchRolesOfTenant
-      summary: Find the roles of a tenant
+      summary: Search the roles of a tenant
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/RolePage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/RolePage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/tenants/{tenantId}/roles/{roleId}:
     parameters:
@@ -1917,16 +1917,16 @@ paths:
     put:
       tags: [directory]
       operationId: assignRoleToTenant
-      summary: Make a role a member of a tenant
+      summary: Assign a role to a tenant
       responses:
-        '204': {description: It is one.}
+        '204': {description: The member is assigned.}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [directory]
       operationId: unassignRoleFromTenant
-      summary: Take a role out of a tenant
+      summary: Unassign a role from a tenant
       responses:
-        '204': {description: It is no member any more.}
+        '204': {description: The member is unassigned.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/tenants/{tenantId}/mapping-rules/search:
     parameters:
@@ -1934,10 +1934,10 @@ paths:
     post:
       tags: [directory]
       operationId: searchMappingRulesOfTenant
-      summary: Find the mapping rules of a tenant
+      summary: Search the mapping rules of a tenant
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/MappingRulePage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/MappingRulePage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/tenants/{tenantId}/mapping-rules/{mappingRuleId}:
     parameters:
@@ -1946,16 +1946,16 @@ paths:
     put:
       tags: [directory]
       operationId: assignMappingRuleToTenant
-      summary: Make a mapping rule a member of a tenant
+      summary: Assign a mapping rule to a tenant
       responses:
-        '204': {description: It is one.}
+        '204': {description: The member is assigned.}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [directory]
       operationId: unassignMappingRuleFromTenant
-      summary: Take a mapping rule out of a tenant
+      summary: Unassign a mapping rule from a tenant
       responses:
-        '204': {description: It is no member any more.}
+        '204': {description: The member is unassigned.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/mapping-rules:
     post:
@@ -1964,16 +1964,16 @@ paths:
       summary: Create a mapping rule
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewMappingRule'}}}}
       responses:
-        '201': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/MappingRule'}}}}
+        '201': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/MappingRule'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/mapping-rules/search:
     post:
       tags: [directory]
       operationId: search-mapping-rules
-      summary: Find mapping rules
+      summary: Search mapping rules
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/MappingRulePage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/MappingRulePage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/mapping-rules/{mappingRuleId}:
     parameters:
@@ -1981,52 +1981,52 @@ paths:
     get:
       tags: [directory]
       operationId: get-mapping-rule
-      summary: One of the mapping rules
+      summary: Get a mapping rule
       responses:
-        '200': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/MappingRule'}}}}
+        '200': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/MappingRule'}}}}
         default: {$ref: '#/components/responses/Problem'}
     put:
       tags: [directory]
       operationId: updateMappingRule
-      summary: Change a mapping rule
+      summary: Update a mapping rule
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/MappingRuleChange'}}}}
       responses:
-        '200': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/MappingRule'}}}}
+        '200': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/MappingRule'}}}}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [directory]
       operationId: deleteMappingRule
-      summary: Delete a mapping rule with all that is assigned or granted to it
+      summary: Delete a mapping rule with its assignments and authorizations
       responses:
-        '204': {description: It is gone.}
+        '204': {description: The entity was deleted.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/authorizations:
     post:
       tags: [directory]
       operationId: createAuthorization
-      summary: Give permissions
+      summary: Create an authorization
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewAuthorization'}}}}
       responses:
-        '201': {description: Its key., content: {application/json: {schema: {$ref: '#/components/schemas/AuthorizationCreated'}}}}
+        '201': {description: The key of the authorization., content: {application/json: {schema: {$ref: '#/components/schemas/AuthorizationCreated'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/authorizations/search:
     post:
       tags: [directory]
       operationId: search-authorizations
-      summary: Find authorizations
+      summary: Search authorizations
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/AuthorizationPage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/AuthorizationPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/authorizations/explanation:
     post:
       tags: [directory]
       operationId: explainAuthorizations
-      summary: Why somebody may do something, or may not
-      description: Everybody may ask about themselves. To ask about others, or with claims, takes READ on AUTHORIZATION.
+      summary: Explain why an action is permitted or denied
+      description: Every caller can request an explanation of their own permissions. Explaining another owner's permissions, or passing claims, requires READ on AUTHORIZATION.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ExplainAuthorizationsRequest'}}}}
       responses:
-        '200': {description: The answer., content: {application/json: {schema: {$ref: '#/components/schemas/Explanation'}}}}
+        '200': {description: The explanation., content: {application/json: {schema: {$ref: '#/components/schemas/Explanation'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/authorizations/{authorizationKey}:
     parameters:
@@ -2034,9 +2034,9 @@ paths:
     get:
       tags: [directory]
       operationId: get-authorization
-      summary: One of the authorizations
+      summary: Get an authorization
       responses:
-        '200': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/Authorization'}}}}
+        '200': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/Authorization'}}}}
         default: {$ref: '#/components/responses/Problem'}
     put:
       tags: [directory]
@@ -2044,23 +2044,23 @@ paths:
       summary: Replace an authorization
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewAuthorization'}}}}
       responses:
-        '204': {description: It is replaced.}
+        '204': {description: The authorization was replaced.}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [directory]
       operationId: deleteAuthorization
-      summary: Take permissions away
+      summary: Delete an authorization
       responses:
-        '204': {description: It is gone.}
+        '204': {description: The entity was deleted.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/global-task-listeners:
     post:
       tags: [definitions]
       operationId: createGlobalTaskListener
-      summary: Have a worker hear of the tasks for people of all processes
+      summary: Create a global user task listener
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/GlobalListenerRequest'}}}}
       responses:
-        '201': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/GlobalListener'}}}}
+        '201': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/GlobalListener'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/global-task-listeners/{id}:
     parameters:
@@ -2068,33 +2068,33 @@ paths:
     get:
       tags: [definitions]
       operationId: getGlobalTaskListener
-      summary: Who hears of the tasks for people of all processes
+      summary: Get a global user task listener
       responses:
-        '200': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/GlobalListener'}}}}
+        '200': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/GlobalListener'}}}}
         default: {$ref: '#/components/responses/Problem'}
     put:
       tags: [definitions]
       operationId: updateGlobalTaskListener
-      summary: Change what a global listener hears of
+      summary: Update a global user task listener
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/GlobalListenerRequest'}}}}
       responses:
-        '200': {description: It., content: {application/json: {schema: {$ref: '#/components/schemas/GlobalListener'}}}}
+        '200': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/GlobalListener'}}}}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [definitions]
       operationId: deleteGlobalTaskListener
-      summary: End a global listener
+      summary: Delete a global user task listener
       responses:
-        '204': {description: It is gone.}
+        '204': {description: The entity was deleted.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/global-task-listeners/search:
     post:
       tags: [definitions]
       operationId: searchGlobalTaskListeners
-      summary: Find global listeners
+      summary: Search global user task listeners
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/GlobalListenerSearch'}}}}
       responses:
-        '200': {description: A page of what was found., content: {application/json: {schema: {$ref: '#/components/schemas/GlobalListenerPage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/GlobalListenerPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{key}/deletion:
     parameters:
@@ -2102,10 +2102,10 @@ paths:
     post:
       tags: [instances]
       operationId: deleteProcessInstance
-      summary: Forget an instance that has ended
+      summary: Delete a finished process instance
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/OperationReferenceRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/decision-instances/{key}/deletion:
     parameters:
@@ -2113,19 +2113,19 @@ paths:
     post:
       tags: [definitions]
       operationId: deleteDecisionEvaluation
-      summary: Forget decisions that were evaluated together
+      summary: Delete the decision instances of one evaluation
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/OperationReferenceRequest'}}}}
       responses:
-        '204': {description: It is done.}
+        '204': {description: The request succeeded.}
         default: {$ref: '#/components/responses/Problem'}
   /v2/decision-instances/deletion:
     post:
       tags: [batches]
       operationId: deleteDecisionInstances
-      summary: Forget all evaluated decisions that a filter finds
+      summary: Delete the decision instances that match a filter
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/DeleteDecisionInstancesRequest'}}}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/deployed-files/{key}/content:
     parameters:
@@ -2133,9 +2133,9 @@ paths:
     get:
       tags: [search]
       operationId: deployedFileContent
-      summary: The file of a process, of decisions, of a form or of another resource, as it was deployed
+      summary: Download a BPMN, DMN, form or other file as it was deployed
       responses:
-        '200': {description: Its bytes., content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+        '200': {description: The content of the file., content: {application/octet-stream: {schema: {type: string, format: binary}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/resources/{key}/content:
     parameters:
@@ -2143,9 +2143,9 @@ paths:
     get:
       tags: [search]
       operationId: resourceContent
-      summary: A deployed file that is neither a process nor a decision nor a form
+      summary: Get the content of a resource that is not a process, decision or form
       responses:
-        '200': {description: The file as text in UTF-8; in place of bytes that are none there is U+FFFD., content: {text/plain: {schema: {type: string}}}}
+        '200': {description: The file as UTF-8 text. Invalid bytes are replaced with U+FFFD., content: {text/plain: {schema: {type: string}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/resources/{key}/content/binary:
     parameters:
@@ -2153,7 +2153,7 @@ paths:
     get:
       tags: [search]
       operationId: resourceBytes
-      summary: The same file, byte for byte
+      summary: Get the binary content of a resource
       responses:
         '200': {description: The file., content: {application/octet-stream: {schema: {type: string, format: binary}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -2163,7 +2163,7 @@ paths:
     post:
       tags: [search]
       operationId: searchVariableNames
-      summary: The names of the variables that instances of a definition have
+      summary: Search the variable names used by instances of a process definition
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/VariableStatisticsRequest'}}}}
       responses:
         '200': {description: A page of names., content: {application/json: {schema: {$ref: '#/components/schemas/VariableNamePage'}}}}
@@ -2172,123 +2172,123 @@ paths:
     get:
       tags: [search]
       operationId: countJobs
-      summary: How many jobs were created, completed and failed within some time
+      summary: Count the jobs that were created, completed and failed in a period
       parameters:
         - {name: from, in: query, required: true, schema: {type: string, format: date-time}}
         - {name: to, in: query, required: true, schema: {type: string, format: date-time}}
         - {name: jobType, in: query, required: false, schema: {type: string}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/JobStatistics'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/JobStatistics'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/jobs/statistics/by-types:
     post:
       tags: [search]
       operationId: countJobsByType
-      summary: The same for each type of job
+      summary: Get job statistics by job type
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/JobStatisticsRequest'}}}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/JobTypeStatisticsPage'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/JobTypeStatisticsPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/job-types:
     get:
       tags: [jobs]
       operationId: getJobTypes
-      summary: The job types that have a setting, and the processes whose jobs are paused
+      summary: List job type settings and the processes whose jobs are paused
       responses:
-        '200': {description: Those of the caller's tenants., content: {application/json: {schema: {$ref: '#/components/schemas/JobTypeSettings'}}}}
+        '200': {description: The settings of the caller's tenants., content: {application/json: {schema: {$ref: '#/components/schemas/JobTypeSettings'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/job-types/{jobType}/limit:
     parameters:
       - {name: jobType, in: path, required: true, schema: {type: string}}
-      - {name: tenantId, in: query, description: Needed where there are tenants., schema: {type: string}}
+      - {name: tenantId, in: query, description: Required if multi-tenancy is enabled., schema: {type: string}}
     put:
       tags: [jobs]
       operationId: limitJobType
-      summary: Limit how many jobs of a type workers get, in place of the limit before
+      summary: Set or replace the activation limit of a job type
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/JobLimitRequest'}}}}
       responses:
-        '204': {description: 'All partitions go by it, or five seconds have passed.'}
+        '204': {description: 'All partitions have applied the change, or five seconds have passed.'}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [jobs]
       operationId: removeJobLimit
       summary: Remove the limit of a job type
       responses:
-        '204': {description: 'All partitions go by it, or five seconds have passed.'}
+        '204': {description: 'All partitions have applied the change, or five seconds have passed.'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/job-types/{jobType}/retry-policy:
     parameters:
       - {name: jobType, in: path, required: true, schema: {type: string}}
-      - {name: tenantId, in: query, description: Needed where there are tenants., schema: {type: string}}
+      - {name: tenantId, in: query, description: Required if multi-tenancy is enabled., schema: {type: string}}
     put:
       tags: [jobs]
       operationId: setRetryPolicy
-      summary: Say how long failed jobs of a type wait, and which errors are not retried
+      summary: Set the retry policy of a job type
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RetryPolicyRequest'}}}}
       responses:
-        '204': {description: 'All partitions go by it, or five seconds have passed.'}
+        '204': {description: 'All partitions have applied the change, or five seconds have passed.'}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [jobs]
       operationId: removeRetryPolicy
       summary: Remove the retry policy of a job type
       responses:
-        '204': {description: 'All partitions go by it, or five seconds have passed.'}
+        '204': {description: 'All partitions have applied the change, or five seconds have passed.'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/job-types/{jobType}/pause:
     parameters:
       - {name: jobType, in: path, required: true, schema: {type: string}}
-      - {name: tenantId, in: query, description: Needed where there are tenants., schema: {type: string}}
+      - {name: tenantId, in: query, description: Required if multi-tenancy is enabled., schema: {type: string}}
     put:
       tags: [jobs]
       operationId: pauseJobType
-      summary: Hand out no jobs of a type
+      summary: Pause job activation for a job type
       responses:
-        '204': {description: 'All partitions go by it, or five seconds have passed.'}
+        '204': {description: 'All partitions have applied the change, or five seconds have passed.'}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [jobs]
       operationId: resumeJobType
-      summary: Hand out the jobs of a type again
+      summary: Resume job activation for a job type
       responses:
-        '204': {description: 'All partitions go by it, or five seconds have passed.'}
+        '204': {description: 'All partitions have applied the change, or five seconds have passed.'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/paused-processes/{processDefinitionId}:
     parameters:
       - {name: processDefinitionId, in: path, required: true, schema: {type: string}}
-      - {name: tenantId, in: query, description: Needed where there are tenants., schema: {type: string}}
+      - {name: tenantId, in: query, description: Required if multi-tenancy is enabled., schema: {type: string}}
     put:
       tags: [jobs]
       operationId: pauseProcess
-      summary: Hand out no jobs of a process
+      summary: Pause job activation for a process
       responses:
-        '204': {description: 'All partitions go by it, or five seconds have passed.'}
+        '204': {description: 'All partitions have applied the change, or five seconds have passed.'}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [jobs]
       operationId: resumeProcess
-      summary: Hand out the jobs of a process again
+      summary: Resume job activation for a process
       responses:
-        '204': {description: 'All partitions go by it, or five seconds have passed.'}
+        '204': {description: 'All partitions have applied the change, or five seconds have passed.'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/workers:
     get:
       tags: [search]
       operationId: getWorkers
-      summary: How each type of job is served, and who asks for it at any gateway
+      summary: List job types with their job counts and their workers on all gateways
       parameters:
-        - {name: minutes, in: query, description: How far back jobs are counted., schema: {type: integer, minimum: 1, maximum: 10080, default: 15}}
-        - {name: jobType, in: query, description: Only this type., schema: {type: string}}
+        - {name: minutes, in: query, description: The number of past minutes for which jobs are counted., schema: {type: integer, minimum: 1, maximum: 10080, default: 15}}
+        - {name: jobType, in: query, description: Returns only this job type., schema: {type: string}}
       responses:
-        '200': {description: 'Types with open jobs, recent jobs or pollers. Those with a backlog that nobody asks for come first.', content: {application/json: {schema: {$ref: '#/components/schemas/Workers'}}}}
+        '200': {description: 'Job types with open jobs, recent jobs or workers. Types with a backlog and no worker come first.', content: {application/json: {schema: {$ref: '#/components/schemas/Workers'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/webhooks:
     get:
       tags: [search]
       operationId: getWebhooks
-      summary: Which webhooks listen, and why others do not
+      summary: List webhooks, with the reason if one is inactive
       responses:
-        '200': {description: 'The webhooks of newest versions, and of older ones that listen. Those that do not listen come first.', content: {application/json: {schema: {$ref: '#/components/schemas/Webhooks'}}}}
+        '200': {description: 'The webhooks of the latest process versions, and the active webhooks of older versions. Inactive webhooks come first.', content: {application/json: {schema: {$ref: '#/components/schemas/Webhooks'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/messages/{key}/diagnosis:
     parameters:
@@ -2296,77 +2296,77 @@ paths:
     get:
       tags: [search]
       operationId: diagnoseMessage
-      summary: Which instances have had a message, or why none has
+      summary: Get the instances that a message was correlated to, or why it was not correlated
       responses:
-        '200': {description: What has become of it., content: {application/json: {schema: {$ref: '#/components/schemas/MessageDiagnosis'}}}}
+        '200': {description: The diagnosis of the message., content: {application/json: {schema: {$ref: '#/components/schemas/MessageDiagnosis'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/jobs/statistics/by-workers:
     post:
       tags: [search]
       operationId: countJobsByWorker
-      summary: The same for each worker of a type of job
+      summary: Get job statistics of a job type by worker
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/JobStatisticsRequest'}}}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/JobWorkerStatisticsPage'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/JobWorkerStatisticsPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/jobs/statistics/errors:
     post:
       tags: [search]
       operationId: countJobErrors
-      summary: How many workers had which error
+      summary: Count workers by job error
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/JobStatisticsRequest'}}}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/JobErrorStatisticsPage'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/JobErrorStatisticsPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-definitions/statistics/durations:
     post:
       tags: [search]
       operationId: durations
-      summary: How long the instances and elements of a process take
+      summary: Get duration statistics of a process and its elements
       description: >-
-        Skep's own. Counts what has ended in the period. The filter needs processDefinitionId or processDefinitionKey; a
-        process of which nothing is known gets 404.
+        Skep extension. Counts the instances and elements that ended in the period. The filter requires processDefinitionId or
+        processDefinitionKey. An unknown process returns 404.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/DurationsRequest'}}}}
       responses:
-        '200': {description: The figures., content: {application/json: {schema: {$ref: '#/components/schemas/Durations'}}}}
+        '200': {description: The statistics., content: {application/json: {schema: {$ref: '#/components/schemas/Durations'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-definitions/statistics/throughput:
     post:
       tags: [search]
       operationId: throughput
-      summary: How many instances start and end, and how many incidents are raised, over time
-      description: Skep's own. Of all processes, unless the filter names one.
+      summary: Get the number of started instances, finished instances and incidents over time
+      description: Skep extension. Covers all processes unless the filter selects one.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ThroughputRequest'}}}}
       responses:
-        '200': {description: The figures., content: {application/json: {schema: {$ref: '#/components/schemas/Throughput'}}}}
+        '200': {description: The statistics., content: {application/json: {schema: {$ref: '#/components/schemas/Throughput'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-definitions/statistics/message-subscriptions:
     post:
       tags: [search]
       operationId: countSubscriptionsByProcess
-      summary: How many instances of each process version wait for messages
+      summary: Count the instances that wait for messages, by process version
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/MessageSubscriptionStatisticsRequest'}}}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/SubscriptionStatisticsPage'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/SubscriptionStatisticsPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/system/usage-metrics:
     get:
       tags: [search]
       operationId: usageMetrics
-      summary: How much was done within some time
+      summary: Get usage metrics for a period
       parameters:
         - {name: startTime, in: query, required: true, schema: {type: string, format: date-time}}
         - {name: endTime, in: query, required: true, schema: {type: string, format: date-time}}
         - {name: tenantId, in: query, required: false, schema: {type: string}}
         - {name: withTenants, in: query, required: false, schema: {type: boolean}}
       responses:
-        '200': {description: What was asked for., content: {application/json: {schema: {$ref: '#/components/schemas/UsageMetrics'}}}}
+        '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/UsageMetrics'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/search:
     post:
       tags: [search]
       operationId: search-process-instances
-      summary: Find process instances
+      summary: Search process instances
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ProcessInstanceSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/ProcessInstancePage'}}}}
@@ -2377,15 +2377,15 @@ paths:
     get:
       tags: [search]
       operationId: get-process-instances
-      summary: Get one of the process instances by its key
+      summary: Get a process instance
       responses:
-        '200': {description: The item., content: {application/json: {schema: {$ref: '#/components/schemas/ProcessInstance'}}}}
+        '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/ProcessInstance'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/element-instances/search:
     post:
       tags: [search]
       operationId: search-element-instances
-      summary: Find element instances
+      summary: Search element instances
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ElementInstanceSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/ElementInstancePage'}}}}
@@ -2396,15 +2396,15 @@ paths:
     get:
       tags: [search]
       operationId: get-element-instances
-      summary: Get one of the element instances by its key
+      summary: Get an element instance
       responses:
-        '200': {description: The item., content: {application/json: {schema: {$ref: '#/components/schemas/ElementInstance'}}}}
+        '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/ElementInstance'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/variables/search:
     post:
       tags: [search]
       operationId: search-variables
-      summary: Find variables
+      summary: Search variables
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/VariableSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/VariablePage'}}}}
@@ -2415,15 +2415,15 @@ paths:
     get:
       tags: [search]
       operationId: get-variables
-      summary: Get one of the variables by its key
+      summary: Get a variable
       responses:
-        '200': {description: The item., content: {application/json: {schema: {$ref: '#/components/schemas/Variable'}}}}
+        '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/Variable'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/incidents/search:
     post:
       tags: [search]
       operationId: search-incidents
-      summary: Find incidents
+      summary: Search incidents
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/IncidentSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/IncidentPage'}}}}
@@ -2434,15 +2434,15 @@ paths:
     get:
       tags: [search]
       operationId: get-incidents
-      summary: Get one of the incidents by its key
+      summary: Get an incident
       responses:
-        '200': {description: The item., content: {application/json: {schema: {$ref: '#/components/schemas/Incident'}}}}
+        '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/Incident'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/jobs/search:
     post:
       tags: [search]
       operationId: search-jobs
-      summary: Find jobs
+      summary: Search jobs
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/JobSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/JobPage'}}}}
@@ -2451,7 +2451,7 @@ paths:
     post:
       tags: [search]
       operationId: search-user-tasks
-      summary: Find user tasks
+      summary: Search user tasks
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/UserTaskSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/UserTaskPage'}}}}
@@ -2460,7 +2460,7 @@ paths:
     post:
       tags: [search]
       operationId: search-tasks
-      summary: Find tasks
+      summary: Search tasks
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/TaskSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/TaskPage'}}}}
@@ -2471,15 +2471,15 @@ paths:
     get:
       tags: [search]
       operationId: get-tasks
-      summary: Get one of the tasks by its key
+      summary: Get a task
       responses:
-        '200': {description: The item., content: {application/json: {schema: {$ref: '#/components/schemas/Task'}}}}
+        '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/Task'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-definitions/search:
     post:
       tags: [search]
       operationId: search-process-definitions
-      summary: Find process definitions
+      summary: Search process definitions
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ProcessDefinitionSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/ProcessDefinitionPage'}}}}
@@ -2490,15 +2490,15 @@ paths:
     get:
       tags: [search]
       operationId: get-process-definitions
-      summary: Get one of the process definitions by its key
+      summary: Get a process definition
       responses:
-        '200': {description: The item., content: {application/json: {schema: {$ref: '#/components/schemas/ProcessDefinition'}}}}
+        '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/ProcessDefinition'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/message-subscriptions/search:
     post:
       tags: [search]
       operationId: search-message-subscriptions
-      summary: Find message subscriptions
+      summary: Search message subscriptions
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/MessageSubscriptionSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/MessageSubscriptionPage'}}}}
@@ -2507,7 +2507,7 @@ paths:
     post:
       tags: [search]
       operationId: search-correlated-message-subscriptions
-      summary: Find correlated message subscriptions
+      summary: Search correlated message subscriptions
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/CorrelatedMessageSubscriptionSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/CorrelatedMessageSubscriptionPage'}}}}
@@ -2516,7 +2516,7 @@ paths:
     post:
       tags: [search]
       operationId: search-decision-instances
-      summary: Find decision instances
+      summary: Search decision instances
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DecisionInstanceSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/DecisionInstancePage'}}}}
@@ -2527,15 +2527,15 @@ paths:
     get:
       tags: [search]
       operationId: get-decision-instances
-      summary: Get one of the decision instances by its key
+      summary: Get a decision instance
       responses:
-        '200': {description: The item., content: {application/json: {schema: {$ref: '#/components/schemas/DecisionInstance'}}}}
+        '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/DecisionInstance'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/decision-definitions/search:
     post:
       tags: [search]
       operationId: search-decision-definitions
-      summary: Find decision definitions
+      summary: Search decision definitions
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DecisionDefinitionSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/DecisionDefinitionPage'}}}}
@@ -2546,15 +2546,15 @@ paths:
     get:
       tags: [search]
       operationId: get-decision-definitions
-      summary: Get one of the decision definitions by its key
+      summary: Get a decision definition
       responses:
-        '200': {description: The item., content: {application/json: {schema: {$ref: '#/components/schemas/DecisionDefinition'}}}}
+        '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/DecisionDefinition'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/decision-requirements/search:
     post:
       tags: [search]
       operationId: search-decision-requirements
-      summary: Find decision requirements
+      summary: Search decision requirements
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DecisionRequirementsSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/DecisionRequirementsPage'}}}}
@@ -2565,15 +2565,15 @@ paths:
     get:
       tags: [search]
       operationId: get-decision-requirements
-      summary: Get one of the decision requirements by its key
+      summary: Get decision requirements
       responses:
-        '200': {description: The item., content: {application/json: {schema: {$ref: '#/components/schemas/DecisionRequirements'}}}}
+        '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/DecisionRequirements'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/forms/search:
     post:
       tags: [search]
       operationId: search-forms
-      summary: Find forms
+      summary: Search forms
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/FormSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/FormPage'}}}}
@@ -2584,15 +2584,15 @@ paths:
     get:
       tags: [search]
       operationId: get-forms
-      summary: Get one of the forms by its key
+      summary: Get a form
       responses:
-        '200': {description: The item., content: {application/json: {schema: {$ref: '#/components/schemas/Form'}}}}
+        '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/Form'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/resources/search:
     post:
       tags: [search]
       operationId: search-resources
-      summary: Find resources
+      summary: Search resources
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ResourceSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/ResourcePage'}}}}
@@ -2603,15 +2603,15 @@ paths:
     get:
       tags: [search]
       operationId: get-resources
-      summary: Get one of the resources by its key
+      summary: Get a resource
       responses:
-        '200': {description: The item., content: {application/json: {schema: {$ref: '#/components/schemas/Resource'}}}}
+        '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/Resource'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/deployed-files/search:
     post:
       tags: [search]
       operationId: search-deployed-files
-      summary: Find deployed files
+      summary: Search deployed files
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DeployedFileSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/DeployedFilePage'}}}}
@@ -2622,15 +2622,15 @@ paths:
     get:
       tags: [search]
       operationId: get-deployed-files
-      summary: Get one of the deployed files by its key
+      summary: Get a deployed file
       responses:
-        '200': {description: The item., content: {application/json: {schema: {$ref: '#/components/schemas/DeployedFile'}}}}
+        '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/DeployedFile'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/batch-operations/search:
     post:
       tags: [search]
       operationId: search-batch-operations
-      summary: Find batch operations
+      summary: Search batch operations
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/BatchOperationSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/BatchOperationPage'}}}}
@@ -2641,15 +2641,15 @@ paths:
     get:
       tags: [search]
       operationId: get-batch-operations
-      summary: Get one of the batch operations by its key
+      summary: Get a batch operation
       responses:
-        '200': {description: The item., content: {application/json: {schema: {$ref: '#/components/schemas/BatchOperation'}}}}
+        '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/BatchOperation'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/batch-operation-items/search:
     post:
       tags: [search]
       operationId: search-batch-operation-items
-      summary: Find batch operation items
+      summary: Search batch operation items
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/BatchOperationItemSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/BatchOperationItemPage'}}}}
@@ -2658,7 +2658,7 @@ paths:
     post:
       tags: [search]
       operationId: search-cluster-variables
-      summary: Find cluster variables
+      summary: Search cluster variables
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ClusterVariableSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterVariablePage'}}}}
@@ -2667,7 +2667,7 @@ paths:
     post:
       tags: [search]
       operationId: search-element-instances/wait-states
-      summary: Find element instances/wait states
+      summary: Search the wait states of element instances
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/WaitStateSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/WaitStatePage'}}}}
@@ -2676,7 +2676,7 @@ paths:
     post:
       tags: [search]
       operationId: search-variable-values
-      summary: Find variable values
+      summary: Search variable values
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/VariableValueSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/VariableValuePage'}}}}
@@ -2687,15 +2687,15 @@ paths:
     get:
       tags: [search]
       operationId: get-variable-values
-      summary: Get one of the variable values by its key
+      summary: Get a variable value
       responses:
-        '200': {description: The item., content: {application/json: {schema: {$ref: '#/components/schemas/VariableValue'}}}}
+        '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/VariableValue'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/timers/search:
     post:
       tags: [search]
       operationId: search-timers
-      summary: Find timers
+      summary: Search timers
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/TimerSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/TimerPage'}}}}
@@ -2704,7 +2704,7 @@ paths:
     post:
       tags: [search]
       operationId: search-messages
-      summary: Find messages
+      summary: Search messages
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/MessageSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/MessagePage'}}}}
@@ -2715,15 +2715,15 @@ paths:
     get:
       tags: [search]
       operationId: get-messages
-      summary: Get one of the messages by its key
+      summary: Get a message
       responses:
-        '200': {description: The item., content: {application/json: {schema: {$ref: '#/components/schemas/Message'}}}}
+        '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/Message'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/message-start-events/search:
     post:
       tags: [search]
       operationId: search-message-start-events
-      summary: Find message start events
+      summary: Search message start events
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/MessageStartSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/MessageStartPage'}}}}
@@ -2732,7 +2732,7 @@ paths:
     post:
       tags: [search]
       operationId: search-audit-logs
-      summary: Find audit logs
+      summary: Search the audit log
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/AuditLogSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/AuditLogPage'}}}}
@@ -2743,32 +2743,32 @@ paths:
     get:
       tags: [search]
       operationId: get-audit-logs
-      summary: Get one of the audit logs by its key
+      summary: Get an audit log entry
       responses:
-        '200': {description: The item., content: {application/json: {schema: {$ref: '#/components/schemas/AuditLog'}}}}
+        '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/AuditLog'}}}}
         default: {$ref: '#/components/responses/Problem'}
 components:
   responses:
     Problem:
-      description: It was not done, or nobody knows; the title tells programs why and the detail people.
+      description: The request failed, or its outcome is unknown. The title is a machine-readable reason, and the detail is a human-readable explanation.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Refused:
-      description: The request cannot be read or makes no sense.
+      description: The request is malformed or invalid.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Forbidden:
-      description: Whoever asks may not do this.
+      description: The caller is not permitted to perform this operation.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Unknown:
-      description: There is nothing with this key or name.
+      description: No entity with this key or name exists.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     OtherState:
-      description: It is there, but not in a state in which this can be done.
+      description: The entity exists, but its state does not allow this operation.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     NotNow:
-      description: There is too much to do, or a partition has no leader. It was not done and can be sent again.
+      description: The cluster is overloaded, or a partition has no leader. The request was not processed and can be retried.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     TooLate:
-      description: There was no answer in time. It may have been done.
+      description: The request timed out. It may have been processed.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
   schemas:
     ActivateAdHocActivitiesRequest:
@@ -2776,20 +2776,20 @@ components:
       required: [elements]
       properties:
         elements: {type: array, items: {$ref: '#/components/schemas/ElementWithVariables'}}
-        cancelRemainingInstances: {type: boolean, description: Whether what is active in it ends}
+        cancelRemainingInstances: {type: boolean, description: Whether to cancel the active element instances in the ad-hoc sub-process}
     ActivateJobsRequest:
       type: object
       required: [type, timeout, maxJobsToActivate]
       properties:
         type: {type: string}
-        timeout: {type: integer, format: int64, description: 'How long the jobs are yours, in milliseconds'}
+        timeout: {type: integer, format: int64, description: 'How long the jobs stay locked to this worker, in milliseconds'}
         maxJobsToActivate: {type: integer, format: int32}
-        worker: {type: string, description: 'Your name, for people who look'}
-        fetchVariable: {type: array, items: {type: string}, description: Which variables to hand out; all if there are none here}
-        requestTimeout: {type: integer, format: int64, description: "How long to wait for the first job, in milliseconds; 0 for the server's default, below 0 for not at all"}
+        worker: {type: string, description: 'The name of the worker, for monitoring'}
+        fetchVariable: {type: array, items: {type: string}, description: 'The variables to return with each job. If empty, all variables are returned'}
+        requestTimeout: {type: integer, format: int64, description: "How long to wait for the first job, in milliseconds. 0 uses the server's default, and a negative value disables long polling"}
         tenantIds: {type: array, items: {type: string}}
         tenantFilter: {type: string, enum: [PROVIDED, ASSIGNED]}
-        withLease: {type: [boolean, 'null'], description: 'Gives each job a new lease token. Without it, jobs that have ever had one are left out'}
+        withLease: {type: [boolean, 'null'], description: 'Issues a new lease token for each job. Without it, jobs that have ever been leased are not activated'}
     ActivatedJob:
       type: object
       required: [type, processDefinitionId, processDefinitionVersion, elementId, customHeaders, worker, retries, deadline, variables, tenantId, jobKey, processInstanceKey, processDefinitionKey, elementInstanceKey, kind, listenerEventType, userTask, tags, rootProcessInstanceKey, priority, businessId, physicalTenantId, jobLeaseToken, leaseToken]
@@ -2801,7 +2801,7 @@ components:
         customHeaders: {type: object, additionalProperties: true}
         worker: {type: string}
         retries: {type: integer, format: int32}
-        deadline: {type: integer, format: int64, description: 'Until when it is yours, milliseconds since 1970 in UTC'}
+        deadline: {type: integer, format: int64, description: 'When the job times out, in milliseconds since the Unix epoch'}
         variables: {type: object, additionalProperties: true}
         tenantId: {type: string}
         jobKey: {$ref: '#/components/schemas/Key'}
@@ -2810,19 +2810,19 @@ components:
         elementInstanceKey: {$ref: '#/components/schemas/Key'}
         kind: {type: string, enum: [BPMN_ELEMENT, EXECUTION_LISTENER, TASK_LISTENER, AD_HOC_SUB_PROCESS]}
         listenerEventType: {type: string}
-        userTask: {oneOf: [{$ref: '#/components/schemas/ActivatedUserTask'}, {type: 'null'}], description: The task that a listener is asked about}
+        userTask: {oneOf: [{$ref: '#/components/schemas/ActivatedUserTask'}, {type: 'null'}], description: 'The user task, if this is a task listener job'}
         tags: {type: array, items: {type: string}}
         rootProcessInstanceKey: {type: [string, 'null'], pattern: '^-?[0-9]+$'}
         priority: {type: integer, format: int32}
         businessId: {type: [string, 'null']}
         physicalTenantId: {type: string, example: default}
-        jobLeaseToken: {type: [string, 'null'], description: "To be sent with the job's completion, failure or error; null without withLease"}
+        jobLeaseToken: {type: [string, 'null'], description: 'Send this token when you complete or fail the job, or throw an error. Null without withLease'}
         leaseToken: {type: [string, 'null'], description: The former name of jobLeaseToken}
     ActivatedJobs:
       type: object
       required: [jobs]
       properties:
-        jobs: {type: array, items: {$ref: '#/components/schemas/ActivatedJob'}, description: None if there was no work in time}
+        jobs: {type: array, items: {$ref: '#/components/schemas/ActivatedJob'}, description: Empty if no job became available before the request timed out}
     ActivatedUserTask:
       type: object
       required: [action, assignee, candidateGroups, candidateUsers, changedAttributes, dueDate, followUpDate, formKey, priority, userTaskKey]
@@ -2841,7 +2841,7 @@ components:
       type: object
       properties:
         elementId: {type: string}
-        ancestorElementInstanceKey: {$ref: '#/components/schemas/Key', description: 'In which instance, if there are several'}
+        ancestorElementInstanceKey: {$ref: '#/components/schemas/Key', description: 'The ancestor element instance in which to activate the element, if there are several'}
         variableInstructions: {type: array, items: {$ref: '#/components/schemas/ScopeVariables'}}
     AssignProcessInstanceBusinessIdRequest:
       type: object
@@ -2854,8 +2854,8 @@ components:
       required: [assignee]
       properties:
         assignee: {type: string}
-        allowOverride: {type: boolean, description: Whether it may be taken from somebody else; true if it is not said}
-        action: {type: string, description: What listeners are told that it is}
+        allowOverride: {type: boolean, description: Whether to reassign a task that is already assigned. Defaults to true}
+        action: {type: string, description: The action name that task listeners receive}
     Authorization:
       type: object
       required: [authorizationKey, ownerId, ownerType, resourceType, resourceId, resourcePropertyName, permissionTypes, predefined]
@@ -2864,10 +2864,10 @@ components:
         ownerId: {type: string}
         ownerType: {$ref: '#/components/schemas/OwnerType'}
         resourceType: {$ref: '#/components/schemas/ResourceType'}
-        resourceId: {type: [string, 'null'], description: 'An id, or * for all.'}
-        resourcePropertyName: {type: [string, 'null'], description: 'On USER_TASK in place of an id: assignee, candidateUsers or candidateGroups.'}
+        resourceId: {type: [string, 'null'], description: 'A resource ID, or * for all resources.'}
+        resourcePropertyName: {type: [string, 'null'], description: 'For USER_TASK, an alternative to a resource ID: assignee, candidateUsers or candidateGroups.'}
         permissionTypes: {type: array, items: {type: string}, example: [READ_PROCESS_INSTANCE]}
-        predefined: {type: boolean, description: Whether it is always there and cannot be changed.}
+        predefined: {type: boolean, description: Whether the authorization is built in and cannot be changed.}
     AuthorizationCreated:
       type: object
       required: [authorizationKey]
@@ -2884,15 +2884,15 @@ components:
       required: [batchOperationType, selectedCount, acceptedCount, refusedCount, completedCount, terminatedCount, withNewIncidentsCount, incompleteCount, effects, refusals]
       properties:
         batchOperationType: {type: string}
-        selectedCount: {type: integer, description: Instances that the batch would take}
+        selectedCount: {type: integer, description: Instances that the batch operation would select}
         acceptedCount: {type: integer}
         refusedCount: {type: integer}
-        completedCount: {type: integer, description: Instances that would complete at once}
-        terminatedCount: {type: integer, description: 'Instances that would be terminated, at once or after their listeners'}
+        completedCount: {type: integer, description: Instances that would complete immediately}
+        terminatedCount: {type: integer, description: 'Instances that would be terminated, immediately or after their listeners'}
         withNewIncidentsCount: {type: integer}
-        incompleteCount: {type: integer, description: Instances with more steps or effects than a dry run tells}
+        incompleteCount: {type: integer, description: Instances with more steps or effects than a dry run reports}
         effects: {type: array, items: {$ref: '#/components/schemas/EffectCount'}}
-        refusals: {type: array, description: The 100 most frequent reasons., items: {$ref: '#/components/schemas/BatchRefusal'}}
+        refusals: {type: array, description: The 100 most frequent rejection reasons., items: {$ref: '#/components/schemas/BatchRefusal'}}
     BatchOperationError:
       type: object
       required: [type, message]
@@ -2904,14 +2904,14 @@ components:
       required: [reason, message, count, processInstanceKeys]
       properties:
         reason: {type: string}
-        message: {type: string, description: With KEY in place of the instance's key}
+        message: {type: string, description: 'The rejection message, with KEY in place of the process instance key'}
         count: {type: integer}
-        processInstanceKeys: {type: array, items: {$ref: '#/components/schemas/Key'}, description: The first 100}
+        processInstanceKeys: {type: array, items: {$ref: '#/components/schemas/Key'}, description: The keys of the first 100 instances}
     BatchSelectionRequest:
       type: object
       required: [filter]
       properties:
-        filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: 'As in the search of process instances. A property that names no value, such as an empty $in, is refused'}
+        filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: 'The same filter as in the process instance search. A property without a value, such as an empty $in, is rejected'}
         operationReference: {type: integer, format: int64}
     BroadcastSignal:
       type: object
@@ -2931,7 +2931,7 @@ components:
       required: [nodeId, brokerId, host, port, partitions, version]
       properties:
         nodeId: {type: integer, format: int32}
-        brokerId: {type: string, description: The node id as a text}
+        brokerId: {type: string, description: The node ID as a string}
         host: {type: string}
         port: {type: integer, format: int32}
         partitions: {type: array, items: {$ref: '#/components/schemas/Partition'}}
@@ -2961,17 +2961,17 @@ components:
       type: object
       required: [isEverything, processInstanceKeys, entities]
       properties:
-        isEverything: {type: boolean, description: Anything may have changed.}
+        isEverything: {type: boolean, description: 'If true, any data may have changed.'}
         processInstanceKeys: {type: array, items: {type: string}}
         entities: {type: array, items: {type: string}, example: [process-instances, jobs]}
     Cluster:
       type: object
       required: [isHealthy, brokers, partitions, exporters, backups]
       properties:
-        isHealthy: {type: boolean, description: 'Whether no broker is UNHEALTHY or AWAY, all partitions are HEALTHY, and no exporter has a problem.'}
+        isHealthy: {type: boolean, description: 'True if no broker is UNHEALTHY or AWAY, all partitions are HEALTHY, and no exporter has a problem.'}
         brokers: {type: array, items: {$ref: '#/components/schemas/ClusterBroker'}}
         partitions: {type: array, items: {$ref: '#/components/schemas/ClusterPartition'}}
-        exporters: {type: array, description: Each exporter on each partition whose leader has answered., items: {$ref: '#/components/schemas/ClusterExporter'}}
+        exporters: {type: array, description: 'One item per exporter and partition, for the partitions whose leader responded.', items: {$ref: '#/components/schemas/ClusterExporter'}}
         backups: {$ref: '#/components/schemas/ClusterBackups'}
     ClusterBackup:
       type: object
@@ -2986,18 +2986,18 @@ components:
       type: object
       required: [hasStore, problem, totalItems, items]
       properties:
-        hasStore: {type: boolean, description: False if the brokers are known to have none.}
-        problem: {type: [string, 'null'], description: Why they cannot be listed.}
+        hasStore: {type: boolean, description: False if the brokers are known to have no backup store.}
+        problem: {type: [string, 'null'], description: Why the backups cannot be listed.}
         totalItems: {type: integer}
-        items: {type: array, description: The newest 20., items: {$ref: '#/components/schemas/ClusterBackup'}}
+        items: {type: array, description: The 20 newest backups., items: {$ref: '#/components/schemas/ClusterBackup'}}
     ClusterBroker:
       type: object
       required: [nodeId, address, version, health, problems]
       properties:
         nodeId: {type: integer}
-        address: {type: [string, 'null'], description: 'Of its Command API. Null, like the version, if this gateway has never seen it.'}
+        address: {type: [string, 'null'], description: The address of the broker's Command API. The address and the version are null if this gateway has never seen the broker.}
         version: {type: [string, 'null']}
-        health: {type: string, enum: [HEALTHY, UNHEALTHY, AWAY, UNKNOWN], description: UNKNOWN if it is of a version that does not tell.}
+        health: {type: string, enum: [HEALTHY, UNHEALTHY, AWAY, UNKNOWN], description: UNKNOWN if the broker's version does not report its health.}
         problems: {type: array, items: {type: string}}
     ClusterExporter:
       type: object
@@ -3006,15 +3006,15 @@ components:
         exporterId: {type: string}
         partitionId: {type: integer}
         state: {type: string, enum: [EXPORTING, PAUSED, SOFT_PAUSED, DISABLED]}
-        position: {type: string, description: Up to which it has acknowledged all records.}
-        lag: {type: integer, format: int64, description: How many positions it is behind.}
-        problem: {type: [string, 'null'], description: Why it fails.}
+        position: {type: string, description: The position up to which the exporter has acknowledged all records.}
+        lag: {type: integer, format: int64, description: How many positions the exporter is behind.}
+        problem: {type: [string, 'null'], description: Why the exporter is failing.}
     ClusterPartition:
       type: object
       required: [partitionId, health, leader, replicas]
       properties:
         partitionId: {type: integer}
-        health: {type: string, enum: [HEALTHY, DEGRADED, UNAVAILABLE], description: 'DEGRADED if a replica is away or not well, UNAVAILABLE without a leader or a majority.'}
+        health: {type: string, enum: [HEALTHY, DEGRADED, UNAVAILABLE], description: 'DEGRADED if a replica is unreachable or unhealthy, UNAVAILABLE if the partition has no leader or no quorum.'}
         leader: {type: [integer, 'null']}
         replicas: {type: array, items: {$ref: '#/components/schemas/Replica'}}
     ClusterRuntimeBackup:
@@ -3024,7 +3024,7 @@ components:
         backupId: {type: integer, format: int64}
         state: {type: string, enum: [COMPLETED, FAILED, INCOMPLETE, IN_PROGRESS]}
         failureReason: {type: [string, 'null']}
-        physicalTenants: {type: array, items: {$ref: '#/components/schemas/PhysicalTenantBackup'}, description: 'One, with physicalTenantId, state, failureReason and details'}
+        physicalTenants: {type: array, items: {$ref: '#/components/schemas/PhysicalTenantBackup'}, description: 'A single item with physicalTenantId, state, failureReason and details'}
     ClusterStatus:
       type: object
       required: [status]
@@ -3044,29 +3044,29 @@ components:
       required: [name, value, scope, tenantId, kind, metadata]
       properties:
         name: {type: string}
-        value: {type: string, description: JSON as text}
+        value: {type: string, description: The value as a JSON string}
         scope: {type: string, enum: [GLOBAL, TENANT]}
         tenantId: {type: [string, 'null']}
         kind: {type: string, enum: [JSON, SECRET_REFERENCE]}
         metadata: {type: object, additionalProperties: {type: [string, number]}}
     Comparison:
-      description: A value that has to be equal, or an object of operators that all have to hold.
-      oneOf: [{type: [string, number, boolean]}, {type: object, properties: {$eq: {}, $neq: {}, $exists: {type: boolean}, $gt: {}, $gte: {}, $lt: {}, $lte: {}, $in: {type: array, items: {}}, $notIn: {type: array, items: {}}, $like: {type: string, description: '* stands for any text, ? for any character'}}}]
+      description: A value to match exactly, or an object of operators that must all match.
+      oneOf: [{type: [string, number, boolean]}, {type: object, properties: {$eq: {}, $neq: {}, $exists: {type: boolean}, $gt: {}, $gte: {}, $lt: {}, $lte: {}, $in: {type: array, items: {}}, $notIn: {type: array, items: {}}, $like: {type: string, description: 'The wildcard * matches any characters, and ? matches one character'}}}]
     CompleteAnyTaskRequest:
       type: object
       properties:
         variables: {type: object, additionalProperties: true}
-        memberUpdates: {type: array, maxItems: 100, description: 'Sets single members of variables and keeps their other members, also if the variable is masked for the caller', items: {$ref: '#/components/schemas/MemberUpdate'}}
-        completedBy: {type: string, maxLength: 256, description: Where nobody signs in; else it is the caller}
-        allowOverride: {type: boolean, default: false, description: Also if it is assigned to somebody else}
+        memberUpdates: {type: array, maxItems: 100, description: 'Sets individual members of variables and keeps their other members, even if the variable is masked for the caller', items: {$ref: '#/components/schemas/MemberUpdate'}}
+        completedBy: {type: string, maxLength: 256, description: The user to record if authentication is disabled. Otherwise the caller is recorded}
+        allowOverride: {type: boolean, default: false, description: Completes the task even if it is assigned to another user}
     CompleteJobRequest:
       type: object
       properties:
         variables: {type: object, additionalProperties: true}
-        result: {$ref: '#/components/schemas/JobResult', description: 'What the worker decides, if it listens to a user task or fills an ad-hoc sub-process'}
+        result: {$ref: '#/components/schemas/JobResult', description: The result of a task listener job or an ad-hoc sub-process job}
         jobLeaseToken: {$ref: '#/components/schemas/JobLeaseToken'}
         leaseToken: {$ref: '#/components/schemas/JobLeaseToken', description: The former name of jobLeaseToken}
-        businessId: {type: [string, 'null'], description: 'Gives the process instance a business id; if it cannot have it, the job is not completed'}
+        businessId: {type: [string, 'null'], description: 'Assigns a business ID to the process instance. If the assignment is rejected, the job is not completed'}
     CompleteTaskRequest:
       type: object
       properties:
@@ -3085,7 +3085,7 @@ components:
       properties:
         name: {type: string}
         correlationKey: {type: string}
-        businessId: {type: string, maxLength: 256, description: Only instances with it take the message; an instance that the message starts gets it}
+        businessId: {type: string, maxLength: 256, description: The message is correlated only to instances with this business ID. An instance that the message starts gets this ID}
         variables: {type: object, additionalProperties: true}
         tenantId: {type: string}
     CorrelatedMessage:
@@ -3094,15 +3094,15 @@ components:
       properties:
         tenantId: {type: string}
         messageKey: {$ref: '#/components/schemas/Key'}
-        processInstanceKey: {$ref: '#/components/schemas/Key', description: The first that has taken it}
+        processInstanceKey: {$ref: '#/components/schemas/Key', description: The first process instance that the message was correlated to}
     CreateClusterVariableRequest:
       type: object
       required: [name, value]
       properties:
         name: {type: string}
-        value: {description: Any JSON}
-        kind: {type: string, enum: [JSON, SECRET_REFERENCE], description: 'With SECRET_REFERENCE, camunda.secrets.NAME in its texts is filled in for workers'}
-        metadata: {type: object, maxProperties: 100, additionalProperties: {type: [string, number]}, description: To search it by}
+        value: {description: Any JSON value}
+        kind: {type: string, enum: [JSON, SECRET_REFERENCE], description: "With SECRET_REFERENCE, camunda.secrets.NAME in the value's strings is resolved for workers"}
+        metadata: {type: object, maxProperties: 100, additionalProperties: {type: [string, number]}, description: Metadata by which you can search for the variable}
     CreateDocumentForTaskRequest:
       type: object
       required: [file]
@@ -3114,22 +3114,22 @@ components:
       required: [files]
       properties:
         files: {type: array, maxItems: 128, items: {type: string, format: binary}}
-        metadataList: {type: array, items: {$ref: '#/components/schemas/DocumentMetadataRequest'}, description: One for each file}
+        metadataList: {type: array, items: {$ref: '#/components/schemas/DocumentMetadataRequest'}, description: One item for each file}
     CreateProcessInstanceRequest:
       type: object
       properties:
-        processDefinitionId: {type: string, description: The id in the model; either this or the key}
-        processDefinitionKey: {$ref: '#/components/schemas/Key', description: A certain version}
-        processDefinitionVersion: {type: integer, format: int32, description: With the id; without it the newest}
+        processDefinitionId: {type: string, description: The BPMN process ID. Set either this or processDefinitionKey}
+        processDefinitionKey: {$ref: '#/components/schemas/Key', description: The key of a specific process version}
+        processDefinitionVersion: {type: integer, format: int32, description: 'The version, used with processDefinitionId. Defaults to the latest version'}
         variables: {type: object, additionalProperties: true}
         tenantId: {type: string}
-        awaitCompletion: {type: boolean, description: 'Whether to answer when the instance completes, with its variables'}
-        requestTimeout: {type: integer, format: int64, description: 'How long to wait for that, in milliseconds'}
-        fetchVariables: {type: array, items: {type: string}, description: Which variables to answer with; all if there are none here}
-        startInstructions: {type: array, items: {$ref: '#/components/schemas/StartInstruction'}, description: Where to begin instead of the start event}
-        runtimeInstructions: {type: array, items: {$ref: '#/components/schemas/RuntimeInstruction'}, description: Where to end early}
-        tags: {type: array, items: {type: string}, description: Up to 10 words that jobs and searches show}
-        businessId: {type: string, description: 'What the instance is about, in your words'}
+        awaitCompletion: {type: boolean, description: Whether to wait until the instance completes and return its variables}
+        requestTimeout: {type: integer, format: int64, description: 'How long to wait for completion, in milliseconds'}
+        fetchVariables: {type: array, items: {type: string}, description: 'The variables to return. If empty, all variables are returned'}
+        startInstructions: {type: array, items: {$ref: '#/components/schemas/StartInstruction'}, description: 'The elements at which to start, instead of the start event'}
+        runtimeInstructions: {type: array, items: {$ref: '#/components/schemas/RuntimeInstruction'}, description: The elements after which to terminate the instance early}
+        tags: {type: array, items: {type: string}, description: 'Up to 10 tags, which appear in jobs and search results'}
+        businessId: {type: string, description: 'An identifier from your own domain, such as an order number'}
         operationReference: {type: integer, format: int64}
     CreatedBatchOperation:
       type: object
@@ -3150,7 +3150,7 @@ components:
         processDefinitionId: {type: string}
         processDefinitionVersion: {type: integer, format: int32}
         tenantId: {type: string}
-        variables: {type: object, additionalProperties: true, description: 'Of an instance that was waited for, else empty'}
+        variables: {type: object, additionalProperties: true, description: 'The variables of the completed instance with awaitCompletion, otherwise empty'}
         processDefinitionKey: {$ref: '#/components/schemas/Key'}
         processInstanceKey: {$ref: '#/components/schemas/Key'}
         tags: {type: array, items: {type: string}}
@@ -3193,7 +3193,7 @@ components:
         decisionRequirementsKey: {$ref: '#/components/schemas/Key'}
         failedDecisionDefinitionId: {type: [string, 'null']}
         failureMessage: {type: [string, 'null']}
-        output: {type: string, description: As JSON text}
+        output: {type: string, description: The output as a JSON string}
         tenantId: {type: string}
         evaluatedDecisions: {type: array, items: {$ref: '#/components/schemas/EvaluatedDecision'}}
     DeleteDecisionInstancesRequest:
@@ -3201,12 +3201,12 @@ components:
       required: [filter]
       properties:
         filter: {$ref: '#/components/schemas/DecisionInstanceFilter'}
-        operationReference: {type: integer, format: int64, description: A number of yours that records carry}
+        operationReference: {type: integer, format: int64, description: A number of your choice that is included in the resulting records}
     DeleteResourceRequest:
       type: object
       properties:
-        operationReference: {type: integer, format: int64, description: A number of yours that records carry}
-        deleteHistory: {type: boolean, description: 'Also delete the ended instances of the process, or the evaluations of the decisions'}
+        operationReference: {type: integer, format: int64, description: A number of your choice that is included in the resulting records}
+        deleteHistory: {type: boolean, description: 'Also deletes the finished instances of the process, or the decision instances of the decisions'}
     DeletedResource:
       type: object
       required: [resourceKey, batchOperation]
@@ -3216,11 +3216,11 @@ components:
     DeployRequest:
       type: object
       properties:
-        resources: {type: array, items: {type: string, format: binary}, description: 'Files; their names tell what they are: .bpmn, .dmn, .form or any other'}
+        resources: {type: array, items: {type: string, format: binary}, description: 'The files to deploy. The file extension determines the type: .bpmn, .dmn, .form or any other'}
         tenantId: {type: string}
     Deployed:
       type: object
-      description: What became of a file. One of the fields has a value.
+      description: The result of deploying one file. Exactly one of the fields has a value.
       required: [processDefinition, decisionDefinition, decisionRequirements, form, resource]
       properties:
         processDefinition: {oneOf: [{$ref: '#/components/schemas/DeployedProcess'}, {type: 'null'}]}
@@ -3283,7 +3283,7 @@ components:
         deploymentKey: {$ref: '#/components/schemas/Key'}
         tenantId: {type: string}
         deployments: {type: array, items: {$ref: '#/components/schemas/Deployed'}}
-        warnings: {type: array, description: 'Connectors that nothing serves, and webhooks that cannot work. Missing if there are none.', items: {$ref: '#/components/schemas/DeploymentWarning'}}
+        warnings: {type: array, description: 'Connectors that no runtime handles, and webhooks that cannot work. Absent if there are no warnings.', items: {$ref: '#/components/schemas/DeploymentWarning'}}
     DeploymentWarning:
       type: object
       required: [processDefinitionId, elementId, message]
@@ -3294,7 +3294,7 @@ components:
     DirectorySearch:
       type: object
       properties:
-        filter: {type: object, description: By any field of the items. Authorizations also by the lists resourceIds and resourcePropertyNames., additionalProperties: true}
+        filter: {type: object, description: Filters by any field of the items. Authorizations can also be filtered by the lists resourceIds and resourcePropertyNames., additionalProperties: true}
         sort: {type: array, items: {$ref: '#/components/schemas/SortOrder'}}
         page: {$ref: '#/components/schemas/Page'}
     DocumentLink:
@@ -3324,7 +3324,7 @@ components:
         processDefinitionId: {type: [string, 'null']}
         processInstanceKey: {type: [string, 'null']}
         customProperties: {type: object, additionalProperties: true}
-        tenantId: {type: string, description: 'The one tenant that gets the document. Default: all tenants of the caller, or the tenant of the task'}
+        tenantId: {type: string, description: 'The single tenant that can access the document. Defaults to all tenants of the caller, or the tenant of the task'}
     DocumentReference:
       type: object
       required: [camunda.document.type, storeId, documentId, contentHash, metadata]
@@ -3341,18 +3341,18 @@ components:
         processInstanceKey: {$ref: '#/components/schemas/Key'}
         resultingState: {type: string, enum: [ACTIVE, SUSPENDED, TERMINATING, TERMINATED, COMPLETED]}
         newIncidents: {type: integer}
-        hasMoreSteps: {type: boolean, description: Whether more than 500 steps would follow. The others were not tried}
-        omittedEffects: {type: integer, description: 'How many there are beyond the first 1,000'}
+        hasMoreSteps: {type: boolean, description: Whether more than 500 steps would follow. The remaining steps were not simulated}
+        omittedEffects: {type: integer, description: 'The number of effects beyond the first 1,000'}
         effects: {type: array, items: {$ref: '#/components/schemas/Effect'}}
     Durations:
       type: object
       required: [instances, versions, elements, isIncomplete, oldestEndDate]
       properties:
         instances: {$ref: '#/components/schemas/TimeFigures'}
-        versions: {type: array, description: 'Of the instances of each version that has any figure, the newest first.', items: {$ref: '#/components/schemas/VersionFigures'}}
-        elements: {type: array, description: 'Of each element that has any figure, by id. Of a multi-instance activity each item counts.', items: {$ref: '#/components/schemas/ElementFigures'}}
-        isIncomplete: {type: boolean, description: Whether a gap of the history overlaps the period.}
-        oldestEndDate: {type: [string, 'null'], format: date-time, description: 'The earliest end of an instance that is still kept, of any process.'}
+        versions: {type: array, description: 'Instance statistics for each version that has data, newest first.', items: {$ref: '#/components/schemas/VersionFigures'}}
+        elements: {type: array, description: 'Statistics for each element that has data, sorted by ID. Each inner instance of a multi-instance activity is counted.', items: {$ref: '#/components/schemas/ElementFigures'}}
+        isIncomplete: {type: boolean, description: Whether a gap in the history overlaps the period.}
+        oldestEndDate: {type: [string, 'null'], format: date-time, description: The earliest end date among the retained instances of all processes.}
     DurationsRequest:
       type: object
       required: [filter]
@@ -3364,14 +3364,14 @@ components:
       properties:
         subject: {$ref: '#/components/schemas/EffectSubject'}
         action: {$ref: '#/components/schemas/EffectAction'}
-        key: {type: [string, 'null'], description: Of the subject; null if that does not exist yet}
-        processInstanceKey: {type: [string, 'null'], description: Null if that does not exist yet}
-        elementId: {type: [string, 'null'], description: 'Of what is migrated, in the target'}
+        key: {type: [string, 'null'], description: 'The key of the affected entity, or null if the entity does not exist yet'}
+        processInstanceKey: {type: [string, 'null'], description: Null if the process instance does not exist yet}
+        elementId: {type: [string, 'null'], description: 'For a migrated element, its ID in the target process'}
         elementType: {type: string}
-        sourceElementId: {type: [string, 'null'], description: Of an element that is migrated}
+        sourceElementId: {type: [string, 'null'], description: 'For a migrated element, its ID in the source process'}
         jobType: {type: string}
         dueDate: {type: string, format: date-time}
-        name: {type: string, description: 'Of a message, signal or variable'}
+        name: {type: string, description: 'The name of the message, signal or variable'}
         correlationKey: {type: string}
         errorType: {type: string}
         errorMessage: {type: string}
@@ -3390,7 +3390,7 @@ components:
       enum: [ELEMENT, JOB, USER_TASK, TIMER, MESSAGE_SUBSCRIPTION, SIGNAL_SUBSCRIPTION, CONDITIONAL_SUBSCRIPTION, COMPENSATION_SUBSCRIPTION, INCIDENT, VARIABLE, SIGNAL]
     ElementFigures:
       type: object
-      description: TimeFigures of one element.
+      description: The TimeFigures of one element.
       required: [elementId, completed, canceled, active, incidents, medianMs, p95Ms, maxMs]
       properties:
         elementId: {type: string}
@@ -3428,34 +3428,34 @@ components:
       type: object
       required: [erasedInstances, runningInstances, sharedDocuments, batchOperationKey, erasedDocuments, erasedAt, filesGoneBy]
       properties:
-        erasedInstances: {type: integer, description: With the ended ones that they have called.}
-        runningInstances: {type: integer, description: Those that the filter finds and that have not ended. They stay.}
-        sharedDocuments: {type: integer, description: Those that stay because other instances or cluster variables refer to them.}
+        erasedInstances: {type: integer, description: 'The erased instances, including the finished instances that they called.'}
+        runningInstances: {type: integer, description: The matching instances that are still running. They are not erased.}
+        sharedDocuments: {type: integer, description: The documents that are kept because other instances or cluster variables refer to them.}
         batchOperationKey: {$ref: '#/components/schemas/Key'}
         erasedDocuments: {type: integer}
         erasedAt: {type: string, format: date-time}
-        filesGoneBy: {type: string, format: date-time, description: If all brokers run and exporters keep up.}
+        filesGoneBy: {type: string, format: date-time, description: 'When the values will be gone from all files, provided that all brokers are running and exporters keep up.'}
     ErasureExtent:
       type: object
       required: [erasedInstances, runningInstances, sharedDocuments]
       properties:
-        erasedInstances: {type: integer, description: With the ended ones that they have called.}
-        runningInstances: {type: integer, description: Those that the filter finds and that have not ended. They stay.}
-        sharedDocuments: {type: integer, description: Those that stay because other instances or cluster variables refer to them.}
+        erasedInstances: {type: integer, description: 'The erased instances, including the finished instances that they called.'}
+        runningInstances: {type: integer, description: The matching instances that are still running. They are not erased.}
+        sharedDocuments: {type: integer, description: The documents that are kept because other instances or cluster variables refer to them.}
     ErasureRequest:
       type: object
       required: [filter]
       properties:
-        filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: As in the search of process instances. It compares masked variables too}
+        filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: The same filter as in the process instance search. It also compares masked variables}
     ErasureStatus:
       type: object
       required: [erasedAt, filesGoneBy, files, backups, backupsGoneBy, backupsProblem]
       properties:
         erasedAt: {type: [string, 'null'], format: date-time}
         filesGoneBy: {type: [string, 'null'], format: date-time}
-        files: {type: array, description: Empty once the values are in no file of any broker., items: {$ref: '#/components/schemas/UnerasedFile'}}
+        files: {type: array, description: Empty once no file on any broker contains the values., items: {$ref: '#/components/schemas/UnerasedFile'}}
         backups: {type: array, items: {$ref: '#/components/schemas/UnerasedBackup'}}
-        backupsGoneBy: {type: [string, 'null'], format: date-time, description: When the schedule will have deleted these.}
+        backupsGoneBy: {type: [string, 'null'], format: date-time, description: When the backup schedule will have deleted these backups.}
         backupsProblem: {type: [string, 'null']}
     ErrorDefinitionStatistics:
       type: object
@@ -3517,12 +3517,12 @@ components:
       type: object
       properties:
         variables: {type: object, additionalProperties: true}
-        processDefinitionKey: {$ref: '#/components/schemas/Key', description: The only process to look at}
+        processDefinitionKey: {$ref: '#/components/schemas/Key', description: Evaluates only this process definition}
         tenantId: {type: string}
     EvaluateDecisionRequest:
       type: object
       properties:
-        decisionDefinitionId: {type: string, description: The newest version; either this or the key}
+        decisionDefinitionId: {type: string, description: Evaluates the latest version of this decision. Set either this or the key}
         decisionDefinitionKey: {$ref: '#/components/schemas/Key'}
         variables: {type: object, additionalProperties: true}
         tenantId: {type: string}
@@ -3530,10 +3530,10 @@ components:
       type: object
       required: [expression]
       properties:
-        expression: {type: string, description: 'With a leading =, as in a model; without one it is a text'}
+        expression: {type: string, description: 'The expression with a leading =, as in a model. Without it, the value is a literal string'}
         variables: {type: object, additionalProperties: true}
-        tenantId: {type: string, description: Whose cluster variables it sees}
-        scopeKey: {type: string, description: An active process instance or element instance whose variables it sees}
+        tenantId: {type: string, description: The tenant whose cluster variables the expression can read}
+        scopeKey: {type: string, description: An active process instance or element instance whose variables the expression can read}
     EvaluatedDecision:
       type: object
       required: [decisionDefinitionId, decisionDefinitionName, decisionDefinitionVersion, decisionDefinitionType, output, tenantId, matchedRules, evaluatedInputs, decisionDefinitionKey, decisionEvaluationInstanceKey]
@@ -3542,7 +3542,7 @@ components:
         decisionDefinitionName: {type: string}
         decisionDefinitionVersion: {type: integer, format: int32}
         decisionDefinitionType: {type: string}
-        output: {type: string, description: As JSON text}
+        output: {type: string, description: The output as a JSON string}
         tenantId: {type: string}
         matchedRules: {type: array, items: {$ref: '#/components/schemas/MatchedRule'}}
         evaluatedInputs: {type: array, items: {$ref: '#/components/schemas/EvaluatedInput'}}
@@ -3570,10 +3570,10 @@ components:
       properties:
         ownerType: {$ref: '#/components/schemas/OwnerType'}
         ownerId: {type: string}
-        resourceType: {$ref: '#/components/schemas/ResourceType', description: Without it and the permission the reasons are all that the owner has.}
+        resourceType: {$ref: '#/components/schemas/ResourceType', description: 'If the resource type and the permission are omitted, the reasons list all authorizations of the owner.'}
         permissionType: {type: string, example: CANCEL_PROCESS_INSTANCE}
-        resourceId: {type: string, description: Without it any resource will do.}
-        claims: {type: object, additionalProperties: true, description: Of the token that a user or a client would bring.}
+        resourceId: {type: string, description: 'If omitted, a permission on any resource matches.'}
+        claims: {type: object, additionalProperties: true, description: The claims of the token that the user or client would present.}
     Explanation:
       type: object
       required: [ownerType, ownerId, groups, roles, mappingRules, tenants, allTenants, allowed, reasons, nearMisses, missing, notes]
@@ -3585,11 +3585,11 @@ components:
         mappingRules: {type: array, items: {type: string}}
         tenants: {type: array, items: {type: string}}
         allTenants: {type: boolean}
-        allowed: {type: [boolean, 'null'], description: Null if no permission was asked for. Tenants are checked beside it.}
+        allowed: {type: [boolean, 'null'], description: Null if the request named no permission. Tenant access is checked separately.}
         reasons: {type: array, items: {$ref: '#/components/schemas/ExplanationReason'}}
-        nearMisses: {type: array, items: {$ref: '#/components/schemas/ExplanationReason'}, description: 'Of the same resource type, with another id or permission.'}
+        nearMisses: {type: array, items: {$ref: '#/components/schemas/ExplanationReason'}, description: 'Authorizations for the same resource type, but with a different ID or permission.'}
         missing: {type: [string, 'null']}
-        notes: {type: array, items: {type: string}, description: What one of the four roles or the configuration does to the answer.}
+        notes: {type: array, items: {type: string}, description: How the four built-in roles or the configuration affect the result.}
     ExplanationLink:
       type: object
       required: [type, id]
@@ -3600,7 +3600,7 @@ components:
       type: object
       required: [chain, authorization]
       properties:
-        chain: {type: array, description: From the one who is asked about to the owner of the authorization., items: {$ref: '#/components/schemas/ExplanationLink'}}
+        chain: {type: array, description: The chain of memberships from the subject of the request to the owner of the authorization., items: {$ref: '#/components/schemas/ExplanationLink'}}
         authorization: {$ref: '#/components/schemas/Authorization'}
     ExportingStatus:
       type: object
@@ -3623,9 +3623,9 @@ components:
     FailJobRequest:
       type: object
       properties:
-        retries: {type: integer, format: int32, description: How often it may be tried again; without any there is an incident}
+        retries: {type: integer, format: int32, description: 'The remaining retries. If none remain, an incident is raised'}
         errorMessage: {type: string}
-        retryBackOff: {type: integer, format: int64, description: 'How long nobody gets it, in milliseconds'}
+        retryBackOff: {type: integer, format: int64, description: 'The backoff before the job can be activated again, in milliseconds'}
         variables: {type: object, additionalProperties: true}
         jobLeaseToken: {$ref: '#/components/schemas/JobLeaseToken'}
         leaseToken: {$ref: '#/components/schemas/JobLeaseToken', description: The former name of jobLeaseToken}
@@ -3641,8 +3641,8 @@ components:
       type: object
       required: [totalItems, hasMoreTotalItems, startCursor, endCursor]
       properties:
-        totalItems: {type: integer, format: int64, description: How many there are on all pages}
-        hasMoreTotalItems: {type: boolean, description: Whether there are even more than that}
+        totalItems: {type: integer, format: int64, description: The number of items on all pages}
+        hasMoreTotalItems: {type: boolean, description: Whether there are more items than totalItems}
         startCursor: {type: [string, 'null']}
         endCursor: {type: [string, 'null']}
     GlobalListener:
@@ -3651,9 +3651,9 @@ components:
       properties:
         id: {type: string}
         eventTypes: {type: array, items: {type: string, enum: [all, creating, assigning, updating, completing, canceling]}}
-        type: {type: string, description: Of the jobs that its worker takes.}
+        type: {type: string, description: The job type of the listener.}
         retries: {type: integer}
-        afterNonGlobal: {type: boolean, description: Whether it hears after the listeners of the process.}
+        afterNonGlobal: {type: boolean, description: Whether the listener runs after the listeners that the process defines.}
         priority: {type: integer}
         source: {type: string}
     GlobalListenerPage:
@@ -3668,9 +3668,9 @@ components:
       properties:
         id: {type: string}
         eventTypes: {type: array, items: {type: string, enum: [all, creating, assigning, updating, completing, canceling]}}
-        type: {type: string, description: Of the jobs that its worker takes.}
+        type: {type: string, description: The job type of the listener.}
         retries: {type: integer}
-        afterNonGlobal: {type: boolean, description: Whether it hears after the listeners of the process.}
+        afterNonGlobal: {type: boolean, description: Whether the listener runs after the listeners that the process defines.}
         priority: {type: integer}
     GlobalListenerSearch:
       type: object
@@ -3701,7 +3701,7 @@ components:
       type: object
       required: [from, to]
       properties:
-        from: {type: [string, 'null'], format: date-time, description: Null if it reaches back to the beginning.}
+        from: {type: [string, 'null'], format: date-time, description: Null if the gap extends to the beginning of the history.}
         to: {type: string, format: date-time}
     HistoryStatus:
       type: object
@@ -3715,10 +3715,10 @@ components:
       properties:
         name: {type: string}
         correlationKey: {type: string}
-        deadline: {type: string, format: date-time, description: Until when it is kept}
-        messageId: {type: string, description: Refuses the same message again while the first is kept}
+        deadline: {type: string, format: date-time, description: When the buffered message expires}
+        messageId: {type: string, description: A message with the same ID is rejected while the first one is buffered}
         businessId: {type: string, maxLength: 256}
-        processDefinitionIds: {type: array, maxItems: 1000, items: {type: string}, description: 'The processes that have had it, and do not get it again'}
+        processDefinitionIds: {type: array, maxItems: 1000, items: {type: string}, description: The processes to which the message was already correlated. It is not correlated to them again}
         variables: {type: object, additionalProperties: true}
         tenantId: {type: string}
     ImportedKey:
@@ -3739,8 +3739,8 @@ components:
       required: [instances]
       properties:
         instances: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/RunningInstance'}}
-        suspended: {type: boolean, description: 'Installs all of them suspended, or none. Left out, each is as it says'}
-        againIfEnded: {type: boolean, description: Installs an instance again whose earlier import has ended}
+        suspended: {type: boolean, description: 'Imports all instances as suspended (true) or as active (false). If omitted, each instance keeps its own setting'}
+        againIfEnded: {type: boolean, description: Imports an instance again if the instance from its earlier import has ended}
     InstanceImportFinding:
       type: object
       required: [path, message]
@@ -3767,8 +3767,8 @@ components:
       type: object
       properties:
         retries: {type: integer, format: int32}
-        timeout: {type: integer, format: int64, description: 'From now on, in milliseconds'}
-        priority: {type: integer, format: int32, description: Jobs with a higher one are handed out before}
+        timeout: {type: integer, format: int64, description: 'The new timeout from now, in milliseconds'}
+        priority: {type: integer, format: int32, description: Jobs with a higher priority are activated first}
     JobCount:
       type: object
       required: [count, lastUpdatedAt]
@@ -3798,8 +3798,8 @@ components:
     JobLeaseToken:
       type: [string, 'null']
       description: >-
-        That of the job's latest activation, or * to override its lease. A leased job needs it to be completed, failed or to
-        throw; an update checks it if it is there
+        The token of the job's latest activation, or * to override the lease. Required to complete or fail a leased job, or to
+        throw an error for it. An update checks the token if one is given
     JobLimit:
       type: object
       description: See JobLimitRequest.
@@ -3813,22 +3813,22 @@ components:
         ratePerKey: {type: [integer, 'null']}
     JobLimitRequest:
       type: object
-      description: Over the whole cluster. What is left out is not limited.
+      description: The limits apply to the whole cluster. An omitted limit is not enforced.
       properties:
-        maxActive: {type: [integer, 'null'], minimum: 1, maximum: 1000000, description: How many jobs workers may have at once.}
-        rate: {type: [integer, 'null'], minimum: 1, maximum: 1000000, description: How many jobs are handed out within any period.}
-        period: {type: integer, minimum: 10, maximum: 86400000, default: 1000, description: Milliseconds.}
-        key: {type: [string, 'null'], maxLength: 256, description: 'A variable, with dots before members. Its values take turns.'}
+        maxActive: {type: [integer, 'null'], minimum: 1, maximum: 1000000, description: The maximum number of jobs that workers can hold at the same time.}
+        rate: {type: [integer, 'null'], minimum: 1, maximum: 1000000, description: The maximum number of jobs that are activated within any period.}
+        period: {type: integer, minimum: 10, maximum: 86400000, default: 1000, description: 'The period of the rate, in milliseconds.'}
+        key: {type: [string, 'null'], maxLength: 256, description: 'A variable name, or a dot-separated path to one of its members. Jobs are activated round-robin across its values.'}
         maxActivePerKey: {type: [integer, 'null'], minimum: 1, maximum: 1000000}
         ratePerKey: {type: [integer, 'null'], minimum: 1, maximum: 1000000}
     JobResult:
       type: object
       properties:
         type: {type: string, enum: [userTask, adHocSubProcess]}
-        denied: {type: boolean, description: Whether the task must not take its step}
+        denied: {type: boolean, description: Whether the listener denies the task's lifecycle transition}
         deniedReason: {type: string}
-        corrections: {type: object, additionalProperties: true, description: What the task is to be like instead; assignee and what TaskChanges has}
-        activateElements: {type: array, items: {$ref: '#/components/schemas/ElementWithVariables'}, description: What begins in the ad-hoc sub-process}
+        corrections: {type: object, additionalProperties: true, description: 'Corrections to the task: assignee and the fields of TaskChanges'}
+        activateElements: {type: array, items: {$ref: '#/components/schemas/ElementWithVariables'}, description: The elements to activate in the ad-hoc sub-process}
         isCompletionConditionFulfilled: {type: boolean}
         isCancelRemainingInstances: {type: boolean}
     JobStatistics:
@@ -3841,7 +3841,7 @@ components:
         isIncomplete: {type: boolean}
     JobStatisticsFilter:
       type: object
-      description: Statistics by worker and by error need a jobType. Only those by error take errorCode and errorMessage.
+      description: Statistics by worker and by error require a jobType. Only statistics by error accept errorCode and errorMessage.
       required: [from, to]
       properties:
         from: {type: string, format: date-time}
@@ -3864,16 +3864,16 @@ components:
         isPaused: {type: boolean}
         limit: {oneOf: [{$ref: '#/components/schemas/JobLimit'}, {type: 'null'}]}
         retryPolicy: {oneOf: [{$ref: '#/components/schemas/RetryPolicy'}, {type: 'null'}]}
-        waiting: {type: integer, description: Jobs that a worker could get but for limits and pauses.}
-        active: {type: [integer, 'null'], description: Jobs that workers have; counted only with a limit.}
-        recent: {type: [integer, 'null'], description: Jobs handed out within the period; counted only with a rate.}
-        isHeldBack: {type: boolean, description: A worker has asked and found the limit reached.}
-        heldBackKeys: {type: integer, description: At least so many keys have reached their limit.}
+        waiting: {type: integer, description: Jobs that could be activated if no limit or pause applied.}
+        active: {type: [integer, 'null'], description: Jobs that workers hold. Counted only if a limit is set.}
+        recent: {type: [integer, 'null'], description: Jobs activated within the period. Counted only if a rate is set.}
+        isHeldBack: {type: boolean, description: Whether a worker requested jobs while the limit was reached.}
+        heldBackKeys: {type: integer, description: A lower bound on the number of keys that have reached their limit.}
     JobTypeSettings:
       type: object
       required: [isComplete, items, pausedProcesses]
       properties:
-        isComplete: {type: boolean, description: False if the counts lack a partition that did not answer.}
+        isComplete: {type: boolean, description: False if a partition did not respond and is missing from the counts.}
         items: {type: array, items: {$ref: '#/components/schemas/JobTypeSetting'}}
         pausedProcesses: {type: array, items: {$ref: '#/components/schemas/PausedProcess'}}
     JobTypeStatistics:
@@ -3897,16 +3897,16 @@ components:
       properties:
         jobType: {type: string}
         tenantId: {type: string}
-        backlog: {type: integer, description: Open jobs that no worker has and no incident holds up.}
-        leased: {type: integer, description: Those of the backlog that only workers with leases get.}
-        active: {type: integer, description: Jobs that a worker has.}
-        incidents: {type: integer, description: Jobs that an incident holds up.}
-        created: {type: integer, description: Within the minutes.}
-        completed: {type: integer, description: Within the minutes.}
-        failed: {type: integer, description: Jobs that a worker has failed within the minutes.}
-        oldestCreationTime: {type: [string, 'null'], format: date-time, description: Of the backlog.}
-        isAskedFor: {type: boolean, description: 'A poller waits, or was seen in the last minute.'}
-        nearest: {oneOf: [{$ref: '#/components/schemas/NearestJobType'}, {type: 'null'}], description: 'For a backlog that nobody asks for, the most similar type that somebody does ask for.'}
+        backlog: {type: integer, description: Open jobs that are not activated and have no incident.}
+        leased: {type: integer, description: Jobs in the backlog that only workers with leases can activate.}
+        active: {type: integer, description: Jobs that a worker holds.}
+        incidents: {type: integer, description: Jobs that are blocked by an incident.}
+        created: {type: integer, description: Jobs created within the requested minutes.}
+        completed: {type: integer, description: Jobs created within the requested minutes.}
+        failed: {type: integer, description: Jobs that a worker failed within the requested minutes.}
+        oldestCreationTime: {type: [string, 'null'], format: date-time, description: The creation time of the oldest job in the backlog.}
+        isAskedFor: {type: boolean, description: 'Whether a worker is waiting for jobs, or requested jobs in the last minute.'}
+        nearest: {oneOf: [{$ref: '#/components/schemas/NearestJobType'}, {type: 'null'}], description: 'For a backlog without a worker, the most similar job type that has a worker.'}
         pollers: {type: array, items: {$ref: '#/components/schemas/Poller'}}
     JobWorkerStatistics:
       type: object
@@ -3924,7 +3924,7 @@ components:
         page: {$ref: '#/components/schemas/FoundPage'}
     Key:
       type: string
-      description: Names one thing in the whole cluster. Requests may have it as a number.
+      description: Identifies an entity uniquely in the cluster. Requests can also send it as a number.
       pattern: '^-?[0-9]+$'
     License:
       type: object
@@ -3937,11 +3937,11 @@ components:
     LinkDocumentRequest:
       type: object
       properties:
-        timeToLive: {type: integer, format: int64, default: 3600000, description: Milliseconds}
+        timeToLive: {type: integer, format: int64, default: 3600000, description: 'How long the link is valid, in milliseconds'}
     ListSecretsRequest:
       type: object
       properties:
-        tenantId: {type: string, description: 'Whose secrets, if each tenant has its own'}
+        tenantId: {type: string, description: 'The tenant whose secrets to use, if each tenant has its own'}
     Mapping:
       type: object
       properties:
@@ -3973,7 +3973,7 @@ components:
       required: [variables, mask, overwrite]
       properties:
         variables: {type: array, items: {type: string}}
-        mask: {type: string, description: What stands in the place of a value.}
+        mask: {type: string, description: The text that replaces a masked value.}
         overwrite: {type: string, enum: [ALLOW, IGNORE, REJECT], description: What happens to a value that the caller sends for one of these variables.}
     MatchedRule:
       type: object
@@ -3984,10 +3984,10 @@ components:
         evaluatedOutputs: {type: array, items: {$ref: '#/components/schemas/EvaluatedOutput'}}
     Member:
       type: object
-      description: Has the id of its kind.
+      description: Contains the ID field for its member type.
       properties:
         username: {type: string}
-        source: {type: string, enum: [DIRECTORY, FILE], description: What the users file says cannot be changed by calls.}
+        source: {type: string, enum: [DIRECTORY, FILE], description: Entries from the users file cannot be changed through the API.}
         clientId: {type: string}
         groupId: {type: string}
     MemberPage:
@@ -4000,7 +4000,7 @@ components:
       type: object
       required: [path, value]
       properties:
-        path: {type: array, minItems: 2, maxItems: 32, items: {type: string}, description: "The variable's name, then names of members or indexes of list items, from 0"}
+        path: {type: array, minItems: 2, maxItems: 32, items: {type: string}, description: 'The variable name, followed by member names or zero-based list indexes'}
         value: {description: Any JSON value}
     MessageDiagnosis:
       type: object
@@ -4008,7 +4008,7 @@ components:
       properties:
         message: {$ref: '#/components/schemas/Message'}
         correlations: {type: array, items: {$ref: '#/components/schemas/CorrelatedMessageSubscription'}}
-        nearest: {oneOf: [{$ref: '#/components/schemas/NearestSubscription'}, {type: 'null'}], description: 'For a message that nobody has had, the most similar subscription or start event.'}
+        nearest: {oneOf: [{$ref: '#/components/schemas/NearestSubscription'}, {type: 'null'}], description: 'For a message that was not correlated, the most similar subscription or start event.'}
     MessageDifference:
       type: object
       required: [kind, text]
@@ -4025,7 +4025,7 @@ components:
       type: object
       required: [filter, migrationPlan]
       properties:
-        filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: 'As in the search of process instances. A property that names no value, such as an empty $in, is refused'}
+        filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: 'The same filter as in the process instance search. A property without a value, such as an empty $in, is rejected'}
         migrationPlan: {$ref: '#/components/schemas/MigrationPlan'}
         operationReference: {type: integer, format: int64}
     MigrateProcessInstanceRequest:
@@ -4045,7 +4045,7 @@ components:
       type: object
       required: [filter, moveInstructions]
       properties:
-        filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: 'As in the search of process instances. A property that names no value, such as an empty $in, is refused'}
+        filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: 'The same filter as in the process instance search. A property without a value, such as an empty $in, is rejected'}
         moveInstructions: {type: array, items: {$ref: '#/components/schemas/Mapping'}}
         operationReference: {type: integer, format: int64}
     ModifyProcessInstanceRequest:
@@ -4058,9 +4058,9 @@ components:
     Move:
       type: object
       properties:
-        sourceElementInstruction: {$ref: '#/components/schemas/MoveSource', description: 'What ends: sourceType byId with sourceElementId, or byKey with sourceElementInstanceKey'}
-        targetElementId: {type: string, description: What begins for each}
-        ancestorScopeInstruction: {$ref: '#/components/schemas/MoveScope', description: 'Where: ancestorScopeType direct with ancestorElementInstanceKey, inferred or sourceParent'}
+        sourceElementInstruction: {$ref: '#/components/schemas/MoveSource', description: 'The element instances to terminate: sourceType byId with sourceElementId, or byKey with sourceElementInstanceKey'}
+        targetElementId: {type: string, description: The element to activate for each terminated element instance}
+        ancestorScopeInstruction: {$ref: '#/components/schemas/MoveScope', description: 'The scope in which to activate it: ancestorScopeType direct with ancestorElementInstanceKey, inferred or sourceParent'}
         variableInstructions: {type: array, items: {$ref: '#/components/schemas/ScopeVariables'}}
     MoveScope:
       type: object
@@ -4100,8 +4100,8 @@ components:
         ownerId: {type: string}
         ownerType: {$ref: '#/components/schemas/OwnerType'}
         resourceType: {$ref: '#/components/schemas/ResourceType'}
-        resourceId: {type: [string, 'null'], description: 'An id, or * for all.'}
-        resourcePropertyName: {type: [string, 'null'], description: 'On USER_TASK in place of an id: assignee, candidateUsers or candidateGroups.'}
+        resourceId: {type: [string, 'null'], description: 'A resource ID, or * for all resources.'}
+        resourcePropertyName: {type: [string, 'null'], description: 'For USER_TASK, an alternative to a resource ID: assignee, candidateUsers or candidateGroups.'}
         permissionTypes: {type: array, items: {type: string}, example: [READ_PROCESS_INSTANCE]}
     NewGroup:
       type: object
@@ -4149,12 +4149,12 @@ components:
       enum: [USER, CLIENT, GROUP, ROLE, MAPPING_RULE]
     Page:
       type: object
-      description: Which part of what was found. Either an offset or a cursor of an earlier answer.
+      description: Pagination. Use either an offset or a cursor from an earlier response.
       properties:
         limit: {type: integer, minimum: 1, maximum: 10000, default: 100}
         from: {type: integer, minimum: 0}
-        after: {type: string, description: The endCursor of the page before}
-        before: {type: string, description: The startCursor of the page behind}
+        after: {type: string, description: The endCursor of the previous page}
+        before: {type: string, description: The startCursor of the next page}
     Partition:
       type: object
       required: [partitionId, role, health, state]
@@ -4182,7 +4182,7 @@ components:
       required: [partitionId, state, gaps]
       properties:
         partitionId: {type: integer}
-        state: {type: string, enum: [DISABLED, OPENING, READY, INCOMPLETE, RECOVERING, REBUILDING, FAILING], description: Searches are answered in READY.}
+        state: {type: string, enum: [DISABLED, OPENING, READY, INCOMPLETE, RECOVERING, REBUILDING, FAILING], description: The partition serves searches in the state READY.}
         gaps: {type: array, items: {$ref: '#/components/schemas/HistoryGap'}}
     PauseStartTimersRequest:
       type: object
@@ -4190,7 +4190,7 @@ components:
       properties:
         processDefinitionId: {type: string}
         tenantId: {type: string}
-        evenIfNotDeployed: {type: boolean, default: false, description: For a process that is yet to be deployed}
+        evenIfNotDeployed: {type: boolean, default: false, description: Allows pausing a process that is not deployed yet}
     PausedProcess:
       type: object
       required: [processDefinitionId, tenantId]
@@ -4218,24 +4218,24 @@ components:
       type: object
       required: [timestamp]
       properties:
-        timestamp: {type: integer, format: int64, description: Milliseconds since 1970 in UTC}
+        timestamp: {type: integer, format: int64, description: Milliseconds since the Unix epoch}
     Poller:
       type: object
       required: [worker, kind, open, lastSeen]
       properties:
         worker: {type: string}
         kind: {type: string, enum: [POLL, STREAM]}
-        open: {type: integer, description: Requests or streams that wait just now.}
+        open: {type: integer, description: Requests or streams that are currently waiting for jobs.}
         lastSeen: {type: string, format: date-time}
     Problem:
       type: object
       required: [type, title, status, detail, instance]
       properties:
         type: {type: string}
-        title: {type: string, description: A word for programs}
+        title: {type: string, description: A machine-readable reason}
         status: {type: integer, format: int32}
-        detail: {type: string, description: What was expected and what came}
-        instance: {type: string, description: Which request}
+        detail: {type: string, description: A human-readable explanation}
+        instance: {type: string, description: The request that caused the problem}
     ProcessInstanceStatisticsRequest:
       type: object
       properties:
@@ -4263,10 +4263,10 @@ components:
       required: [name]
       properties:
         name: {type: string}
-        correlationKey: {type: string, description: Whom it is for; empty for a message that starts processes}
-        timeToLive: {type: integer, format: int64, description: 'How long it is kept, in milliseconds'}
-        messageId: {type: string, description: Refuses the same message again while the first is kept}
-        businessId: {type: string, maxLength: 256, description: Only instances with it take the message; an instance that the message starts gets it}
+        correlationKey: {type: string, description: The correlation key. Empty for a message that starts processes}
+        timeToLive: {type: integer, format: int64, description: 'How long the message is buffered, in milliseconds'}
+        messageId: {type: string, description: A message with the same ID is rejected while the first one is buffered}
+        businessId: {type: string, maxLength: 256, description: The message is correlated only to instances with this business ID. An instance that the message starts gets this ID}
         variables: {type: object, additionalProperties: true}
         tenantId: {type: string}
     PublishedMessage:
@@ -4288,7 +4288,7 @@ components:
         nodeId: {type: integer}
         role: {type: string, enum: [LEADER, FOLLOWER, INACTIVE, AWAY]}
         isHealthy: {type: boolean}
-        position: {type: [string, 'null'], description: Of the last record that it has processed.}
+        position: {type: [string, 'null'], description: The position of the last record that the replica has processed.}
         history: {oneOf: [{$ref: '#/components/schemas/ReplicaHistory'}, {type: 'null'}]}
     ReplicaHistory:
       type: object
@@ -4300,16 +4300,16 @@ components:
     RescheduleTimerRequest:
       type: object
       properties:
-        dueDate: {type: string, format: date-time, description: The new date; one that is past fires at once. Either this or shiftBy}
-        shiftBy: {type: string, description: 'Added to the date that it has, in ISO 8601 days to seconds: P2D, -PT30M'}
+        dueDate: {type: string, format: date-time, description: The new due date. A date in the past triggers the timer immediately. Set either this or shiftBy}
+        shiftBy: {type: string, description: 'An ISO 8601 duration in days to seconds that is added to the current due date: P2D, -PT30M'}
         operationReference: {type: integer, format: int64}
     RescheduleTimersRequest:
       type: object
       required: [filter]
       properties:
-        filter: {$ref: '#/components/schemas/TimerFilter', description: 'As in the search of timers. A property that names no value, such as an empty $in, is refused'}
-        dueDate: {type: string, format: date-time, description: The new date; one that is past fires at once. Either this or shiftBy}
-        shiftBy: {type: string, description: 'Added to the date that it has, in ISO 8601 days to seconds: P2D, -PT30M'}
+        filter: {$ref: '#/components/schemas/TimerFilter', description: 'The same filter as in the timer search. A property without a value, such as an empty $in, is rejected'}
+        dueDate: {type: string, format: date-time, description: The new due date. A date in the past triggers the timer immediately. Set either this or shiftBy}
+        shiftBy: {type: string, description: 'An ISO 8601 duration in days to seconds that is added to the current due date: P2D, -PT30M'}
         operationReference: {type: integer, format: int64}
     RescheduledTimer:
       type: object
@@ -4320,8 +4320,8 @@ components:
       type: object
       required: [references]
       properties:
-        references: {type: array, maxItems: 20, items: {type: string}, description: Each as camunda.secrets.NAME}
-        tenantId: {type: string, description: 'Whose secrets, if each tenant has its own'}
+        references: {type: array, maxItems: 20, items: {type: string}, description: References in the form camunda.secrets.NAME}
+        tenantId: {type: string, description: 'The tenant whose secrets to use, if each tenant has its own'}
     ResolvedSecret:
       type: object
       required: [reference, value]
@@ -4342,25 +4342,25 @@ components:
       required: [endedProcessInstanceKey, status]
       properties:
         endedProcessInstanceKey: {$ref: '#/components/schemas/Key'}
-        status: {type: string, enum: [RESTARTED, ALREADY_RESTARTED, REFUSED, FAILED], description: After FAILED the call can be repeated.}
+        status: {type: string, enum: [RESTARTED, ALREADY_RESTARTED, REFUSED, FAILED], description: 'If the status is FAILED, you can repeat the request.'}
         processInstanceKey: {$ref: '#/components/schemas/Key'}
         message: {type: string}
     RestartInstanceRequest:
       type: object
       properties:
-        startInstructions: {type: array, items: {$ref: '#/components/schemas/StartInstruction'}, description: Where to begin. Without any it is where the ended instance began.}
-        processDefinitionVersion: {type: integer, description: '-1 is the newest. Without it, that of the ended instance.'}
-        variables: {type: object, additionalProperties: true, description: They take the place of those with the same names.}
-        again: {type: boolean, description: Also if the history knows a restart of it.}
+        startInstructions: {type: array, items: {$ref: '#/components/schemas/StartInstruction'}, description: The elements at which to start. Defaults to where the finished instance started.}
+        processDefinitionVersion: {type: integer, description: Use -1 for the latest version. Defaults to the version of the finished instance.}
+        variables: {type: object, additionalProperties: true, description: Variables that replace those with the same names.}
+        again: {type: boolean, description: Restarts the instance even if the history already contains a restart of it.}
     RestartManyRequest:
       type: object
       required: [filter]
       properties:
-        filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: As in the search of process instances}
-        startInstructions: {type: array, items: {$ref: '#/components/schemas/StartInstruction'}, description: Where to begin. Without any it is where the ended instance began.}
-        processDefinitionVersion: {type: integer, description: '-1 is the newest. Without it, that of the ended instance.'}
-        variables: {type: object, additionalProperties: true, description: They take the place of those with the same names.}
-        again: {type: boolean, description: Also if the history knows a restart of it.}
+        filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: The same filter as in the process instance search}
+        startInstructions: {type: array, items: {$ref: '#/components/schemas/StartInstruction'}, description: The elements at which to start. Defaults to where the finished instance started.}
+        processDefinitionVersion: {type: integer, description: Use -1 for the latest version. Defaults to the version of the finished instance.}
+        variables: {type: object, additionalProperties: true, description: Variables that replace those with the same names.}
+        again: {type: boolean, description: Restarts the instance even if the history already contains a restart of it.}
     Restarts:
       type: object
       required: [results]
@@ -4372,7 +4372,7 @@ components:
       properties:
         processDefinitionId: {type: string}
         tenantId: {type: string}
-        catchUp: {type: boolean, default: false, description: A timer that has missed dates fires once; else they are skipped}
+        catchUp: {type: boolean, default: false, description: 'If true, a timer that missed due dates fires once. Otherwise the missed dates are skipped'}
     RetryPolicy:
       type: object
       description: See RetryPolicyRequest.
@@ -4385,13 +4385,13 @@ components:
         noRetryOn: {type: array, items: {type: string, maxLength: 256}}
     RetryPolicyRequest:
       type: object
-      description: It needs backoff, noRetryOn or both. Durations are ISO 8601, of 365 days at most.
+      description: Requires backoff, noRetryOn or both. Durations are ISO 8601 and at most 365 days.
       properties:
-        backoff: {type: [string, 'null'], description: 'After the first failure; or several with commas between, for the first, the second and so on.'}
-        multiplier: {type: number, minimum: 1, maximum: 100, default: 1, description: By which the last back-off grows with each further failure.}
+        backoff: {type: [string, 'null'], description: 'The backoff after the first failure, or a comma-separated list for the first failure, the second, and so on.'}
+        multiplier: {type: number, minimum: 1, maximum: 100, default: 1, description: The factor by which the last backoff grows with each further failure.}
         maxBackoff: {type: [string, 'null']}
-        jitter: {type: number, minimum: 0, maximum: 1, default: 0, description: The share of a back-off that may be taken off at random.}
-        noRetryOn: {type: array, maxItems: 32, items: {type: string, maxLength: 256}, description: A failure whose message has one of these texts is an incident at once.}
+        jitter: {type: number, minimum: 0, maximum: 1, default: 0, description: The maximum fraction by which a backoff is randomly shortened.}
+        noRetryOn: {type: array, maxItems: 32, items: {type: string, maxLength: 256}, description: A failure whose message contains one of these strings raises an incident immediately.}
     Role:
       type: object
       required: [roleId, name, description, predefined]
@@ -4399,7 +4399,7 @@ components:
         roleId: {type: string}
         name: {type: string}
         description: {type: [string, 'null']}
-        predefined: {type: boolean, description: Whether it is always there and cannot be changed.}
+        predefined: {type: boolean, description: Whether the authorization is built in and cannot be changed.}
     RoleChange:
       type: object
       required: [name]
@@ -4414,7 +4414,7 @@ components:
         page: {$ref: '#/components/schemas/FoundPage'}
     RunningInstance:
       type: object
-      description: A root instance with those it has called. The manual's page instance-format.md has all members.
+      description: A root instance and its called instances. The manual page instance-format.md describes all fields.
       required: [formatVersion, source, id, process]
       additionalProperties: true
       properties:
@@ -4429,7 +4429,7 @@ components:
         backupId: {type: integer, format: int64}
         state: {type: string, enum: [COMPLETED, FAILED, INCOMPLETE, IN_PROGRESS]}
         failureReason: {type: [string, 'null']}
-        details: {type: array, items: {$ref: '#/components/schemas/PartitionBackup'}, description: One for each partition}
+        details: {type: array, items: {$ref: '#/components/schemas/PartitionBackup'}, description: One item for each partition}
     RuntimeInstruction:
       type: object
       properties:
@@ -4439,7 +4439,7 @@ components:
       type: object
       properties:
         variables: {type: object, additionalProperties: true}
-        scopeId: {type: string, description: The element whose instance gets them; none for the process instance}
+        scopeId: {type: string, description: The element in whose scope the variables are set. Omit it for the process instance}
     SecretError:
       type: object
       required: [reference, code, message]
@@ -4462,7 +4462,7 @@ components:
       required: [variables]
       properties:
         variables: {type: object, additionalProperties: true}
-        local: {type: boolean, description: 'Whether to set them in this very scope; else each where it is already, or in the process instance'}
+        local: {type: boolean, description: 'If true, sets the variables in this scope. Otherwise each variable is set in the scope where it already exists, or in the process instance'}
         operationReference: {type: integer, format: int64}
     SortOrder:
       type: object
@@ -4500,16 +4500,16 @@ components:
       type: object
       required: [backupId]
       properties:
-        backupId: {type: integer, format: int64, minimum: 1, description: Higher than that of any backup before}
+        backupId: {type: integer, format: int64, minimum: 1, description: Must be greater than the ID of every earlier backup}
     TaskAction:
       type: string
       enum: [CLAIM, COMPLETE, CLAIM_AND_COMPLETE, UPDATE]
     TaskChanges:
       type: object
       properties:
-        dueDate: {type: string, description: Empty for none}
+        dueDate: {type: string, description: An empty string clears the date}
         followUpDate: {type: string}
-        candidateUsers: {type: array, items: {type: string}, description: An empty list for none}
+        candidateUsers: {type: array, items: {type: string}, description: An empty list clears the candidates}
         candidateGroups: {type: array, items: {type: string}}
         priority: {type: integer, format: int32, description: '0 to 100'}
     TaskDocumentation:
@@ -4521,9 +4521,9 @@ components:
       type: object
       required: [formKey, formId, version, tenantId, schema]
       properties:
-        formKey: {type: [string, 'null'], description: None if the form is embedded in the model}
+        formKey: {type: [string, 'null'], description: Null if the form is embedded in the model}
         formId: {type: string}
-        version: {type: integer, description: That of the process if the form is embedded}
+        version: {type: integer, description: The process version if the form is embedded}
         tenantId: {type: string}
         schema: {type: string}
     TaskVariable:
@@ -4532,7 +4532,7 @@ components:
       properties:
         userTaskKey: {$ref: '#/components/schemas/Key'}
         name: {type: string}
-        value: {type: string, description: JSON as text}
+        value: {type: string, description: The value as a JSON string}
         isTruncated: {type: boolean}
     TaskVariables:
       type: object
@@ -4546,8 +4546,8 @@ components:
         tenantId: {type: string}
         name: {type: string}
         description: {type: [string, 'null']}
-        predefined: {type: boolean, description: Whether it is always there and cannot be changed.}
-        source: {type: string, enum: [DIRECTORY, IN_USE], description: "IN_USE if nobody has created it, but it has processes or is the caller's."}
+        predefined: {type: boolean, description: Whether the authorization is built in and cannot be changed.}
+        source: {type: string, enum: [DIRECTORY, IN_USE], description: 'IN_USE if the tenant was never created, but has processes or belongs to the caller.'}
     TenantChange:
       type: object
       required: [name]
@@ -4571,15 +4571,15 @@ components:
       type: object
       properties:
         elementInstanceKey: {$ref: '#/components/schemas/Key'}
-        elementId: {type: string, description: Ends all instances of the element}
+        elementId: {type: string, description: Terminates all instances of the element}
     Throughput:
       type: object
       required: [bucketMs, buckets, isIncomplete, oldestEndDate]
       properties:
         bucketMs: {type: integer, format: int64}
-        buckets: {type: array, description: "From the period's start on, empty ones too. The last ends with the period.", items: {$ref: '#/components/schemas/ThroughputBucket'}}
-        isIncomplete: {type: boolean, description: Whether a gap of the history overlaps the period.}
-        oldestEndDate: {type: [string, 'null'], format: date-time, description: 'The earliest end of an instance that is still kept, of any process.'}
+        buckets: {type: array, description: 'Buckets from the start of the period, including empty ones. The last bucket ends with the period.', items: {$ref: '#/components/schemas/ThroughputBucket'}}
+        isIncomplete: {type: boolean, description: Whether a gap in the history overlaps the period.}
+        oldestEndDate: {type: [string, 'null'], format: date-time, description: The earliest end date among the retained instances of all processes.}
     ThroughputBucket:
       type: object
       required: [from, started, completed, canceled, incidents]
@@ -4594,7 +4594,7 @@ components:
       required: [filter]
       properties:
         filter: {$ref: '#/components/schemas/TimeFilter'}
-        bucketMs: {type: integer, format: int64, description: 'How wide a bucket is; more than 1,000 buckets are refused. Without it a round width that gives at most 100.'}
+        bucketMs: {type: integer, format: int64, description: 'The width of a bucket in milliseconds. More than 1,000 buckets are rejected. Defaults to a round width that gives at most 100 buckets.'}
     ThrowJobErrorRequest:
       type: object
       required: [errorCode]
@@ -4607,14 +4607,14 @@ components:
     TimeFigures:
       type: object
       description: >-
-        Durations are of the completed ones, by nearest rank, and null if there are none. They are exact below 100 ms, and
-        beyond that rounded down by at most 2.5 %.
+        Durations cover completed instances, use the nearest-rank method, and are null if no instance completed. They are exact
+        below 100 ms, and otherwise rounded down by at most 2.5%.
       required: [completed, canceled, active, incidents, medianMs, p95Ms, maxMs]
       properties:
         completed: {type: integer, format: int64}
         canceled: {type: integer, format: int64}
-        active: {type: integer, format: int64, description: 'How many there are now, whatever the period.'}
-        incidents: {type: integer, format: int64, description: 'Raised in the period, resolved or not.'}
+        active: {type: integer, format: int64, description: 'The number that is currently active, regardless of the period.'}
+        incidents: {type: integer, format: int64, description: 'Incidents raised in the period, whether resolved or not.'}
         medianMs: {type: [integer, 'null'], format: int64}
         p95Ms: {type: [integer, 'null'], format: int64}
         maxMs: {type: [integer, 'null'], format: int64}
@@ -4622,10 +4622,10 @@ components:
       type: object
       required: [from, to]
       properties:
-        from: {type: string, format: date-time, description: Included.}
-        to: {type: string, format: date-time, description: Not included.}
+        from: {type: string, format: date-time, description: 'Start of the period, inclusive.'}
+        to: {type: string, format: date-time, description: 'End of the period, exclusive.'}
         processDefinitionId: {type: string}
-        processDefinitionKey: {type: string, description: One version.}
+        processDefinitionKey: {type: string, description: Selects one process version.}
         tenantId: {type: string}
     Topology:
       type: object
@@ -4637,18 +4637,18 @@ components:
         partitionsCount: {type: integer, format: int32}
         replicationFactor: {type: integer, format: int32}
         gatewayVersion: {type: string, description: 'The version of the API, such as 8.10.0'}
-        lastCompletedChangeId: {type: string, description: A number that grows when tests empty the cluster}
+        lastCompletedChangeId: {type: string, description: A number that increases when the cluster is purged}
     Trace:
       type: object
       required: [traceId, url]
       properties:
         traceId: {type: [string, 'null'], description: '32 hex digits'}
-        url: {type: [string, 'null'], description: By skep.tracing.link; null without that}
+        url: {type: [string, 'null'], description: 'The link built from skep.tracing.link, or null if that key is not set'}
     TriggerTimersRequest:
       type: object
       required: [filter]
       properties:
-        filter: {$ref: '#/components/schemas/TimerFilter', description: 'As in the search of timers. A property that names no value, such as an empty $in, is refused'}
+        filter: {$ref: '#/components/schemas/TimerFilter', description: 'The same filter as in the timer search. A property without a value, such as an empty $in, is rejected'}
         operationReference: {type: integer, format: int64}
     TriggeredBackup:
       type: object
@@ -4688,8 +4688,8 @@ components:
     UpdateClusterVariableRequest:
       type: object
       properties:
-        value: {description: Any JSON}
-        metadata: {type: object, maxProperties: 100, additionalProperties: {type: [string, number]}, description: Replaces all that it has; without it they stay}
+        value: {description: Any JSON value}
+        metadata: {type: object, maxProperties: 100, additionalProperties: {type: [string, number]}, description: 'Replaces all existing metadata. If omitted, the metadata is unchanged'}
     UpdateJobRequest:
       type: object
       required: [changeset]
@@ -4702,7 +4702,7 @@ components:
       type: object
       required: [filter, changeset]
       properties:
-        filter: {$ref: '#/components/schemas/JobFilter', description: 'As in the search of jobs. A property that names no value, such as an empty $in, is refused'}
+        filter: {$ref: '#/components/schemas/JobFilter', description: 'The same filter as in the job search. A property without a value, such as an empty $in, is rejected'}
         changeset: {$ref: '#/components/schemas/JobChanges'}
         operationReference: {type: integer, format: int64}
     UpdateTaskRequest:
@@ -4726,10 +4726,10 @@ components:
         username: {type: string}
         name: {type: [string, 'null']}
         email: {type: [string, 'null']}
-        source: {type: string, enum: [DIRECTORY, FILE], description: What the users file says cannot be changed by calls.}
+        source: {type: string, enum: [DIRECTORY, FILE], description: Entries from the users file cannot be changed through the API.}
     UserChange:
       type: object
-      description: What is left out stays, and so does the password if it is blank.
+      description: Omitted fields are unchanged. A blank password also leaves the password unchanged.
       properties:
         password: {type: string, format: password, maxLength: 1024}
         name: {type: string}
@@ -4742,7 +4742,7 @@ components:
         page: {$ref: '#/components/schemas/FoundPage'}
     VariableComparison:
       type: object
-      description: Either the name of a variable, or the path to one of its members, with dots. Values are JSON as text.
+      description: Compares either a variable by name, or one of its members by a dot-separated path. Values are JSON strings.
       properties:
         name: {type: string}
         path: {type: string}
@@ -4772,7 +4772,7 @@ components:
         names: {type: array, maxItems: 10, items: {type: string}}
     VersionFigures:
       type: object
-      description: TimeFigures of one version.
+      description: The TimeFigures of one version.
       required: [processDefinitionKey, version, tenantId, completed, canceled, active, incidents, medianMs, p95Ms, maxMs]
       properties:
         processDefinitionKey: {type: string}
@@ -4814,7 +4814,7 @@ components:
         listenerEventType: {type: [string, 'null']}
         retries: {type: integer, format: int32}
         taskKey: {$ref: '#/components/schemas/Key'}
-        dueDate: {description: 'Of a timer: milliseconds since 1970. Of a user task: ISO 8601 or null.'}
+        dueDate: {description: 'For a timer, milliseconds since the Unix epoch. For a user task, ISO 8601 or null.'}
         repetitions: {type: integer, format: int32}
         messageName: {type: string}
         correlationKey: {type: [string, 'null']}
@@ -4839,10 +4839,10 @@ components:
         context: {type: string}
         url: {type: string}
         state: {type: string, enum: [LISTENING, BROKEN, CONTEXT_TAKEN]}
-        problem: {type: [string, 'null'], description: Why it does not listen.}
+        problem: {type: [string, 'null'], description: Why the webhook is inactive.}
         methods: {type: array, items: {type: string}}
-        authentication: {type: [string, 'null'], enum: [NONE, BASIC, APIKEY, JWT, null], description: Null if the properties cannot be read.}
-        isSigned: {type: boolean, description: Whether requests need an HMAC.}
+        authentication: {type: [string, 'null'], enum: [NONE, BASIC, APIKEY, JWT, null], description: Null if the webhook's properties cannot be read.}
+        isSigned: {type: boolean, description: Whether requests require an HMAC signature.}
         processDefinitionId: {type: string}
         processDefinitionVersion: {type: integer}
         processDefinitionKey: {$ref: '#/components/schemas/Key'}
@@ -4859,7 +4859,7 @@ components:
       required: [minutes, isComplete, items]
       properties:
         minutes: {type: integer}
-        isComplete: {type: boolean, description: False if somebody may ask for jobs who is not named.}
+        isComplete: {type: boolean, description: False if the list of workers may be incomplete.}
         items: {type: array, items: {$ref: '#/components/schemas/JobTypeWorkers'}}
     # Generated from domain/view by SearchSchemasTest with -Dreference.write=true. Edit nothing below, except to remove null from a type.
     ProcessInstance:
