@@ -22,7 +22,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, partition: "1"}
             exp_annotations:
-              summary: "No broker leads partition 1: its instances stand still"
+              summary: "Partition 1 has no leader: its process instances cannot make progress"
 
   - name: a disk that fills up, beside one with room
     interval: 1m
@@ -43,7 +43,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, path: /data}
             exp_annotations:
-              summary: "/data on a has 2.794GiB left; at half of that commands are refused"
+              summary: "/data on a has 2.794GiB free, less than twice the watermark at which commands are rejected"
 
   - name: a replica that stays behind
     interval: 1m
@@ -87,7 +87,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, partition: "1"}
             exp_annotations:
-              summary: "Partition 1 refuses more than one request in twenty"
+              summary: "Partition 1 rejects more than 5% of requests because of backpressure"
 
   - name: incidents that nobody resolves
     interval: 1m
@@ -104,7 +104,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "45 more incidents than a quarter of an hour ago"
+              summary: "45 more open incidents than 15 minutes ago"
 
   - name: a clock is wrong for four minutes, and the time of a partition is ahead
     interval: 1m
@@ -124,7 +124,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: "The clock of a differs from the cluster's time: /health says by how much"
+              summary: "The clock of a differs from the cluster's time: see /health for the offset"
       - {eval_time: 4m, alertname: SkepClockJumped, exp_alerts: []}
       - eval_time: 6m
         alertname: SkepClockJumped
@@ -157,7 +157,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "The last backup that can be restored is 2d 1h 0m 0s old"
+              summary: "The latest restorable backup is 2d 1h 0m 0s old"
 
   - name: the disk of records is full, and a record is replaced
     interval: 1m
@@ -175,7 +175,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, partition: "1"}
             exp_annotations:
-              summary: "The disk of a takes no records of partition 1"
+              summary: "a cannot write the records of partition 1 to disk"
       - eval_time: 3m
         alertname: SkepRecordsReplaced
         exp_alerts: []
@@ -201,13 +201,13 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a, partition: "1"}
             exp_annotations:
-              summary: "a cannot write the history of partition 1: /health says why"
+              summary: "a cannot write the history of partition 1: see /health for the cause"
       - eval_time: 9m
         alertname: SkepHistoryIncomplete
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, partition: "1"}
             exp_annotations:
-              summary: "a lacks a part of the history of partition 1: /health says what it waits for"
+              summary: "a is missing part of the history of partition 1: see /health for details"
       - eval_time: 9m
         alertname: SkepHistoryGap
         exp_alerts: []
@@ -235,7 +235,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, partition: "1"}
             exp_annotations:
-              summary: "Erased values may still be in files of partition 1 on a: /health says in which"
+              summary: "Erased values may still be in files of partition 1 on a: see /health for the files"
 
   - name: PostgreSQL is away
     interval: 1m
@@ -251,7 +251,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, partition: "1"}
             exp_annotations:
-              summary: "Ended instances of partition 1 cannot leave a: its disk fills"
+              summary: "Finished instances of partition 1 cannot be archived from a: its disk is filling up"
 
   - name: a broker that stops answering, beside one that answers and a target of another job
     interval: 1m
@@ -271,7 +271,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: skep, instance: a}
             exp_annotations:
-              summary: "a does not answer"
+              summary: "a is unreachable"
 
   - name: a replica that stays unwell, beside one that recovers
     interval: 1m
@@ -291,7 +291,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a, partition: "1"}
             exp_annotations:
-              summary: "Partition 1 on a is not well"
+              summary: "Partition 1 on a is unhealthy"
 
   - name: replicas that stay held back, beside ones that are held briefly
     interval: 1m
@@ -317,7 +317,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a, partition: "1", reason: other_history}
             exp_annotations:
-              summary: "Partition 1 on a has stopped: its data belongs to another history"
+              summary: "Partition 1 on a has stopped: its data belongs to a different log history"
       - eval_time: 1m
         alertname: SkepMajorityLost
         exp_alerts: []
@@ -326,7 +326,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a, partition: "1", reason: no_majority}
             exp_annotations:
-              summary: "Partition 1 on a has its data, but too few other replicas have theirs"
+              summary: "Partition 1 on a has no quorum: too few other replicas still have their data"
       - eval_time: 1m
         alertname: SkepReplicaWithoutVote
         exp_alerts: []
@@ -335,7 +335,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, partition: "1", reason: catching_up}
             exp_annotations:
-              summary: "Partition 1 on a has not caught up and has no vote"
+              summary: "Partition 1 on a has not caught up and cannot vote"
 
   - name: a lead that goes back and forth, beside one that moves for a restart
     interval: 1m
@@ -389,7 +389,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, partition: "1"}
             exp_annotations:
-              summary: "One command in a hundred waits 990ms in partition 1"
+              summary: "The p99 command latency is 990ms in partition 1"
 
   - name: a heap that stays full, beside one with room
     interval: 1m
@@ -415,7 +415,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: skep, instance: a}
             exp_annotations:
-              summary: "What a keeps in memory takes 900MiB, nearly all of its heap"
+              summary: "Live data on a uses 900MiB, nearly all of the heap"
 
   - name: a small heap whose state has reached the reserve for replication
     interval: 1m
@@ -432,7 +432,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: skep, instance: a}
             exp_annotations:
-              summary: "What a keeps in memory takes 150MiB, nearly all of its heap"
+              summary: "Live data on a uses 150MiB, nearly all of the heap"
 
   - name: a certificate with two weeks left, beside one with a year
     interval: 1m
@@ -450,7 +450,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, for: gateway}
             exp_annotations:
-              summary: "The gateway certificate of a ends in 13d 23h 59m 0s"
+              summary: "The gateway certificate of a expires in 13d 23h 59m 0s"
 
   - name: two clusters and a Zeebe in one job
     interval: 1m
@@ -479,7 +479,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: kubernetes-pods, namespace: one, partition: "1"}
             exp_annotations:
-              summary: "No broker leads partition 1: its instances stand still"
+              summary: "Partition 1 has no leader: its process instances cannot make progress"
       - eval_time: 8m
         alertname: SkepReplicaBehind
         exp_alerts: []
@@ -504,10 +504,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: kubernetes-pods, namespace: one, instance: a}
             exp_annotations:
-              summary: "a does not answer"
+              summary: "a is unreachable"
           - exp_labels: {severity: critical, job: kubernetes-pods, namespace: two, instance: b, app: skep}
             exp_annotations:
-              summary: "b does not answer"
+              summary: "b is unreachable"
 
   - name: a directory that stays away, and one that is back after an election
     interval: 1m
@@ -522,7 +522,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations:
-              summary: "a cannot fetch users and permissions from partition 1: its copy counts for an hour"
+              summary: "a cannot fetch users and permissions from partition 1: its cached copy is valid for one hour"
 
   - name: an identity provider that stays away, and one that is back soon
     interval: 1m
@@ -552,7 +552,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: "a cannot send its spans: /health says why"
+              summary: "a cannot export spans: see /health for the cause"
 
   - name: a store of secrets that fails, and one that has recovered
     interval: 1m
@@ -567,4 +567,4 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: "a cannot read secrets: its log says why"
+              summary: "a cannot read secrets: see its log for the cause"

@@ -1,10 +1,10 @@
-# Alert rules for Prometheus. docs/operate/monitoring.md says what to do for each.
-# A cluster is the targets with the same job, namespace and cluster, of which the last two may be missing. Skep's metrics have
-# Zeebe's names, so skep_member tells whose they are.
+# Alert rules for Prometheus. docs/operate/monitoring.md describes how to respond to each alert.
+# A cluster consists of the targets with the same job, namespace and cluster labels; the last two are optional. Skep's metrics
+# use Zeebe's names, so the rules use skep_member to select Skep's targets.
 groups:
   - name: skep
     rules:
-      # By the labels of the manifest and the chart a target is known before it has ever answered.
+      # The labels from the manifest and the chart identify a target even if it has never been scraped.
       - alert: SkepDown
         expr: >
           up{job="skep"} == 0
@@ -14,7 +14,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
+          summary: "{{ $labels.instance }} is unreachable"
 
       - alert: SkepPartitionWithoutLeader
         expr: >
@@ -23,42 +23,42 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "No broker leads partition {{ $labels.partition }}: its instances stand still"
+          summary: "Partition {{ $labels.partition }} has no leader: its process instances cannot make progress"
 
       - alert: SkepPartitionUnhealthy
         expr: zeebe_health < 1 and on (job, namespace, cluster, instance) skep_member
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} is not well"
+          summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} is unhealthy"
 
       - alert: SkepReplicaFromOtherHistory
         expr: skep_replica_held{reason="other_history"} > 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} has stopped: its data belongs to another history"
+          summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} has stopped: its data belongs to a different log history"
 
       - alert: SkepMajorityLost
         expr: skep_replica_held{reason="no_majority"} > 0
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} has its data, but too few other replicas have theirs"
+          summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} has no quorum: too few other replicas still have their data"
 
       - alert: SkepReplicaWithoutVote
         expr: skep_replica_held{reason="catching_up"} > 0
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} has not caught up and has no vote"
+          summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} has not caught up and cannot vote"
 
       - alert: SkepDiskNearlyFull
         expr: disk_free_bytes < ignoring (for) (2 * skep_disk_watermark_bytes{for="processing"})
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.path }} on {{ $labels.instance }} has {{ $value | humanize1024 }}B left; at half of that commands are refused"
+          summary: "{{ $labels.path }} on {{ $labels.instance }} has {{ $value | humanize1024 }}B free, less than twice the watermark at which commands are rejected"
 
       - alert: SkepReplicaBehind
         expr: >
@@ -87,7 +87,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "Partition {{ $labels.partition }} refuses more than one request in twenty"
+          summary: "Partition {{ $labels.partition }} rejects more than 5% of requests because of backpressure"
 
       - alert: SkepSlow
         expr: >
@@ -96,7 +96,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "One command in a hundred waits {{ $value | humanizeDuration }} in partition {{ $labels.partition }}"
+          summary: "The p99 command latency is {{ $value | humanizeDuration }} in partition {{ $labels.partition }}"
 
       - alert: SkepHeapNearlyFull
         expr: >
@@ -112,7 +112,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "What {{ $labels.instance }} keeps in memory takes {{ $value | humanize1024 }}B, nearly all of its heap"
+          summary: "Live data on {{ $labels.instance }} uses {{ $value | humanize1024 }}B, nearly all of the heap"
 
       - alert: SkepIncidents
         expr: >
@@ -123,14 +123,14 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value | humanize }} more incidents than a quarter of an hour ago"
+          summary: "{{ $value | humanize }} more open incidents than 15 minutes ago"
 
       - alert: SkepRecordsUnwritable
         expr: skep_records_unwritable == 1
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "The disk of {{ $labels.instance }} takes no records of partition {{ $labels.partition }}"
+          summary: "{{ $labels.instance }} cannot write the records of partition {{ $labels.partition }} to disk"
 
       - alert: SkepRecordsReplaced
         expr: increase(skep_records_replaced_total[1h]) > 0
@@ -142,34 +142,34 @@ groups:
         expr: increase(skep_documents_disk_failures_total[10m]) > 0
         labels: {severity: warning}
         annotations:
-          summary: "The disk of documents fails on {{ $labels.instance }}"
+          summary: "The disk that stores documents is failing on {{ $labels.instance }}"
 
       - alert: SkepDocumentsMissing
         expr: skep_documents_missing > 0
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} has no good copy of {{ $value }} documents"
+          summary: "{{ $labels.instance }} has no valid copy of {{ $value }} documents"
 
       - alert: SkepSecretStoreFails
         expr: increase(skep_secret_store_failures_total[10m]) > 0
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} cannot read secrets: its log says why"
+          summary: "{{ $labels.instance }} cannot read secrets: see its log for the cause"
 
       - alert: SkepSpansNotSent
         expr: skep_spans_failing > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} cannot send its spans: /health says why"
+          summary: "{{ $labels.instance }} cannot export spans: see /health for the cause"
 
       - alert: SkepClockWrong
         expr: skep_clock_wrong > 0
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "The clock of {{ $labels.instance }} differs from the cluster's time: /health says by how much"
+          summary: "The clock of {{ $labels.instance }} differs from the cluster's time: see /health for the offset"
 
       - alert: SkepClockJumped
         expr: max_over_time(skep_clock_wrong[10m]) > 0 unless skep_clock_wrong > 0
@@ -189,13 +189,13 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "The last backup that can be restored is {{ $value | humanizeDuration }} old"
+          summary: "The latest restorable backup is {{ $value | humanizeDuration }} old"
 
       - alert: SkepCertificateEnds
         expr: skep_certificate_end_timestamp_seconds - time() < 14 * 86400
         labels: {severity: warning}
         annotations:
-          summary: "The {{ $labels.for }} certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}"
+          summary: "The {{ $labels.for }} certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
 
       - alert: SkepIdentityProviderAway
         expr: skep_identity_provider_outage_seconds > 0
@@ -209,23 +209,23 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} cannot fetch users and permissions from partition 1: its copy counts for an hour"
+          summary: "{{ $labels.instance }} cannot fetch users and permissions from partition 1: its cached copy is valid for one hour"
 
       - alert: SkepHistoryNotWritten
         expr: skep_history_failing == 1
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} cannot write the history of partition {{ $labels.partition }}: /health says why"
+          summary: "{{ $labels.instance }} cannot write the history of partition {{ $labels.partition }}: see /health for the cause"
 
       - alert: SkepHistoryIncomplete
         expr: skep_history_incomplete == 1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} lacks a part of the history of partition {{ $labels.partition }}: /health says what it waits for"
+          summary: "{{ $labels.instance }} is missing part of the history of partition {{ $labels.partition }}: see /health for details"
 
-      # For a day: nothing can mend a gap.
+      # Fires for one day only, because a gap cannot be repaired.
       - alert: SkepHistoryGap
         expr: skep_history_gap_end_timestamp_seconds > 0 unless skep_history_gap_end_timestamp_seconds == skep_history_gap_end_timestamp_seconds offset 1d
         labels: {severity: warning}
@@ -237,10 +237,10 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "Erased values may still be in files of partition {{ $labels.partition }} on {{ $labels.instance }}: /health says in which"
+          summary: "Erased values may still be in files of partition {{ $labels.partition }} on {{ $labels.instance }}: see /health for the files"
 
       - alert: SkepHistoryNotMoved
         expr: skep_history_move_waiting_seconds > 600
         labels: {severity: warning}
         annotations:
-          summary: "Ended instances of partition {{ $labels.partition }} cannot leave {{ $labels.instance }}: its disk fills"
+          summary: "Finished instances of partition {{ $labels.partition }} cannot be archived from {{ $labels.instance }}: its disk is filling up"
