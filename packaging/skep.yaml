@@ -1,11 +1,11 @@
-# Settings of Skep. Every key can be an environment variable as well, which goes over this file. 'skep config' shows all of
-# them with their values, and where each comes from.
+# Skep configuration. You can also set every key as an environment variable, which overrides this file. 'skep config' shows
+# the effective value and the source of each key.
 zeebe:
   broker:
-    # Who may connect: 127.0.0.1 for this machine only.
+    # The bind address. Use 127.0.0.1 to accept connections from this machine only.
     # network:
     #   host: 0.0.0.0
-    # Several brokers: docs/operate/cluster.md
+    # For a cluster of several brokers, see docs/operate/cluster.md
     # cluster:
     #   nodeId: 0
     #   clusterSize: 3

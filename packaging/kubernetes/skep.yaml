@@ -1,5 +1,5 @@
-# Three brokers with a gateway in each: kubectl apply -f skep.yaml
-# To have the brokers prove themselves to each other, before their first start (docs/secure/security.md has the steps for later):
+# Three brokers with embedded gateways: kubectl apply -f skep.yaml
+# To enable authentication between brokers, run this before their first start (for a running cluster, see docs/secure/security.md):
 #   kubectl create secret generic skep-members --from-literal=secret="$(openssl rand -hex 24)"
 apiVersion: v1
 kind: Service
@@ -8,7 +8,7 @@ metadata:
   labels: {app: skep}
 spec:
   clusterIP: None
-  # They need each other before any of them is ready.
+  # Brokers must reach each other before any of them is ready.
   publishNotReadyAddresses: true
   selector: {app: skep}
   ports:
@@ -35,7 +35,7 @@ spec:
     matchLabels: {app: skep}
   policyTypes: [Ingress]
   ingress:
-    # Gateways of their own need one of these labels.
+    # Standalone gateways need one of these labels.
     - ports: [{port: 26501}, {port: 26502}]
       from:
         - podSelector:
@@ -70,7 +70,7 @@ spec:
         prometheus.io/port: "9600"
     spec:
       automountServiceAccountToken: false
-      # The 5 s of preStop, and 25 s at most for the stop.
+      # 5 s for preStop, and at most 25 s for the shutdown.
       terminationGracePeriodSeconds: 35
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
@@ -89,7 +89,7 @@ spec:
         runAsNonRoot: true
         runAsUser: 1000
         fsGroup: 1000
-        # Else each mount opens all files to the group.
+        # Otherwise every mount makes all files accessible to the group.
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
       containers:
@@ -129,7 +129,7 @@ spec:
             httpGet: {path: /actuator/health/liveness, port: monitoring}
             periodSeconds: 10
             failureThreshold: 6
-          # It goes on serving while the Service drops it.
+          # The pod keeps serving while the Service removes it.
           lifecycle:
             preStop:
               exec: {command: [sleep, "5"]}

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: skep
-description: Process orchestration for models and clients of Zeebe
+description: Process orchestration engine compatible with Zeebe models and clients
 type: application
 version: 0.4.0
 appVersion: 0.4.0

@@ -129,7 +129,7 @@ spec:
 {{- $role := last . }}
 {{- $config := (get $root.Values (printf "%ss" $role)).config }}
 {{- with regexFind "(?i)[\\w.-]*(password|secret|secret[-_]?key|access[-_]?key|token)(\":|=)" (toJson $config) }}
-{{- fail (printf "Expected no secret in %ss.config, which becomes a ConfigMap, but it has %s. Name a Secret, or use %ss.env" $role (trimAll "\":=" .) $role) }}
+{{- fail (printf "Expected no secret in %ss.config, which becomes a ConfigMap, but it has %s. Reference a Secret, or use %ss.env" $role (trimAll "\":=" .) $role) }}
 {{- end -}}
 apiVersion: v1
 kind: ConfigMap
