@@ -28,7 +28,7 @@ const REJECTED = /^Command '\w+' rejected with code '\w+': /;
 
 /** What to tell the user of a failure. */
 export function explain(error: unknown) {
-  if (error instanceof Problem && error.missing) return `This server does not offer that. ${error.message}`;
+  if (error instanceof Problem && error.missing) return `This server does not support this request. ${error.message}`;
   return (error instanceof Error ? error.message : String(error)).replace(REJECTED, '');
 }
 
@@ -83,7 +83,7 @@ export async function send(method: string, path: string, { body, signal, text, a
     response = await fetch(path, { method, headers, signal, body: isAsItIs ? body : JSON.stringify(body) });
   } catch (error) {
     if (signal?.aborted) throw error;
-    throw new Problem(0, 'No connection', 'The server does not answer. The page goes on by itself once it does.');
+    throw new Problem(0, 'No connection', 'The server is not responding. Reconnecting automatically.');
   }
   if (response.ok) return response;
   const { title, detail } = await response.json().catch(() => ({}));

@@ -43,7 +43,7 @@ export function App() {
     window.scrollTo(0, 0);
   }, [name, id, isIn]);
   useLayoutEffect(() => {
-    document.title = `${now.state === 'out' ? 'Sign in' : (ownTitle ?? route?.title ?? 'No such page')} · Skep`;
+    document.title = `${now.state === 'out' ? 'Sign in' : (ownTitle ?? route?.title ?? 'Page not found')} · Skep`;
   });
 
   return (
@@ -80,7 +80,7 @@ function Page({ route, Content, id }: { route?: Route; Content: ReturnType<typeo
   const [error] = useErrorBoundary((error) => console.error(error));
   if (!route)
     return (
-      <Empty title="There is no such page">
+      <Empty title="Page not found">
         <a href="#/">Go to the overview</a>
       </Empty>
     );
@@ -89,7 +89,7 @@ function Page({ route, Content, id }: { route?: Route; Content: ReturnType<typeo
   if (error)
     return (
       <div class="problem user-text" role="alert">
-        This page has failed. Reload it to try again. {explain(error)}
+        This page failed to load. Reload it to try again. {explain(error)}
       </div>
     );
   return <div class="page">{Content && <Content id={id} />}</div>;

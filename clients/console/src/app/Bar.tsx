@@ -50,7 +50,7 @@ export function Bar({ place, isIn }: { place: string; isIn: boolean }) {
           Menu
         </Button>
       )}
-      <nav id="places" class={isOpen ? 'open' : ''} aria-label="Pages of the console" onClick={() => setOpen(false)}>
+      <nav id="places" class={isOpen ? 'open' : ''} aria-label="Main navigation" onClick={() => setOpen(false)}>
         {places.map(([name, { title }]) => (
           <a key={name} href={`#/${name}`} aria-current={name === place ? 'page' : undefined}>
             {title}
@@ -78,13 +78,13 @@ export function Bar({ place, isIn }: { place: string; isIn: boolean }) {
 
 const Settings = () => (
   <Dialog title="Settings">
-    <Choice label="Colours" of={theme} names={{ 'light dark': 'As the system', light: 'Light', dark: 'Dark' }} />
+    <Choice label="Theme" of={theme} names={{ 'light dark': 'System', light: 'Light', dark: 'Dark' }} />
     <Choice
-      label="Times"
+      label="Time zone"
       of={zone}
       names={{ local: `Local (${new Intl.DateTimeFormat().resolvedOptions().timeZone})`, utc: 'UTC' }}
     />
-    <p class="hint">This browser keeps your choices.</p>
+    <p class="hint">These settings are saved in this browser.</p>
   </Dialog>
 );
 

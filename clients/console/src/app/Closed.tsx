@@ -7,10 +7,10 @@ export function Closed({ required }: { required: string }) {
   const { name, roles } = user();
   const who = `You are signed in as ${name}, with ${roles.map((role) => `“${role}”`).join(' and ') || 'no role'}.`;
   if (places().length)
-    return <Empty title={`This page requires ${required}`}>{who} Ask whoever runs this server for it.</Empty>;
+    return <Empty title={`This page requires ${required}`}>{who} Ask your administrator for access.</Empty>;
   return (
-    <Empty title="No page is open to you yet">
-      {who} This page requires {required}. Ask whoever runs this server for it.
+    <Empty title="You do not have access to any page">
+      {who} This page requires {required}. Ask your administrator for access.
     </Empty>
   );
 }

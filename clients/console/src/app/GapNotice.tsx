@@ -20,7 +20,7 @@ export function GapNotice() {
   return (
     <div class="problem offline" role="status">
       The history has a gap {gaps.slice(0, MOST_NAMED).join(', ')}
-      {more}. What ended in that time is not shown or counted.
+      {more}. Instances that ended in that period are not shown or counted.
     </div>
   );
 }

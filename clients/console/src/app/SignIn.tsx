@@ -80,14 +80,14 @@ export function SignIn({ problem }: { problem?: string }) {
 }
 
 const TokenField = () => (
-  <Field label="Token" hint="An access token of the identity provider.">
+  <Field label="Token" hint="An access token from your identity provider.">
     <input name="token" type="password" autocomplete="off" required />
   </Field>
 );
 
 const PasswordFields = () => (
   <>
-    <Field label="User">
+    <Field label="Username">
       <input name="user" autocomplete="username" autocapitalize="none" required />
     </Field>
     <Field label="Password">

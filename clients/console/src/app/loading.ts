@@ -24,7 +24,7 @@ export function usePage(route: Route | undefined) {
           failure: new Problem(
             0,
             'No connection',
-            'The server does not answer. The page opens by itself once it does.',
+            'The server is not responding. The page opens automatically when the connection is restored.',
           ),
         });
         if (isBack) reloadOnce();

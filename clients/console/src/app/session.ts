@@ -9,7 +9,7 @@ import { store } from './store';
 import { currentUser, userOf } from './user';
 
 const RETRY_MS = 2000;
-const ENDED = 'Your sign-in is no longer valid. Sign in again.';
+const ENDED = 'Your session is no longer valid. Sign in again.';
 
 export type Session = { state: 'unknown'; problem?: string } | { state: 'out'; problem?: string } | { state: 'in' };
 
@@ -90,18 +90,20 @@ async function signIn(form: Parameters<typeof beginSession>[0], authorization: s
     // There are no sessions without the first partition, and people need the console most just then.
     credentials.authorization = authorization;
   }
-  await identify(credentials.authorization ? refusal : 'This browser has not kept the session. Allow cookies here.');
+  await identify(
+    credentials.authorization ? refusal : 'The browser did not store the session. Allow cookies for this site.',
+  );
 }
 
 export function signInWithPassword(username: string, password: string) {
   const bytes = new TextEncoder().encode(`${username}:${password}`);
   const header = `Basic ${btoa(String.fromCharCode(...bytes))}`;
-  return signIn({ username, password }, header, 'The server does not know this user and password.');
+  return signIn({ username, password }, header, 'Incorrect username or password.');
 }
 
 export async function signInWithToken(token: string) {
-  if (!/^[!-~]+$/.test(token)) return leave('That is no token.');
-  await signIn({ token }, `Bearer ${token}`, 'The server does not take this token. It may have expired.');
+  if (!/^[!-~]+$/.test(token)) return leave('This is not a valid token.');
+  await signIn({ token }, `Bearer ${token}`, 'The server rejected this token. It may have expired.');
 }
 
 /** Leaves for the provider, which sends the browser back to this page. */

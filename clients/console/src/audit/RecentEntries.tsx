@@ -27,10 +27,10 @@ export function RecentEntries({ source, filter, all }: Props) {
     { poll: true, concerns: () => false },
   );
   if (!data) return error ? null : <Loading />;
-  if (!data.items.length) return <p class="quiet audit-none">The audit log has no entry about it.</p>;
+  if (!data.items.length) return <p class="quiet audit-none">No audit log entries.</p>;
   return (
     <>
-      <ol class="audit-entries" aria-label="Entries of the audit log">
+      <ol class="audit-entries" aria-label="Audit log entries">
         {data.items.map((entry) => (
           <li key={entry.auditLogKey}>
             <span class="user-text">
@@ -44,7 +44,7 @@ export function RecentEntries({ source, filter, all }: Props) {
       </ol>
       {data.page.totalItems > PAGE && (
         <p class="hint">
-          These are the newest {PAGE} of <PageLink href={all}>{count(data.page.totalItems)} entries</PageLink>.
+          Showing the latest {PAGE} of <PageLink href={all}>{count(data.page.totalItems)} entries</PageLink>.
         </p>
       )}
     </>

@@ -23,6 +23,6 @@ export const Outcome = ({ entry }: { entry: AuditLog }) => (
 export const OperationLink = ({ entry }: { entry: AuditLog }) =>
   entry.batchOperationKey ? (
     <PageLink href={to('operations', { key: entry.batchOperationKey })}>
-      {entry.entityType === 'BATCH' ? entry.batchOperationKey : 'by an operation'}
+      {entry.entityType === 'BATCH' ? entry.batchOperationKey : 'batch operation'}
     </PageLink>
   ) : null;

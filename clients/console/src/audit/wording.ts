@@ -15,14 +15,14 @@ const VERBS: Record<string, string> = {
   'BATCH CREATE': 'Start',
 };
 const RELATIONS: Record<string, string> = { PROCESS_INSTANCE: 'to definition', USER_TASK: 'to' };
-const FAILURES = { INVALID_STATE: 'Not possible', FORBIDDEN: 'Not permitted', UNAUTHENTICATED: 'Wrong password' };
+const FAILURES = { INVALID_STATE: 'Invalid state', FORBIDDEN: 'Permission denied', UNAUTHENTICATED: 'Wrong password' };
 
 const thing = (type: string) => THINGS[type] ?? words(type).toLowerCase();
 
 /** Such as `Cancel instance`. */
 export function action({ entityType, operationType, category, failureReason }: AuditLog) {
   if (failureReason === 'UNAUTHENTICATED') return 'Sign in';
-  if (operationType === 'UNKNOWN') return 'Other call';
+  if (operationType === 'UNKNOWN') return 'Other request';
   if (category === 'ADMIN' && operationType === 'ASSIGN') return `Add to ${thing(entityType)}`;
   if (category === 'ADMIN' && operationType === 'UNASSIGN') return `Remove from ${thing(entityType)}`;
   return `${VERBS[`${entityType} ${operationType}`] ?? words(operationType)} ${thing(entityType)}`;
@@ -43,4 +43,4 @@ export function details(entry: AuditLog) {
   return parts.filter(Boolean).join(' · ');
 }
 
-export const outcome = ({ failureReason }: AuditLog) => (failureReason ? FAILURES[failureReason] : 'Done');
+export const outcome = ({ failureReason }: AuditLog) => (failureReason ? FAILURES[failureReason] : 'Success');

@@ -50,13 +50,17 @@ export function Diagram(props: DiagramProps) {
   if (model === undefined) return <div class="diagram" aria-busy="true" />;
   if (model === null) {
     const lack = lacks(READ_PROCESS, processId);
-    return <Empty title={lack ? 'You may not see the model' : 'The model is no longer kept'}>{lack}</Empty>;
+    return (
+      <Empty title={lack ? 'You do not have permission to view the model' : 'The model is no longer available'}>
+        {lack}
+      </Empty>
+    );
   }
-  if (model instanceof Error) return <Empty title="The diagram cannot be drawn">{model.message}</Empty>;
+  if (model instanceof Error) return <Empty title="The diagram cannot be displayed">{model.message}</Empty>;
   if (model.diagram < 0)
     return (
       <Empty title="This model has no diagram">
-        Its file does not say where the elements are drawn. It runs all the same.
+        The BPMN file contains no layout information. This does not affect execution.
       </Empty>
     );
   return <Drawn {...props} model={model} />;
@@ -100,7 +104,7 @@ function Drawn(props: DiagramProps & { model: Model }) {
 
   return (
     <>
-      {failure && <Empty title="The diagram cannot be drawn">{failure}</Empty>}
+      {failure && <Empty title="The diagram cannot be displayed">{failure}</Empty>}
       <div
         class={`diagram ${onSelect ? 'selectable' : ''}`}
         data-scheme={scheme}
@@ -110,7 +114,7 @@ function Drawn(props: DiagramProps & { model: Model }) {
         <div class="diagram-canvas" ref={container} />
         {drawing && (
           <div class="diagram-tools">
-            <Button aria-label="Zoom in" title="Zoom in (or Ctrl and the wheel)" onClick={() => drawing.zoom(1)}>
+            <Button aria-label="Zoom in" title="Zoom in (Ctrl + mouse wheel)" onClick={() => drawing.zoom(1)}>
               +
             </Button>
             <Button aria-label="Zoom out" title="Zoom out" onClick={() => drawing.zoom(-1)}>

@@ -53,7 +53,7 @@ export class Drawing {
     if (signal.aborted) return;
     this.undrawn = elementsOf(this.#model).filter(({ id }) => !this.#elements.get(id));
     if (this.undrawn.length === elementsOf(this.#model).length)
-      throw new Error('The file shows this process only inside another one, which bpmn-js does not draw.');
+      throw new Error('The file shows this process only inside another one, which bpmn-js cannot render.');
     this.#viewer.on('element.click', ({ element }: { element: Shape & { labelTarget?: Shape } }) => {
       const { id } = element.labelTarget ?? element;
       if (this.#isElement(id)) choose(id);
@@ -130,7 +130,7 @@ export class Drawing {
   #prepareKeyboard(label: string, choose: Choose) {
     const svg = this.#svg();
     svg.setAttribute('role', 'group');
-    svg.setAttribute('aria-label', `${label}. Arrow keys go to its elements, Enter chooses one.`);
+    svg.setAttribute('aria-label', `${label}. Use the arrow keys to move between elements and Enter to select one.`);
     for (const { id, children } of this.#elements.filter((one) => this.#isElement(one.id)) as Shape[]) {
       const drawn = this.#elements.getGraphics(id);
       drawn.setAttribute('role', 'button');

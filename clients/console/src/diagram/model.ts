@@ -57,7 +57,7 @@ const reference = (element: Element | undefined, name: string) => attribute(elem
 /** Reads a file. Without `processId` its first executable process is meant. Throws if the text is no XML. */
 export function readModel(xml: string, processId = ''): Model {
   const file = new DOMParser().parseFromString(xml, 'text/xml');
-  if (file.querySelector('parsererror')) throw new Error('Expected a BPMN model, but the file is no XML');
+  if (file.querySelector('parsererror')) throw new Error('Expected a BPMN model, but the file is not valid XML');
   const all = [...file.getElementsByTagNameNS(BPMN, '*')];
   const byId = new Map(all.map((one) => [attribute(one, 'id'), one]));
   byId.delete('');

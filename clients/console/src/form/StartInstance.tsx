@@ -77,7 +77,7 @@ export function StartInstance({ definition, embedded, onClose }: StartProps) {
           <Loading />
         )}
       </div>
-      <Field label="Business id" hint="Optional: your own name for this case, to find it again">
+      <Field label="Business ID" hint="Optional. Your own identifier for this instance, such as an order number">
         <input value={businessId} onInput={(event) => setBusinessId(event.currentTarget.value)} />
       </Field>
       <Field label="Tags" hint="Optional, separated by commas">

@@ -25,11 +25,11 @@ export class RefusedDates {
       if (input === document.activeElement) continue;
       this.#typed.delete(input);
       if (!text || input.value) continue;
-      const expected = input.closest('.fjs-datepicker') ? 'a day that the calendar offers,' : 'a time';
+      const expected = input.closest('.fjs-datepicker') ? 'a date within the allowed range,' : 'a time';
       const message = Object.assign(document.createElement('div'), {
         className: 'fjs-form-field-error form-refused',
         role: 'alert',
-        textContent: `Expected ${expected} as ${input.placeholder}, but it was “${text}”.`,
+        textContent: `Expected ${expected} in the format ${input.placeholder}, but it was “${text}”.`,
       });
       this.forget(input);
       this.#messages.set(input, message);

@@ -31,6 +31,6 @@ export function blockedText(kind: 'image' | 'frame', name: string, address: stri
   const url = URL.canParse(address) ? new URL(address) : null;
   const schemes = kind === 'image' ? ['https:', 'http:'] : ['https:'];
   return url && schemes.includes(url.protocol)
-    ? `${what} from ${url.origin} is not shown. The operator can allow that host in the setting ${HOSTS_SETTING}.`
-    : `${what} is not shown. Expected an address that begins with ${schemes.join(' or ')}, but it is “${address.slice(0, 100)}”.`;
+    ? `${what} from ${url.origin} is not shown. An administrator can allow that host with the setting ${HOSTS_SETTING}.`
+    : `${what} is not shown. Expected a URL that starts with ${schemes.join(' or ')}, but it is “${address.slice(0, 100)}”.`;
 }

@@ -30,10 +30,10 @@ export function DryRun({ path, body, nameOf }: DryRunProps) {
   const isRefusal = error instanceof Problem && [400, 404, 409].includes(error.status);
   return (
     <div class="dry-run" role="status">
-      {!answer && !error && <p class="quiet">Dry run: trying…</p>}
+      {!answer && !error && <p class="quiet">Dry run in progress…</p>}
       {Boolean(error) && (
         <p class="problem user-text">
-          <strong>{isRefusal ? 'Dry run: this would be refused.' : 'The dry run has failed.'}</strong> {explain(error)}
+          <strong>{isRefusal ? 'Dry run: this would be rejected.' : 'The dry run failed.'}</strong> {explain(error)}
         </p>
       )}
       {answer && ('selectedCount' in answer ? <Many {...answer} /> : <One {...answer} nameOf={nameOf} />)}
@@ -42,11 +42,11 @@ export function DryRun({ path, body, nameOf }: DryRunProps) {
 }
 
 const FATES: Record<string, string> = {
-  ACTIVE: 'the instance would go on',
+  ACTIVE: 'the instance would continue',
   SUSPENDED: 'the instance would stay suspended',
   COMPLETED: 'the instance would complete',
   TERMINATED: 'the instance would be canceled',
-  TERMINATING: 'the instance would be canceled once its listeners are done',
+  TERMINATING: 'the instance would be canceled after its listeners complete',
 };
 
 function One({ resultingState, newIncidents, effects, nameOf, ...rest }: DryRun & Pick<DryRunProps, 'nameOf'>) {
@@ -75,7 +75,7 @@ function One({ resultingState, newIncidents, effects, nameOf, ...rest }: DryRun 
           </li>
         ))}
         {rest.omittedEffects > 0 && <li>And {counted(rest.omittedEffects, 'more effect')}</li>}
-        {rest.hasMoreSteps && <li>More steps would follow, which were not tried</li>}
+        {rest.hasMoreSteps && <li>Further steps would follow but were not simulated</li>}
       </ul>
     </details>
   );
@@ -83,7 +83,7 @@ function One({ resultingState, newIncidents, effects, nameOf, ...rest }: DryRun 
 
 function Many({ selectedCount, acceptedCount, effects, refusals, ...rest }: BatchDryRun) {
   const fates = [
-    [rest.withNewIncidentsCount, 'get an incident'],
+    [rest.withNewIncidentsCount, 'raise an incident'],
     [rest.completedCount, 'complete'],
     [rest.terminatedCount, 'be canceled'],
   ] as const;
@@ -91,17 +91,17 @@ function Many({ selectedCount, acceptedCount, effects, refusals, ...rest }: Batc
     <>
       <p>
         <strong>
-          Dry run: it would work for {count(acceptedCount)} of {counted(selectedCount, 'instance')}.
+          Dry run: the operation would succeed for {count(acceptedCount)} of {counted(selectedCount, 'instance')}.
         </strong>
         {fates.map(([some, fate]) => (some ? ` ${count(some)} would ${fate}.` : ''))}
       </p>
       {refusals.slice(0, 5).map(({ message, count: some, processInstanceKeys: [first] }) => (
         <p key={message} class="problem user-text">
-          {count(some)} refused{first && ', such as '}
+          {count(some)} rejected{first && ', such as '}
           {first && <a href={to(['instance', first])}>{first}</a>}: {message}
         </p>
       ))}
-      {refusals.length > 5 && <p class="quiet">Others would be refused for other reasons.</p>}
+      {refusals.length > 5 && <p class="quiet">More instances would be rejected for other reasons.</p>}
       <p class="quiet">
         {effects.map((one) => `${words(one.subject)} ${one.action.toLowerCase()}: ${count(one.count)}`).join(' · ')}
       </p>

@@ -37,16 +37,19 @@ export function Mapping({ from, into, titles, counts, targets, onChoose }: Mappi
 
   function chooseTarget(id: string) {
     const source = from.nodes.get(selected);
-    if (!source || !targets.has(selected)) notify('First click an element in the first diagram.');
+    if (!source || !targets.has(selected)) notify('Select an element in the source diagram first.');
     else if (fits(source, into.nodes.get(id))) onChoose(selected, id);
-    else notify(`Expected an element of the type of “${nameIn(from, selected)}”, but “${nameIn(into, id)}” is none.`);
+    else
+      notify(
+        `Select an element of the same type as “${nameIn(from, selected)}”. “${nameIn(into, id)}” has a different type.`,
+      );
   }
 
   const row = (node: ModelNode) => (
     <Field
       key={node.id}
       label={node.name || node.id}
-      error={holds(node.id) && !targets.get(node.id) ? 'It is active, so a target is required.' : null}
+      error={holds(node.id) && !targets.get(node.id) ? 'This element is active, so it needs a target.' : null}
     >
       <select
         value={targets.get(node.id)}
@@ -72,7 +75,7 @@ export function Mapping({ from, into, titles, counts, targets, onChoose }: Mappi
           <p class="quiet">From {titles[0]}</p>
           <Diagram
             model={from}
-            label="Diagram of the source"
+            label="Source diagram"
             counts={new Map(now)}
             roles={lost}
             selected={selected}
@@ -84,7 +87,7 @@ export function Mapping({ from, into, titles, counts, targets, onChoose }: Mappi
           <p class="quiet">To {titles[1]}</p>
           <Diagram
             model={into}
-            label="Diagram of the target"
+            label="Target diagram"
             counts={arriving}
             selected={targets.get(selected)}
             onSelect={chooseTarget}
@@ -93,12 +96,13 @@ export function Mapping({ from, into, titles, counts, targets, onChoose }: Mappi
         </div>
       </div>
       <p class="quiet" hidden={from.diagram < 0 || into.diagram < 0}>
-        Click an element in the first diagram and its target in the second, or choose below. Dashed ones have no target.
+        Click an element in the source diagram and then its target, or select targets below. Dashed elements are not
+        mapped.
       </p>
       <div class="mapping">{sources.filter(matters).map(row)}</div>
       {rest.length > 0 && (
         <details onToggle={({ currentTarget }) => setHasRest(currentTarget.open)}>
-          <summary>{counted(rest.length, 'other element')} that both have</summary>
+          <summary>{counted(rest.length, 'other element')} in both versions</summary>
           {hasRest && <div class="mapping">{rest.map(row)}</div>}
         </details>
       )}

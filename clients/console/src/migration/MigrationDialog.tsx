@@ -81,7 +81,9 @@ export function MigrationDialog(props: MigrationDialogProps) {
       onClose={onClose}
     >
       {!source && (versions.error ? <p class="problem user-text">{explain(versions.error)}</p> : <Loading />)}
-      {isLonely && <Empty title="There is no other version or process to migrate to">Deploy it first.</Empty>}
+      {isLonely && (
+        <Empty title="There is no other version or process to migrate to">Deploy the target version first.</Empty>
+      )}
       {target && (
         <Field label="Target version" class="migration-target">
           <select
@@ -117,7 +119,10 @@ export function MigrationDialog(props: MigrationDialogProps) {
       )}
       {plan && !instanceKey && (
         <div>
-          <Button title="Tries each instance, and changes nothing" onClick={() => setTriedPlan(JSON.stringify(plan))}>
+          <Button
+            title="Simulates the migration of each instance without changing it"
+            onClick={() => setTriedPlan(JSON.stringify(plan))}
+          >
             Dry run
           </Button>
         </div>

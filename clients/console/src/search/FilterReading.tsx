@@ -3,12 +3,10 @@ import { describeFilter } from './reading';
 
 export function FilterReading({ filter }: { filter: object }) {
   const lines = describeFilter(filter);
-  if (!lines.length) return <p>No filter is set: all are selected.</p>;
+  if (!lines.length) return <p>No filter is set, so everything is selected.</p>;
   return (
     <>
-      <p>
-        {lines.length > 1 ? 'Selected by this filter, where all conditions must hold:' : 'Selected by this filter:'}
-      </p>
+      <p>{lines.length > 1 ? 'Selected by this filter (all conditions must match):' : 'Selected by this filter:'}</p>
       <ul class="user-text" aria-label="Filter conditions">
         {lines.map((line, at) => (
           <li key={at}>{line}</li>

@@ -15,8 +15,8 @@ export function MaskedNote({ variables }: { variables: unknown }) {
   if (!masked) return null;
   return (
     <p class="problem user-text" role="status">
-      The variable “{masked}” is masked for you, so a search by its value finds nothing. It requires the permission
-      REVEAL on PERSONAL_DATA.
+      The variable “{masked}” is masked for you, so a search by its value finds nothing. Searching by it requires the
+      permission REVEAL on PERSONAL_DATA.
     </p>
   );
 }

@@ -9,7 +9,7 @@ export async function copy(text: string, what: string) {
     () => false,
   );
   if (isCopied || copyByCommand(text)) notify(`${what} copied`);
-  else notify(`The browser does not let this page copy. ${what}: ${text.slice(0, 200)}`, true);
+  else notify(`The browser blocked access to the clipboard. ${what}: ${text.slice(0, 200)}`, true);
 }
 
 function copyByCommand(text: string) {
@@ -39,7 +39,7 @@ export const CopyButton = ({
 
 /** A key, which a click copies. */
 export const KeyText = ({ value, what = 'Key' }: { value: string; what?: string }) => (
-  <CopyButton kind="key" text={value} what={what} title={`Copy ${what.toLowerCase()}`}>
+  <CopyButton kind="key" text={value} what={what} title={`Copy ${what.charAt(0).toLowerCase()}${what.slice(1)}`}>
     {value}
   </CopyButton>
 );

@@ -107,7 +107,8 @@ export function Dialog({
         <div class="actions">
           {confirm ? (
             <Button kind="plain" onClick={cancel}>
-              Back
+              {/* Two buttons that both start with “Cancel” would be easy to confuse. */}
+              {confirm.startsWith('Cancel') ? 'Close' : 'Cancel'}
             </Button>
           ) : (
             <Button data-at={at} kind="plain" onClick={cancel}>

@@ -25,14 +25,14 @@ async function save<T>({ entity, source, columns }: SaveProps<T>) {
   const from = await source();
   const found = Array.isArray(from)
     ? from
-    : await searchAll<T>(entity, from, MOST_ROWS, (read) => notify(`Reading the list: ${counted(read, 'row')}`));
+    : await searchAll<T>(entity, from, MOST_ROWS, (read) => notify(`Loading the list: ${counted(read, 'row')}`));
   const rows = !Array.isArray(from) && from.keep ? found.filter(from.keep) : found;
   // The mark at its start tells Excel that it is UTF-8.
   const file = new Blob(['\uFEFF', csv(columns, rows)], { type: 'text/csv;charset=utf-8' });
   download(`${entity}-${new Date().toISOString().slice(0, 19).replaceAll(':', '')}.csv`, file);
   notify(
     found.length === MOST_ROWS
-      ? `The file holds the first ${count(MOST_ROWS)} rows. Narrow the filters for the rest.`
+      ? `The file contains the first ${count(MOST_ROWS)} rows. Narrow the filters to get the rest.`
       : `${counted(rows.length, 'row')} saved`,
   );
 }

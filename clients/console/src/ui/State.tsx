@@ -9,6 +9,8 @@ const NAMES: Record<string, [string, StateKind]> = {
   CANCELED: ['Canceled', 'canceled'],
   SUSPENDED: ['Suspended', 'paused'],
   FAILED: ['Failed', 'stopped'],
+  KEPT: ['Buffered', 'running'],
+  AWAY: ['Unreachable', 'stopped'],
 };
 
 /** How something stands, as a coloured word. `kind` is for states that only the caller knows. */

@@ -87,14 +87,14 @@ export function incidentType(type: string) {
     CALLED_ELEMENT_ERROR: 'Called process not found',
     CALLED_DECISION_ERROR: 'Called decision not found',
     DECISION_EVALUATION_ERROR: 'Decision failed',
-    UNHANDLED_ERROR_EVENT: 'Error that nothing catches',
-    MESSAGE_SIZE_EXCEEDED: 'Too large',
+    UNHANDLED_ERROR_EVENT: 'Unhandled error event',
+    MESSAGE_SIZE_EXCEEDED: 'Message size exceeded',
     FORM_NOT_FOUND: 'Form not found',
     RESOURCE_NOT_FOUND: 'Resource not found',
     SECRET_RESOLUTION_ERROR: 'Secret not resolved',
     EXECUTION_LISTENER_NO_RETRIES: 'Execution listener failed',
     TASK_LISTENER_NO_RETRIES: 'Task listener failed',
-    AD_HOC_SUB_PROCESS_NO_RETRIES: 'Ad-hoc sub-process job failed',
+    AD_HOC_SUB_PROCESS_NO_RETRIES: 'Ad-hoc subprocess job failed',
   };
   return known[type] ?? words(type);
 }

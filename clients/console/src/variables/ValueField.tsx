@@ -4,10 +4,10 @@ import { CANNOT_REPLACE } from '../app/masks';
 import { Field } from '../ui/Field';
 import { type Draft, judge } from './values';
 
-export const VALUE_HINT = 'JSON, such as 20, true or {"city": "Bern"}, or a plain text.';
+export const VALUE_HINT = 'JSON, such as 20, true or {"city": "Bern"}, or plain text.';
 
 const MASKED_HINTS = {
-  replaceable: 'This value is masked for you. What you enter replaces all of it.',
+  replaceable: 'This value is masked for you. Your input replaces the entire value.',
   locked: CANNOT_REPLACE,
 };
 

@@ -57,7 +57,7 @@ export function VariablesEditor(props: VariablesEditorProps) {
     if (at < rows.length || !isWanted) return null;
     if (!name) return 'A name is required.';
     if (isLocked(name)) return 'This variable is masked for you, and you cannot set it.';
-    return all.findIndex((one) => one.name === name) < at ? `There is a variable “${name}” already.` : null;
+    return all.findIndex((one) => one.name === name) < at ? `The variable “${name}” already exists.` : null;
   }
 
   function read() {

@@ -21,8 +21,8 @@ function strictly(text: string, advice: string): unknown {
 
 /** JSON, or else the text itself. What begins with `{`, `[` or `"` has to be JSON: throws `BrokenJson` if it is not. */
 export function parseValue(text: string): unknown {
-  if (/^\s*[[{]/.test(text)) return strictly(text, ' Mend the JSON, or put a text into double quotes.');
-  if (/^\s*"/.test(text)) return strictly(text, ' Within double quotes, write \\" for one and \\n for a new line.');
+  if (/^\s*[[{]/.test(text)) return strictly(text, ' Fix the JSON, or enclose a string in double quotes.');
+  if (/^\s*"/.test(text)) return strictly(text, ' Inside double quotes, write \\" for a quote and \\n for a new line.');
   return jsonFault(text) ? text : parse(text);
 }
 
@@ -33,13 +33,13 @@ export function parseVariables(text: string): Record<string, unknown> {
   throw new BrokenJson('Expected a JSON object such as {"amount": 20}, but it does not begin with {.', 0);
 }
 
-export type ValueType = 'null' | 'a boolean' | 'a number' | 'a text' | 'a list' | 'an object';
+export type ValueType = 'null' | 'a boolean' | 'a number' | 'a string' | 'a list' | 'an object';
 
 export function typeOf(value: unknown): ValueType {
   if (value === null || value === undefined) return 'null';
   if (typeof value === 'number' || isLongNumber(value)) return 'a number';
   if (typeof value === 'object') return Array.isArray(value) ? 'a list' : 'an object';
-  return typeof value === 'boolean' ? 'a boolean' : 'a text';
+  return typeof value === 'boolean' ? 'a boolean' : 'a string';
 }
 
 /** A value that is being edited. */
@@ -68,5 +68,8 @@ export function judge({ text, former, agreed }: Draft): Verdict {
   const becomes = typeOf(value);
   if (!former || former === 'null' || becomes === former) return { value };
   if (becomes === agreed) return { value, becomes };
-  return { becomes, fault: `Expected ${former} as before, but this is ${becomes}. Correct it, or agree below.` };
+  return {
+    becomes,
+    fault: `Expected ${former} as before, but this is ${becomes}. Correct the value, or confirm the type change below.`,
+  };
 }

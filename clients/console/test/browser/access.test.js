@@ -52,7 +52,7 @@ const button = (within, name) => within.getByRole('button', { name, exact: true 
 const link = (within, name) => within.getByRole('link', { name, exact: true });
 const heading = (page, name) => page.getByRole('heading', { name, level: 1 });
 const row = (page, text) => page.getByRole('row').filter({ hasText: text });
-const places = (page) => page.getByLabel('Pages of the console').getByRole('link').allInnerTexts();
+const places = (page) => page.getByLabel('Main navigation').getByRole('link').allInnerTexts();
 const visit = (page, address) => page.evaluate((hash) => (location.hash = hash), address);
 const reasonOf = (page, name) => button(page, name).first().getAttribute('title');
 const isChosen = (control) => control.evaluate((element) => element instanceof HTMLSelectElement);
@@ -105,15 +105,15 @@ describe('an administrator', () => {
   test('should make the other kinds, assign members, and tell why something is refused', async () => {
     const page = await skep.open('#/access/groups', { user: 'admin' });
     await button(page, 'New group').click();
-    await fill(page.getByRole('dialog'), { 'Group id': 'sales', Name: 'Again' });
+    await fill(page.getByRole('dialog'), { 'Group ID': 'sales', Name: 'Again' });
     await button(page, 'Create').click();
     await page.getByRole('dialog').getByRole('alert').filter({ hasText: 'sales' }).waitFor();
-    await answer(page, { 'Group id': 'north/east 100%' }, 'Create');
+    await answer(page, { 'Group ID': 'north/east 100%' }, 'Create');
     await heading(page, 'north/east 100%').waitFor();
     const made = [
-      ['mapping-rules', 'mapping rule', { 'Rule id': 'eu', Name: 'Europe', Claim: 'region', Value: 'eu' }],
-      ['roles', 'role', { 'Role id': 'clerk', Name: 'Clerk' }],
-      ['tenants', 'tenant', { 'Tenant id': 'blue', Name: 'Blue' }],
+      ['mapping-rules', 'mapping rule', { 'Rule ID': 'eu', Name: 'Europe', Claim: 'region', Value: 'eu' }],
+      ['roles', 'role', { 'Role ID': 'clerk', Name: 'Clerk' }],
+      ['tenants', 'tenant', { 'Tenant ID': 'blue', Name: 'Blue' }],
     ];
     for (const [path, one, values] of made) {
       await visit(page, `#/access/${path}`);
@@ -125,10 +125,10 @@ describe('an administrator', () => {
     await link(page, 'Groups 0').click();
     await button(page, 'Assign group').click();
     await page.locator('datalist option[value="north/east 100%"]').waitFor({ state: 'attached' });
-    await fill(page, { 'Group id': '..' });
+    await fill(page, { 'Group ID': '..' });
     await button(page, 'Assign').click();
-    await page.getByText('Expected an id, but it is “..”.').waitFor();
-    await answer(page, { 'Group id': 'north/east 100%' }, 'Assign');
+    await page.getByText('“..” is not a valid ID.').waitFor();
+    await answer(page, { 'Group ID': 'north/east 100%' }, 'Assign');
     await link(page, 'Groups 1').waitFor();
     await expectAccessible(page);
     await button(page, 'Unassign north/east 100%').click();
@@ -136,7 +136,7 @@ describe('an administrator', () => {
     await page.getByText('No groups are assigned').waitFor();
 
     await visit(page, '#/access/roles/task-worker?members=groups');
-    await row(page, 'Those assigned to the user').getByText('Predefined').waitFor();
+    await row(page, 'Tasks assigned to the user').getByText('Predefined').waitFor();
     assert.match(await reasonOf(page, 'Delete'), /predefined/);
     await screenshots(page, 'access-role');
   });
@@ -157,7 +157,7 @@ describe('an administrator', () => {
     const page = await skep.open('#/access/groups/sales', { user: 'admin' });
     await button(page, 'Grant permissions').click();
     await page.locator('datalist option[value="salary"]').waitFor({ state: 'attached' });
-    await fill(page, { 'Process id': 'order' });
+    await fill(page, { 'Process ID': 'order' });
     await button(page, 'Grant').click();
     await page.getByText('At least one permission is required.').waitFor();
     await expectAccessible(page);
@@ -167,13 +167,13 @@ describe('an administrator', () => {
 
     await link(page, 'tom').click();
     await row(page, 'Cancel process instance').getByText('Group sales').waitFor();
-    await row(page, 'Those assigned to the user').getByText('Group sales → Role task-worker').waitFor();
+    await row(page, 'Tasks assigned to the user').getByText('Group sales → Role task-worker').waitFor();
     await screenshots(page, 'access-user');
     await link(page, 'Check a permission').click();
-    await fill(page, { Permission: 'CANCEL_PROCESS_INSTANCE', 'Process id': 'order' });
+    await fill(page, { Permission: 'CANCEL_PROCESS_INSTANCE', 'Process ID': 'order' });
     await button(page, 'Check').click();
     await page.getByText('Yes: the user tom has “Cancel process instance” on order').waitFor();
-    await fill(page, { 'Process id': 'salary' });
+    await fill(page, { 'Process ID': 'salary' });
     await button(page, 'Check').click();
     await page.getByText('No: the user tom does not have').waitFor();
     await row(page, 'order').getByText('Group sales').waitFor();
@@ -187,12 +187,12 @@ describe('an administrator', () => {
     await row(page, 'User olga').first().waitFor();
     await screenshots(page, 'access-authorizations');
     await expectAccessible(page);
-    await fill(page, { 'Kind of owner': 'USER', 'Owner id': 'tom' });
+    await fill(page, { 'Owner type': 'USER', 'Owner ID': 'tom' });
     await button(page, 'Find').click();
     await until(async () => (await page.getByRole('row').count()) === 2);
     await button(page, 'Edit').click();
     await answer(page, { 'Resource type': 'USER_TASK', Tasks: 'candidateUsers', Update: true }, 'Save');
-    await row(page, 'Those with the user as a candidate').getByText('Update').waitFor();
+    await row(page, 'Tasks with the user as a candidate').getByText('Update').waitFor();
     await button(page, 'Revoke').click();
     await answer(page, {}, 'Revoke');
     await page.getByText('No authorization matches').waitFor();
@@ -202,17 +202,17 @@ describe('an administrator', () => {
     const page = await skep.open(null, { user: 'admin' });
     await page.route('**/v2/users/**', (route) => route.fulfill({ status: 501, json: { title: 'Not implemented' } }));
     await page.goto(`${skep.broker.url}#/access/users`);
-    await page.getByText('Users are kept by the identity provider').waitFor();
+    await page.getByText('Users are managed by the identity provider').waitFor();
     await fill(page, { Username: 'eve' });
     await button(page, 'Find').click();
     await link(page, 'Memberships and permissions of eve').click();
     await link(page, 'Check a permission').click();
 
     await page.getByText('With a token').click();
-    await fill(page, { 'Its claims': 'team' });
+    await fill(page, { 'Token claims': 'team' });
     await button(page, 'Check').click();
     await page.getByText('Expected a JSON object').waitFor();
-    await fill(page, { 'Its claims': '{"team": ["it"]}' });
+    await fill(page, { 'Token claims': '{"team": ["it"]}' });
     const [asked] = await Promise.all([page.waitForRequest('**/explanation'), button(page, 'Check').click()]);
 
     assert.deepEqual(asked.postDataJSON().claims, { team: ['it'] });
@@ -226,7 +226,7 @@ describe('somebody with some permissions', () => {
     const refused = [];
     page.on('response', (response) => response.status() >= 400 && refused.push(response.url()));
     for (const name of (await places(page)).reverse()) {
-      await link(page.getByLabel('Pages of the console'), name).click();
+      await link(page.getByLabel('Main navigation'), name).click();
       await heading(page, name).waitFor();
       await page.getByText('Loading…').first().waitFor({ state: 'detached' });
       assert.deepEqual(await page.getByRole('alert').allInnerTexts(), [], name);
@@ -238,7 +238,7 @@ describe('somebody with some permissions', () => {
     const page = await skep.open(`#/instance/${instances.salary}`, { user: 'rita' });
     assert.match(await reasonOf(page, 'Cancel instance'), /CANCEL_PROCESS_INSTANCE on PROCESS_DEFINITION “salary”/);
     await link(page, 'Open task').click();
-    assert.equal(await reasonOf(page, 'Claim'), 'You may not claim this task.');
+    assert.equal(await reasonOf(page, 'Claim'), 'You do not have permission to claim this task.');
     await visit(page, '#/access/groups/sales');
     for (const name of ['Edit', 'Delete', 'Assign user', 'Unassign tom', 'Grant permissions'])
       assert.match(await reasonOf(page, name), /This requires the permission/);
@@ -258,11 +258,11 @@ describe('somebody with some permissions', () => {
       .getByText('This page requires the permission READ on USER and access to the component “admin”')
       .waitFor();
     await visit(page, `#/instance/${instances.salary}`);
-    await page.getByText('You may not see this instance').waitFor();
+    await page.getByText('You do not have permission to view this instance').waitFor();
 
     await visit(page, `#/instance/${instances.order}`);
-    await page.getByText('You may not see the model').waitFor();
-    await page.getByText('A person. You may not see the task.').waitFor();
+    await page.getByText('You do not have permission to view the model').waitFor();
+    await page.getByText('A user task that you do not have permission to view.').waitFor();
     assert.match(await reasonOf(page, 'Cancel instance'), /CANCEL_PROCESS_INSTANCE/);
     assert.equal(await page.getByRole('alert').count(), 0);
     await screenshots(page, 'access-one-process');
@@ -296,7 +296,7 @@ describe('somebody with some permissions', () => {
     assert.equal(await link(page, 'For me').getAttribute('aria-current'), 'true');
 
     await button(page, 'Claim').click();
-    assert.match(await reasonOf(page, 'Unassign'), /You may not/);
+    assert.match(await reasonOf(page, 'Unassign'), /You do not have permission to/);
     await screenshots(page, 'access-inbox');
     await link(page, 'Unassigned').click();
     await page.getByText('No unassigned tasks').waitFor();
@@ -341,7 +341,7 @@ describe('somebody with some permissions', () => {
   test('should be told that no page is open without any permission', async () => {
     const page = await skep.open('#/', { user: 'nils' });
 
-    await page.getByText('No page is open to you yet').waitFor();
+    await page.getByText('You do not have access to any page').waitFor();
 
     assert.deepEqual(await places(page), []);
     await expectAccessible(page);

@@ -112,7 +112,7 @@ test('should lead from the throughput of all processes to where one spends its t
     .getByRole('img', { name: /1 incident raised/ })
     .locator('canvas')
     .waitFor();
-  await page.getByText('The charts as a table').click();
+  await page.getByText('Show chart data as a table').click();
   assert.match(await saved(page, page.getByRole('button', { name: 'Save as CSV' })), /^.from,started,completed/);
   await expectAccessible(page);
 
@@ -144,13 +144,13 @@ test('should lead from the throughput of all processes to where one spends its t
 test('should count only the chosen period, and say what it does not understand', async () => {
   const page = await openWithKnownDurations('#/analysis?process=parcel&version=1');
   await page.getByText('The history has no instance that ended before').waitFor();
-  await page.getByLabel('Period').selectOption('Chosen days');
+  await page.getByLabel('Period').selectOption('Custom range');
   await expectHeat(page, ['10 min', '2 min']);
   await page.getByLabel('First day').fill('2020-01-02');
   await page.getByLabel('Last day').fill('2020-01-02');
-  await page.getByText('Nothing has ended in this period').waitFor();
+  await page.getByText('No instances are running or ended in this period').waitFor();
   await page.getByLabel('Last day').fill('2020-01-01');
-  await page.getByText('This period is not understood').waitFor();
+  await page.getByText('Invalid period').waitFor();
 
   await page.goto(`${skep.broker.url}#/analysis?process=parcel&version=7`);
   await page.getByText('This process has no version 7').waitFor();
@@ -162,12 +162,12 @@ test('should count only the chosen period, and say what it does not understand',
 
 test('should set two versions side by side', async () => {
   const page = await openWithKnownDurations('#/analysis?process=parcel');
-  await page.getByRole('link', { name: 'Versions side by side' }).click();
+  await page.getByRole('link', { name: 'Compare versions' }).click();
   await expectRows(
     page,
-    'Versions side by side',
+    'Compare versions',
     [
-      'Whole instances|6 min faster (−50 %)|12 min',
+      'Process instances|6 min faster (−50 %)|12 min',
       'Post|–|10 min',
       'Call a courier|–|–',
       'Pack <b>well</b>|1 min faster (−50 %)|2 min',
@@ -219,11 +219,11 @@ test('should put what is wrong with a cluster first', async () => {
   await page.route('**/v2/cluster', (route) => route.fulfill({ json: cluster }));
   await page.goto(`${skep.broker.url}#/cluster`);
 
-  await page.getByRole('heading', { name: 'Cluster Not healthy' }).waitFor();
+  await page.getByRole('heading', { name: 'Cluster Unhealthy' }).waitFor();
   assert.deepEqual(await page.getByRole('list', { name: 'Problems' }).getByRole('listitem').allInnerTexts(), [
-    'Partition 2 takes no commands: most of its replicas are away.',
-    'Broker 1 is away: it is silent',
-    'Exporter lines fails on partition 1: <i>disk</i> full',
+    'Partition 2 is not accepting commands: a majority of its replicas are unreachable.',
+    'Broker 1 is unreachable: it is silent',
+    'Exporter lines is failing on partition 1: <i>disk</i> full',
     'The history of partition 1 has a gap from the beginning to 1 Mar 2020, 12:00.',
   ]);
   await expectAccessible(page);

@@ -44,18 +44,18 @@ test('should list timers of all partitions, and filter them', async () => {
   const page = await skep.open('#/timers');
   await expectRows(page, 'Timers', 4);
   assert.match(await rows(page, 'Timers').first().innerText(), /Order v1\s+Remind\s+Boundary event\s+3 times PT2H/);
-  assert.match(await rows(page, 'Timers').last().innerText(), /Each night\s+Start event\s+For ever/);
+  assert.match(await rows(page, 'Timers').last().innerText(), /Each night\s+Start event\s+Indefinitely/);
   await expectAccessible(page);
   await screenshots(page, 'timers');
 
   await page.getByLabel('Instance key').fill('order');
   await page.getByRole('button', { name: 'Find' }).click();
-  await page.getByText('Expected the key of an instance').waitFor();
+  await page.getByText('Expected an instance key').waitFor();
   await page.getByLabel('Instance key').fill(instances[1]);
   await page.getByRole('button', { name: 'Find' }).click();
   await expectRows(page, 'Timers', 1);
   await page.getByRole('link', { name: 'Start event' }).click();
-  await page.getByText('No such timer is set').waitFor();
+  await page.getByText('No matching timers').waitFor();
 });
 
 test('should name a type that nobody asks for, and the worker that may have meant it', async () => {
@@ -87,7 +87,9 @@ test('should name a type that nobody asks for, and the worker that may have mean
   api('POST', 'jobs/activation', waiting).catch(() => {});
   const page = await skep.open('#/workers');
   await page
-    .getByText(/Nobody asks for send-mail, and 3 jobs wait. The nearest .* is send_mail, which is spelled/)
+    .getByText(
+      /No worker is requesting send-mail, and 3 jobs are waiting. The closest .* is send_mail, which is spelled/,
+    )
     .waitFor();
   await rows(page, 'Job types')
     .filter({ hasText: /send_mail.*mailer.*Now/ })
@@ -115,9 +117,9 @@ test('should tell where messages went, and why one met nobody', async () => {
   await screenshots(page, 'messages');
 
   await page.getByRole('link', { name: 'order', exact: true }).click();
-  await rows(page, 'Went to').getByRole('link', { name: instances[0] }).waitFor();
+  await rows(page, 'Correlated to').getByRole('link', { name: instances[0] }).waitFor();
   await page.goBack();
-  await page.getByRole('link', { name: 'Kept' }).click();
+  await page.getByRole('link', { name: 'Buffered' }).click();
   await expectRows(page, 'Messages', 1);
   await page.getByRole('link', { name: 'Why?' }).click();
   await page.getByText(/differ in spelling.*'report-wanted' is awaited/).waitFor();
@@ -126,7 +128,7 @@ test('should tell where messages went, and why one met nobody', async () => {
   await page.getByRole('link', { name: 'Why?' }).click();
   await page.getByText('The names differ in upper and lower case').waitFor();
   await page.getByText('The correlation keys differ in blanks').waitFor();
-  await rows(page, 'Nearest').getByRole('link', { name: instances[1] }).waitFor();
+  await rows(page, 'Closest match').getByRole('link', { name: instances[1] }).waitFor();
   await expectAccessible(page);
   await screenshots(page, 'messages-why');
 

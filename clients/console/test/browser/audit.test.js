@@ -55,12 +55,12 @@ test('should list who did what, newest first, and filter and save it', async () 
   await expectAccessible(page);
   await screenshots(page, 'audit');
 
-  await page.getByRole('link', { name: 'Refused' }).click();
+  await page.getByRole('link', { name: 'Failed' }).click();
   await shows(page, ['Cancel instance']);
-  assert.match(await page.locator('tbody tr').innerText(), /lou[^]*Not permitted/);
+  assert.match(await page.locator('tbody tr').innerText(), /lou[^]*Permission denied/);
 
   await page.getByRole('link', { name: 'All', exact: true }).click();
-  await page.getByLabel('Who', { exact: true }).fill('adm*');
+  await page.getByLabel('Actor', { exact: true }).fill('adm*');
   await page.getByLabel('Instance key').fill(instance);
   await page.getByLabel('From').fill('2020-01-01');
   await page.getByRole('button', { name: 'Find' }).click();
@@ -74,7 +74,7 @@ test('should list who did what, newest first, and filter and save it', async () 
 
   await page.getByLabel('To', { exact: true }).fill('2020-01-02');
   await page.getByRole('button', { name: 'Find' }).click();
-  await page.getByText('No such entry').waitFor();
+  await page.getByText('No matching entries').waitFor();
   await page.getByLabel('Instance key').fill('x');
   await page.getByRole('button', { name: 'Find' }).click();
   await page.getByRole('alert').getByText('only digits').waitFor();
@@ -83,7 +83,7 @@ test('should list who did what, newest first, and filter and save it', async () 
 test('should show who only looks the entries of an instance and a task, and none of the directory', async () => {
   const page = await skep.open('#/audit', { user: 'lou' });
   await shows(page, ['Cancel instance', 'Assign task', 'Create variable', 'Start instance', 'Deploy file']);
-  const entries = page.getByRole('list', { name: 'Entries of the audit log' }).locator('strong');
+  const entries = page.getByRole('list', { name: 'Audit log entries' }).locator('strong');
 
   await page.getByRole('link', { name: instance }).first().click();
   await page.getByRole('region', { name: 'Steps' }).getByRole('link', { name: 'Audit log' }).click();

@@ -21,7 +21,7 @@ async function saved(page, name) {
 test('should list evaluations as they come, filter them and save them', async () => {
   const page = await skep.open('#/decisions');
   const rows = page.locator('tbody tr');
-  await page.getByText('Nothing was decided with these filters.').waitFor();
+  await page.getByText('No evaluations match these filters.').waitFor();
 
   const start = { processDefinitionId: 'order', variables: MEMBER };
   const { processInstanceKey } = await skep.broker.api('POST', 'process-instances', start);
@@ -43,7 +43,7 @@ test('should list evaluations as they come, filter them and save them', async ()
   await page.goto(`${skep.broker.url}#/decisions?instance=${processInstanceKey}`);
   await until(async () => (await rows.getByRole('link', { name: processInstanceKey }).count()) === 2);
   assert.equal(await rows.count(), 2);
-  await page.getByRole('link', { name: 'Show those of all instances' }).click();
+  await page.getByRole('link', { name: 'Show evaluations of all instances' }).click();
   await until(async () => (await rows.count()) === 4);
 });
 
@@ -83,7 +83,7 @@ test('should mark and link the decisions of an evaluation, and the rules that ma
   await page.locator('.bjs-powered-by-lightbox .backdrop').click({ position: { x: 5, y: 5 } });
   await page.setViewportSize({ width: 390, height: 844 });
   await until(() => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
-  await page.getByRole('navigation', { name: 'Decisions of this evaluation' }).getByText('Price').click();
+  await page.getByRole('navigation', { name: 'Decisions in this evaluation' }).getByText('Price').click();
   await heading(page, 'Price').waitFor();
   await shape(page, 'Shipping').click();
   await heading(page, 'Shipping').waitFor();
@@ -142,13 +142,13 @@ test("should show the decision that the Modeler's link names", async () => {
 test('should say what is not there, and show values without their model', async () => {
   const { decisionEvaluationKey } = await evaluate('shipping', {});
   const page = await skep.open(`#/decision/${decisionEvaluationKey}-9`);
-  await page.getByText('Its history may no longer be kept.').waitFor();
+  await page.getByText('It may have been removed from the history.').waitFor();
   await page.goto(`${skep.broker.url}#/decision-definition/nothing`);
   await page.getByText('It may have been deleted.').waitFor();
 
   await page.route('**/xml', (route) => route.fulfill({ status: 404, json: {} }));
   await page.goto(`${skep.broker.url}#/decision/${decisionEvaluationKey}-1`);
 
-  await page.getByText('The model is no longer kept').waitFor();
+  await page.getByText('The model is no longer available').waitFor();
   await page.locator('.decision-result', { hasText: '7' }).waitFor();
 });

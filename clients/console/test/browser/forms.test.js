@@ -329,14 +329,14 @@ test('should ask before completing if a shown value has changed, and keep the va
 
   await dialog.waitFor();
   assert.deepEqual(await rows(), [
-    ['both', '"old"', '"new"Your entry replaces it'],
+    ['both', '"old"', '"new"Your input replaces this value'],
     ['kept', '"old"', '"new"'],
     ['order.amount', '250', '25000'],
     ['late', 'not set', '"new"'],
   ]);
   await expectAccessible(page);
   await screenshots(page, 'form-changed');
-  await dialog.getByRole('button', { name: 'Back' }).click();
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
   await view.getByText('Ada asks for 25000 EUR').waitFor();
   assert.equal(await state(), 'CREATED');
 
@@ -381,7 +381,7 @@ test('should show the current values beside those of a draft', async () => {
   ];
   const { page, view, set } = await openTask('drafted', fields, { order: { amount: 250, tax: 25 } });
   await enter(view.getByLabel('Note'), 'fine');
-  await page.getByText('Draft kept in this browser').waitFor();
+  await page.getByText('Draft saved in this browser').waitFor();
 
   await set({ order: { amount: 900, tax: 90 } });
   await page.reload();
@@ -418,7 +418,7 @@ test('should start an instance by its form', async () => {
   const files = { 'leave.form': form('leave', fields), 'leave.bpmn': withStartForm('leave') };
   const { page, dialog, start, started } = await openStart('leave', files);
 
-  await dialog.getByLabel('Business id').fill('L-1');
+  await dialog.getByLabel('Business ID').fill('L-1');
   await dialog.getByLabel('Tags').fill('trial, region:eu');
   await start();
   await hasFocus(dialog.getByLabel('Name'));

@@ -25,7 +25,7 @@ async function operation(path = 'cancellation', more = {}) {
 }
 
 async function signIn(page, user, secret = PASSWORD) {
-  await page.getByLabel('User').fill(user);
+  await page.getByLabel('Username').fill(user);
   await page.getByLabel('Password').fill(secret);
   await button(page, 'Sign in').click();
 }
@@ -54,7 +54,7 @@ async function saved(page, name) {
 test('should ask who somebody is, and keep that for all tabs', async () => {
   const page = await skep.open('#/operations');
   await signIn(page, 'ada', 'wrong');
-  await page.getByText('does not know this user').waitFor();
+  await page.getByText('Incorrect username or password').waitFor();
   await expectAccessible(page);
   await screenshots(page, 'sign-in');
 
@@ -90,11 +90,11 @@ test('should lead who may only work to the tasks, and name the role that other p
   await signIn(page, 'wim');
 
   await page.waitForURL(/#\/tasks/);
-  assert.deepEqual(await page.getByLabel('Pages of the console').getByRole('link').allInnerTexts(), ['Tasks']);
+  assert.deepEqual(await page.getByLabel('Main navigation').getByRole('link').allInnerTexts(), ['Tasks']);
   await page.goto(`${skep.broker.url}#/operations`);
   await page.getByText('This page requires the role “look”').waitFor();
   await page.goto(`${skep.broker.url}#/nothing`);
-  await page.getByText('There is no such page').waitFor();
+  await page.getByText('Page not found').waitFor();
 });
 
 test('should work below a path', async () => {
@@ -120,8 +120,8 @@ test('should keep colours and times as somebody has chosen them, and give the fo
 
   await button(page, 'Settings').click();
   await expectAccessible(page);
-  await page.getByLabel('Colours').selectOption('Dark');
-  await page.getByLabel('Times').selectOption('UTC');
+  await page.getByLabel('Theme').selectOption('Dark');
+  await page.getByLabel('Time zone').selectOption('UTC');
   await button(page, 'Close').click();
 
   await page.locator('button:focus', { hasText: 'Settings' }).waitFor();
@@ -188,7 +188,7 @@ test('should keep what it shows while the server is away, and go on by itself', 
 
   await page.context().setOffline(true);
 
-  await page.getByRole('alert').getByText('The server does not answer').waitFor();
+  await page.getByRole('alert').getByText('The server is not responding').waitFor();
   await button(page, key).waitFor();
 
   const next = await operation();
@@ -200,10 +200,10 @@ test('should keep what it shows while the server is away, and go on by itself', 
 
 test('should open a page that was chosen while the server was away', async () => {
   const page = await skep.open('#/nothing', { user: 'lou' });
-  await page.getByText('There is no such page').waitFor();
+  await page.getByText('Page not found').waitFor();
   await page.context().setOffline(true);
   await page.getByRole('link', { name: 'Operations' }).click();
-  await page.getByText('The server does not answer').waitFor();
+  await page.getByText('The server is not responding').waitFor();
 
   await page.context().setOffline(false);
 
@@ -215,7 +215,7 @@ test('should show why an operation has failed for an instance, and save its item
   const key = await operation('modification', { moveInstructions });
   const page = await skep.open('#/operations', { user: 'lou' });
 
-  await page.getByRole('link', { name: 'What failed' }).click();
+  await page.getByRole('link', { name: 'Failed items' }).click();
 
   await page
     .locator('.operation-failures')
@@ -223,7 +223,7 @@ test('should show why an operation has failed for an instance, and save its item
     .waitFor();
   await expectAccessible(page);
   await screenshots(page, 'operation');
-  assert.match(await saved(page, 'Save its items'), /,FAILED,.*missing/);
+  assert.match(await saved(page, 'Save items as CSV'), /,FAILED,.*missing/);
   assert.match(await saved(page, 'Save as CSV'), new RegExp(`${key}.?,MODIFY_PROCESS_INSTANCE,.*,admin,1,0,1`));
 });
 
@@ -245,16 +245,16 @@ test('should pause, resume and stop an operation, and show a refusal in the dial
   await button(page, 'Pause').waitFor();
   await screenshots(page, 'operations');
   await button(page, 'Stop').click();
-  await button(page, 'Back').click();
+  await button(page, 'Cancel').click();
   await button(page, 'Stop').click();
   // The broker knows no such operation.
   await page.unroute(command);
-  await button(page, 'Stop it').click();
+  await button(page, 'Stop operation').click();
 
   await page.getByRole('dialog').getByRole('alert').getByText('7000').waitFor();
 
   await page.route(command, obey);
-  await button(page, 'Stop it').click();
+  await button(page, 'Stop operation').click();
 
   await page.getByRole('status').getByText('Stopped').waitFor();
   await page.getByText('Canceled').waitFor();

@@ -76,7 +76,7 @@ test('should have an incident repaired by keyboard alone', async () => {
   await drawn(page);
 
   // Into the diagram, where the first arrow leads to the trouble, and out of it again.
-  await tabTo(page, page.getByRole('group', { name: /^Diagram of the instance/ }));
+  await tabTo(page, page.getByRole('group', { name: /^Instance diagram/ }));
   await press('ArrowRight');
   await page.locator('[aria-label="Add tax, 1 incident"]:focus').waitFor();
   await press('ArrowLeft');
@@ -85,7 +85,7 @@ test('should have an incident repaired by keyboard alone', async () => {
   await tabTo(page, button(page, 'Cancel instance'), 'Shift+Tab');
   await tabTo(page, button(page, 'Retry'));
   await press('Enter');
-  await page.getByRole('alert').getByText('Retried, but it has stopped again').waitFor();
+  await page.getByRole('alert').getByText('The retry raised a new incident').waitFor();
 
   await tabTo(page, link(page, 'Show whole instance'));
   await press('Enter');
@@ -96,7 +96,7 @@ test('should have an incident repaired by keyboard alone', async () => {
   await page.keyboard.type('20');
   await tabTo(page, button(page, 'Save'));
   await press('Enter');
-  await tabTo(page, page.getByLabel('Change the type from a text to a number'));
+  await tabTo(page, page.getByLabel('Change the type from a string to a number'));
   assert.equal(await valueOf(key, 'amount'), '"twenty"');
   await press('Space');
   await tabTo(page, button(page, 'Save'));
@@ -114,13 +114,16 @@ test('should lead from a failed job to the end of its instance, and delete it', 
   const key = await start('travel-claim', { claim: 'CL-1', covered: true, trip: { from: 'London', to: 'Bern' } });
   const page = await skep.open(`#/instance/${key}`);
   const trace = `PolicyException: no policy\n${'\tat com.example.claims.PolicyService.check(PolicyService.java:42)\n'.repeat(30)}end`;
-  await page.getByText('Waits for a worker to take the job “check-policy”, 3 retries left').waitFor();
+  await page.getByText('Waiting for a worker to activate the job “check-policy”, 3 retries left').waitFor();
 
   await work(skep.broker, 'check-policy', 1, (job) => fail(job, trace));
   await marked(page, 'check-policy', 'incident');
   await expectAccessible(page);
   await screenshots(page, 'instance');
-  assert.match(await link(page, 'Same error elsewhere').getAttribute('href'), /incident=yes&error=PolicyException/);
+  assert.match(
+    await link(page, 'Find instances with this error').getAttribute('href'),
+    /incident=yes&error=PolicyException/,
+  );
   await button(page, 'Copy message').click();
   await copied(page, trace);
   await button(page, 'View message').click();
@@ -129,7 +132,7 @@ test('should lead from a failed job to the end of its instance, and delete it', 
   await confirm(page, 'Close');
   await button(page, 'Retry').click();
   await marked(page, 'check-policy', 'running');
-  await button(page, 'Complete by hand').click();
+  await button(page, 'Complete manually').click();
   await dialog(page).getByLabel('Variables').fill('{"covered": false,}');
   await button(dialog(page), 'Complete').click();
   await dialog(page).getByText('in line 1, column 19').waitFor();
@@ -146,14 +149,14 @@ test('should lead from a failed job to the end of its instance, and delete it', 
     .getByRole('row', { name: /false.*Check policy/ })
     .waitFor();
   await confirm(page, 'Close');
-  await link(page, 'Time line').click();
+  await link(page, 'Timeline').click();
   await page.getByText(/Incident at .*, resolved/).waitFor();
   await expectAccessible(page);
   await screenshots(page, 'instance-timeline');
 
   const ended = page.url();
   await button(page, 'Restart').click();
-  await dialog(page).getByLabel('Begin at').selectOption('Check policy');
+  await dialog(page).getByLabel('Start at').selectOption('Check policy');
   await confirm(page, 'Restart instance');
   await page.getByText(/^restartOf:\d+$/).waitFor();
   await page.goto(ended);
@@ -162,7 +165,7 @@ test('should lead from a failed job to the end of its instance, and delete it', 
   await confirm(page, 'Delete instance');
   await page.waitForURL(/#\/instances/);
   await page.goBack();
-  await page.getByText('No such instance').waitFor();
+  await page.getByText('Instance not found').waitFor();
 });
 
 test('should say that a job waits for a worker with leases, and complete it by hand', async () => {
@@ -179,10 +182,12 @@ test('should say that a job waits for a worker with leases, and complete it by h
   await api('POST', `jobs/${jobKey}/failure`, { retries: 2, jobLeaseToken });
 
   const page = await skep.open(`#/workers?type=${type}`);
-  await page.getByText('1 job waits for a worker with leases').waitFor();
+  await page.getByText('1 job is waiting for a worker that uses leases').waitFor();
   await link(page, key).click();
-  await page.getByText(/Waits for a worker with leases to try .* again, 2 retries left, priority 7/).waitFor();
-  await button(page, 'Complete by hand').click();
+  await page
+    .getByText(/Waiting for a worker that uses leases to retry the job .*, 2 retries left, priority 7/)
+    .waitFor();
+  await button(page, 'Complete manually').click();
   await dialog(page).getByText('This overrides the job’s lease').waitFor();
   await confirm(page, 'Complete');
   await stateIs(page, 'Completed');
@@ -210,13 +215,13 @@ test('should put the one incident among many items first', async () => {
 
   await page.getByRole('button', { name: /^Show more/ }).click();
   await page.getByRole('link', { name: 'Item 220: "letter-220"' }).waitFor();
-  await button(page, 'What is in Send').click();
+  await button(page, 'Contents of Send').click();
   await until(async () => (await page.locator('.tree-row').count()) === 2);
   await link(page, 'Incidents').click();
   await page.locator('.tree-row').getByText(item).waitFor();
   assert.equal(await page.locator('.tree-row').count(), 1);
   assert.equal((await saved(page, page.locator('.instance-steps'))).length, 2);
-  await link(page, 'Time line').click();
+  await link(page, 'Timeline').click();
   await page.getByRole('button', { name: /^Show more/ }).click();
   await page.locator('.step').getByText('Item 300:').waitFor();
 });
@@ -247,7 +252,7 @@ test('should show incidents on a collapsed sub-process, lead into it, and retry 
 
   await button(page, 'Retry all 2').click();
   await marked(page, 'payment', 'running');
-  await link(page, 'Time line').click();
+  await link(page, 'Timeline').click();
   await link(page, 'Incident retried').first().waitFor();
 });
 
@@ -267,7 +272,7 @@ test('should zoom by buttons and keys, by Ctrl and the wheel, and by two fingers
   const small = await view();
   assert.ok(small.scale < fitted);
 
-  await page.getByRole('group', { name: /^Diagram of the instance/ }).focus();
+  await page.getByRole('group', { name: /^Instance diagram/ }).focus();
   await page.keyboard.press('+');
   const near = await view();
   assert.ok(near.scale > small.scale);
@@ -329,11 +334,11 @@ test('should list all that can move an instance, also without a diagram', async 
   const [task, process] = [rows(page).first(), rows(page).last()];
 
   await page.getByText('This model has no diagram').waitFor();
-  await task.getByText('message “changed” with the key “o-1” (Changed, interrupts)').waitFor();
-  await task.getByText(/time .*, in (1 d 23 h|2 d) \(Two days, interrupts\)/).waitFor();
-  await task.getByText('signal “recall” (Recalled, interrupts)').waitFor();
-  await process.getByText(/time .*, in (8 d 23 h|9 d) \(On deadline, interrupts\)/).waitFor();
-  await process.getByText('message “withdrawn” with the key “o-1”').waitFor();
+  await task.getByText('message “changed” with correlation key “o-1” (Changed, interrupting)').waitFor();
+  await task.getByText(/timer due .*, in (1 d 23 h|2 d) \(Two days, interrupting\)/).waitFor();
+  await task.getByText('signal “recall” (Recalled, interrupting)').waitFor();
+  await process.getByText(/timer due .*, in (8 d 23 h|9 d) \(On deadline, interrupting\)/).waitFor();
+  await process.getByText('message “withdrawn” with correlation key “o-1”').waitFor();
   assert.match(await link(task, 'Open task').getAttribute('href'), /^#\/tasks\?task=\d+&who=all$/);
   await screenshots(page, 'instance-waits');
 
@@ -368,7 +373,7 @@ test('should refuse broken JSON, keep digits and markup, and give variables away
   await dialog(page).getByLabel('Name').fill('cfg');
   await value.fill('Bern');
   await button(page, 'Save').click();
-  await dialog(page).getByText('There is a variable “cfg” already').waitFor();
+  await dialog(page).getByText('The variable “cfg” already exists').waitFor();
   await dialog(page).getByLabel('Name').fill('city');
   await confirm(page, 'Save');
 
@@ -382,7 +387,7 @@ test('should refuse broken JSON, keep digits and markup, and give variables away
   await until(async () => JSON.parse(await page.evaluate(() => navigator.clipboard.readText())).long === long);
   await page.getByLabel('Filter variables').fill('bern');
   await until(async () => (await variables.locator('li').count()) === 1);
-  assert.equal(await link(page, 'Find same').getAttribute('href'), '#/instances?variable=city%3D%22Bern%22');
+  assert.equal(await link(page, 'Find instances').getAttribute('href'), '#/instances?variable=city%3D%22Bern%22');
   assert.match((await saved(page, variables)).slice(1).join(), /^city,"""Bern""",\d+,\d+$/);
 });
 
@@ -390,9 +395,9 @@ test('should give a running instance a business id', async () => {
   const key = await start('travel-claim', { claim: 'CL-9', covered: true });
   const page = await skep.open(`#/instance/${key}`);
 
-  await button(page, 'Set one').click();
-  await dialog(page).getByLabel('Business id').fill('CASE-9');
-  await confirm(page, 'Set business id');
+  await button(page, 'Set ID').click();
+  await dialog(page).getByLabel('Business ID').fill('CASE-9');
+  await confirm(page, 'Set business ID');
 
   await page.locator('.facts').getByText('CASE-9').waitFor();
   assert.equal((await api('GET', `process-instances/${key}`)).businessId, 'CASE-9');
@@ -425,7 +430,7 @@ test('should suspend, resume, modify and cancel', async () => {
 
   await button(page, 'Suspend').click();
   await stateIs(page, 'Suspended');
-  for (const name of ['Modify', 'Complete by hand'])
+  for (const name of ['Modify', 'Complete manually'])
     assert.match(await button(page, name).getAttribute('title'), /Resume it first/);
   await button(page, 'Resume').click();
   await stateIs(page, 'Running');
@@ -435,19 +440,19 @@ test('should suspend, resume, modify and cancel', async () => {
   await button(page, 'Cancel it instead').click();
   await page.getByText('Dry run: the instance would be canceled').waitFor();
   await button(page, 'Undo').click();
-  await button(page, 'Leave as it is').click();
+  await button(page, 'Discard').click();
   await button(page, 'Modify').click();
   await shape(page, 'check-policy').click();
   await shape(page, 'documents').click();
   await page.getByText('Move from Check policy to Receipts arrived').waitFor();
-  await page.getByLabel('Or from the list').selectOption('Pay out');
+  await page.getByLabel('Or select from the list').selectOption('Pay out');
   await button(page, 'Choose').click();
-  await page.getByText('Dry run: the instance would go on').click();
+  await page.getByText('Dry run: the instance would continue').click();
   await page.getByText('Job “pay” at “Pay out” created').waitFor();
   await expectAccessible(page);
   await screenshots(page, 'instance-modify');
   await button(page, 'Apply').click();
-  await page.getByText('Waits for the message “receipts” with the key “CL-3”').waitFor();
+  await page.getByText('Waiting for the message “receipts” with correlation key “CL-3”').waitFor();
   await marked(page, 'pay', 'running');
   await marked(page, 'check-policy', 'canceled');
 
@@ -494,11 +499,11 @@ test('should migrate by both diagrams, after a dry run', async () => {
   const page = await skep.open(`#/instance/${key}`);
 
   await button(page, 'Migrate').click();
-  await dialog(page).getByText('Dry run: this would be refused').waitFor();
-  await dialog(page).getByText('It is active, so a target is required').waitFor();
+  await dialog(page).getByText('Dry run: this would be rejected').waitFor();
+  await dialog(page).getByText('This element is active, so it needs a target').waitFor();
   await shape(dialog(page), 'review').click();
   await shape(dialog(page), 'inspect').click();
-  await dialog(page).getByText('Dry run: the instance would go on').waitFor();
+  await dialog(page).getByText('Dry run: the instance would continue').waitFor();
   assert.equal(await dialog(page).getByRole('combobox', { name: 'Review' }).inputValue(), 'inspect');
   assert.equal((await api('GET', `process-instances/${key}`)).processDefinitionVersion, 1);
   await expectAccessible(page);
@@ -513,9 +518,9 @@ test('should migrate by both diagrams, after a dry run', async () => {
   await page.getByRole('checkbox', { name: /^Select \d/ }).check();
   await button(page.locator('.selection'), 'Migrate').click();
   await button(dialog(page), 'Dry run').click();
-  await dialog(page).getByText('it would work for 0 of 1 instance').waitFor();
-  await dialog(page).getByText('1 refused, such as').waitFor();
+  await dialog(page).getByText('the operation would succeed for 0 of 1 instance').waitFor();
+  await dialog(page).getByText('1 rejected, such as').waitFor();
   await dialog(page).getByRole('combobox', { name: 'Review' }).selectOption('Inspect');
   await button(dialog(page), 'Dry run').click();
-  await dialog(page).getByText('it would work for 1 of 1 instance').waitFor();
+  await dialog(page).getByText('the operation would succeed for 1 of 1 instance').waitFor();
 });

@@ -25,14 +25,14 @@ async function confirm(page, name) {
 test('should limit a type before it has jobs, pause and resume it, and remove the limit', async () => {
   const page = await skep.open('#/workers?type=pay%2Fout');
   await click(page, 'Set limit');
-  await page.getByLabel('At once for each key').fill('1');
+  await page.getByLabel('Active jobs per key').fill('1');
   await click(page, 'Save');
   await page.getByText('Expected a key for maxActivePerKey').waitFor();
   await page.getByLabel('Key', { exact: true }).fill('customer');
-  await page.getByLabel('Jobs in a period').fill('100');
+  await page.getByLabel('Maximum jobs per period').fill('100');
   await expectAccessible(page);
   await confirm(page, 'Save');
-  await page.getByText('Limited to 100 a second, 1 at once for each customer.').waitFor();
+  await page.getByText('Limited to 100 per second, 1 active for each customer.').waitFor();
 
   for (const customer of ['a', 'a', 'a', 'b']) await start(customer);
   const jobs = [];
@@ -40,7 +40,7 @@ test('should limit a type before it has jobs, pause and resume it, and remove th
   assert.deepEqual(jobs.map((job) => job.variables.customer).sort(), ['a', 'b']);
 
   await page.reload();
-  await page.getByText('Workers have 2. 2 jobs wait.').waitFor();
+  await page.getByText('2 jobs are active. 2 jobs are waiting.').waitFor();
   await click(page, 'Pause jobs');
   await confirm(page, 'Pause');
   await click(page, 'Remove limit');
@@ -49,7 +49,7 @@ test('should limit a type before it has jobs, pause and resume it, and remove th
   await screenshots(page, 'type-paused');
 
   await click(page, 'Resume jobs');
-  await page.getByText('Workers get as many jobs as they ask for.').waitFor();
+  await page.getByText('Workers receive as many jobs as they request.').waitFor();
   await until(async () => jobs.push(...(await take())) === 4);
 });
 
@@ -57,17 +57,15 @@ test('should pause the jobs of a process, and say so on its instances', async ()
   await skep.broker.api('PUT', 'job-types/pay%2Fout/limit', { maxActive: 50 });
   const page = await skep.open('#/workers');
   await click(page, 'Pause the jobs of a process');
-  await page.getByLabel('Process id').fill('order');
+  await page.getByLabel('Process ID').fill('order');
   await confirm(page, 'Pause');
   await page.getByRole('cell', { name: 'order', exact: true }).waitFor();
-  await page.getByRole('cell', { name: '50 at once' }).waitFor();
+  await page.getByRole('cell', { name: '50 active' }).waitFor();
   await expectAccessible(page);
   await screenshots(page, 'limits');
 
   const instance = await skep.open(`#/instance/${await start('c')}`);
-  await instance
-    .getByText('The jobs of this process are paused. Jobs of the type “pay/out” are limited to 50')
-    .waitFor();
+  await instance.getByText('The jobs of this process are paused. Jobs of type “pay/out” are limited to 50').waitFor();
   await expectAccessible(instance);
   await screenshots(instance, 'instance-held');
   assert.deepEqual(await take(), []);

@@ -97,7 +97,7 @@ test('should group incidents of one cause, list their instances and retry them',
   assert.match(await csvOf(page, page.getByRole('region', { name: 'Processes' })), /pay,Payment,34,32,/);
   await expectAccessible(page);
   await screenshots(page, 'overview');
-  await incidents.getByRole('link', { name: 'Without a message' }).click();
+  await incidents.getByRole('link', { name: 'No error message' }).click();
   await rows(page, 1);
   await page.goBack();
   await incidents.getByRole('link', { name: 'By element' }).click();
@@ -132,7 +132,7 @@ test('should not call a cluster healthy while a broker is away', async () => {
 
   await page.goto(skep.broker.url);
 
-  await page.getByText('1 broker, 3 partitions, 1 broker is away').waitFor();
+  await page.getByText('1 broker, 3 partitions, 1 broker is unreachable').waitFor();
 });
 
 test('should repeat before a batch how the filter was read', async () => {
@@ -244,7 +244,7 @@ test('should count all versions on the diagram, and migrate and modify those of 
   const page = await open('#/instances?process=c&state=active');
 
   await page.getByRole('heading', { name: 'Parcel once more, version 3' }).waitFor();
-  await page.getByText('Counts are of all versions').waitFor();
+  await page.getByText('Counts cover all versions').waitFor();
   await page.locator('[data-element-id="c-pack"].is-incident[aria-label*="4 running"]').waitFor();
   await page
     .getByRole('checkbox', { name: /^Select \d/ })
@@ -261,7 +261,7 @@ test('should count all versions on the diagram, and migrate and modify those of 
   await forAll(page, 'process=c', 'Modify');
   await page.getByLabel('Parcel again, version 2').check();
   await button(page, 'Next').click();
-  await page.getByLabel('Move them to').selectOption('Ship');
+  await page.getByLabel('Target element').selectOption('Ship');
   await button(page, 'Next').click();
   await confirm(page, 'Modify', 3);
   assert.equal(await total({ elementId: 'c-ship', state: 'ACTIVE' }, 'element-instances'), 3);
@@ -321,7 +321,7 @@ test('should suspend, resume, cancel and delete none but those in the list', asy
 
   await forAll(page, 'process=a&state=canceled', 'Erase');
   await button(page, 'Erase 4 instances').click();
-  await page.getByText(/^Erased\. The values leave/).waitFor();
+  await page.getByText(/^Erased\. The values will be removed/).waitFor();
   await until(async () => (await total({ processDefinitionId: 'a', state: 'TERMINATED' })) === 0);
   const cluster = await open('#/cluster', { user: 'admin' });
   await cluster.getByRole('region', { name: 'Last erasure' }).waitFor();
@@ -394,7 +394,7 @@ test('should deploy, tell who did, download, start and delete versions', async (
   await page.getByRole('dialog').locator('.fjs-form').waitFor();
   await button(page, 'Close').click();
   await page
-    .getByRole('navigation', { name: 'Kinds of files' })
+    .getByRole('navigation', { name: 'File types' })
     .getByRole('link', { name: /^Decisions/ })
     .click();
   await button(row('payout.dmn'), 'Show').click();

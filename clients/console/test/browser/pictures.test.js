@@ -18,7 +18,7 @@ async function picture(name, address, ...texts) {
 const first = async (entity, filter) => (await skep.broker.api('POST', `${entity}/search`, { filter })).items[0];
 
 test('should picture the overview', { skip }, () =>
-  picture('overview', '#/', 'The card has expired', 'Started last', 'all healthy'),
+  picture('overview', '#/', 'The card has expired', 'Recently started', 'all healthy'),
 );
 
 test('should picture a list', { skip }, () =>

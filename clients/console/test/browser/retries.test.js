@@ -31,31 +31,31 @@ test('should set a policy, show the next try and the errors, and try at once', a
   const instance = await start('order');
   const page = await skep.open('#/workers?type=pay');
   await click(page, 'Set retry policy');
-  await page.getByLabel('Back-off', { exact: true }).fill('soon');
+  await page.getByLabel('Backoff', { exact: true }).fill('soon');
   await click(page, 'Save');
   await page.getByText('Expected backoff to be a duration').waitFor();
-  await page.getByLabel('Back-off', { exact: true }).fill('PT2H');
+  await page.getByLabel('Backoff', { exact: true }).fill('PT2H');
   await page.getByLabel('Multiplier').fill('2');
   await page.getByLabel('No retry on').fill('NoSuchAccount\n');
   await expectAccessible(page);
   await confirm(page, 'Save');
-  await page.getByText('Waits PT2H; then 2 times as long each time; no retry on “NoSuchAccount”').waitFor();
+  await page.getByText('Backoff PT2H; then multiplied by 2 after each failure; no retry on “NoSuchAccount”').waitFor();
 
   const [{ jobKey }] = await find('jobs', { type: 'pay' });
   await api('POST', `jobs/${jobKey}/failure`, { retries: 2, errorMessage: 'The <b>bank</b> is closed' });
   await page.getByRole('button', { name: '1 error so far' }).waitFor();
   await screenshots(page, 'retry-policy');
   await click(page, 'Remove retry policy');
-  await page.getByText('None is set for the type').waitFor();
+  await page.getByText('No retry policy is set for this job type').waitFor();
 
   await page.getByRole('link', { name: instance }).click();
-  await page.getByText(/The job “pay” is tried again .*, 2 retries left/).waitFor();
+  await page.getByText(/The job “pay” will be retried .*, 2 retries left/).waitFor();
   await click(page, '1 error so far');
   await page.getByRole('dialog').getByText('The <b>bank</b> is closed').waitFor();
   await expectAccessible(page);
   await confirm(page, 'Close');
-  await click(page, 'Try now');
-  await page.getByText('Waits for a worker to try the job “pay” again').waitFor();
+  await click(page, 'Retry now');
+  await page.getByText('Waiting for a worker to retry the job “pay”').waitFor();
 });
 
 test('should change the dates of timers and fire them, one and all', async () => {
@@ -78,7 +78,7 @@ test('should change the dates of timers and fire them, one and all', async () =>
   await own.getByLabel('New date').fill('2090-06-15T12:00');
   await confirm(own, 'Change');
   assert.match((await dates())[0], /^2090-06-1/);
-  await own.getByText(/Waits for the time .*2090/).waitFor();
+  await own.getByText(/Waiting for the timer due .*2090/).waitFor();
   await click(own, 'Fire now');
   await confirm(own, 'Fire');
   assert.equal((await dates()).length, 2);

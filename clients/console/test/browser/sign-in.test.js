@@ -148,7 +148,7 @@ test('should take a pasted token, and leave it to no script', async () => {
   await button(page, 'Use a token').click();
   await page.getByLabel('Token').fill('wrong');
   await button(page, 'Sign in').click();
-  await page.getByText('does not take this token').waitFor();
+  await page.getByText('rejected this token').waitFor();
 
   await page.getByLabel('Token').fill(provider.token('bob'));
   await button(page, 'Sign in').click();
@@ -165,7 +165,7 @@ test('should take a pasted token, and leave it to no script', async () => {
 test('should let people in by their password while there can be no sessions', async () => {
   const page = await open('#/operations');
   await page.route('**/login', (route) => route.fulfill({ status: 503, json: {} }));
-  await page.getByLabel('User').fill('lou');
+  await page.getByLabel('Username').fill('lou');
   await page.getByLabel('Password').fill(PASSWORD);
 
   await button(page, 'Sign in').click();

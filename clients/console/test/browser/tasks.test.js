@@ -100,7 +100,7 @@ describe('without accounts', () => {
     await change(second, { dueDate: '2031-05-06T10:00:00Z' });
     await start(broker, 'orders', { customer: '<b>Linus</b>', amount: 5000 }, 'C-3');
     const page = await skep.open('#/tasks', { timezoneId: 'Europe/Berlin' });
-    const expectIds = (...ids) => expectColumn(page, 'Business id', ids);
+    const expectIds = (...ids) => expectColumn(page, 'Business ID', ids);
 
     await find(page, 'C-*');
     await expectIds('C-2', 'C-1');
@@ -223,7 +223,7 @@ describe('without accounts', () => {
     );
 
     await button(page, 'Claim').click();
-    await confirm(page, 'Take it over');
+    await confirm(page, 'Assign to me');
     await page.getByLabel('count').fill('7');
     await button(page, 'Discard draft').click();
     await confirm(page, 'Discard');
@@ -277,7 +277,7 @@ describe('without accounts', () => {
     assert.equal(await button(page, 'Dates and priority').count(), 0);
     await button(page, 'Claim').click();
     await giveName(page, 'grace');
-    await confirm(page, 'Take it over');
+    await confirm(page, 'Assign to me');
     await page.locator('.fjs-form-field:not(.fjs-readonly)').getByLabel('Approved').check();
     await button(page, 'Complete task').click();
 
@@ -309,9 +309,9 @@ describe('without accounts', () => {
     await start(skep.broker, 'orders');
     const page = await skep.open('#/workers');
 
-    await page.getByRole('row', { name: 'io.camunda.zeebe:userTask' }).getByText('For people').waitFor();
+    await page.getByRole('row', { name: 'io.camunda.zeebe:userTask' }).getByText('User tasks').waitFor();
 
-    assert.equal(await page.getByText('Nobody asks').count(), 0);
+    assert.equal(await page.getByText('No worker').count(), 0);
   });
 
   test('should show the documentation of the version to which an open task is migrated', async () => {

@@ -22,8 +22,8 @@ test('should warn of a webhook whose address is taken, and list it before the on
 
   await page.getByRole('link', { name: 'Workers' }).click();
   const rows = page.getByRole('group', { name: 'Webhooks', exact: true }).locator('tbody tr');
-  assert.match(await rows.first().innerText(), /Address taken[^]*Open to all\s+copy, version 1/);
-  assert.match(await rows.last().innerText(), /\/inbound\/orders\s+Listens\s+Any\s+API key\s+shop, version 1/);
+  assert.match(await rows.first().innerText(), /Path in use[^]*None\s+copy, version 1/);
+  assert.match(await rows.last().innerText(), /\/inbound\/orders\s+Listening\s+Any\s+API key\s+shop, version 1/);
   await expectAccessible(page);
   await screenshots(page, 'webhooks');
 });

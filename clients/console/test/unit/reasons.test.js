@@ -38,14 +38,14 @@ const told = (elementId, waits, active = []) =>
 test('should say which job waits for a worker, and who has it', () => {
   const of = (more) => told('pay', { jobs: [job(more)] });
 
-  assert.equal(of({}), 'Waits for a worker to take the job “pay”, 3 retries left');
+  assert.equal(of({}), 'Waiting for a worker to activate the job “pay”, 3 retries left');
   assert.equal(
     of({ worker: 'w1', deadline: '2026-05-01T12:00:30Z' }),
-    'Worker “w1” has the job “pay”, for 30 s more at most',
+    'Worker “w1” activated the job “pay”, which times out in 30 s',
   );
   assert.equal(
     of({ state: 'FAILED', retries: 1, errorMessage: 'no money' }),
-    'Waits for a worker to try the job “pay” again, 1 retry left. It failed with: no money',
+    'Waiting for a worker to retry the job “pay”, 1 retry left. Last error: no money',
   );
   assert.match(of({ kind: 'TASK_LISTENER', listenerEventType: 'CREATING' }), /task listener “pay” \(creating\)/);
 });
@@ -59,21 +59,18 @@ test('should name an incident in place of its job', () => {
 test('should tell what an element waits for from what accompanies it', () => {
   const at = (elementId) => ({ messages: [{ ...own, messageName: 'paid', correlationKey: 'o-1', elementId }] });
 
-  assert.equal(told('answer', at('answer')), 'Waits for the message “paid” with the key “o-1”');
-  assert.match(told('gateway', at('answer')), /^Waits for the first of several events: the message/);
-  assert.match(told('pay', at('late')), /^Listens meanwhile for the message .* \(late\)$/);
+  assert.equal(told('answer', at('answer')), 'Waiting for the message “paid” with correlation key “o-1”');
+  assert.match(told('gateway', at('answer')), /^Waiting for the first of several events: the message/);
+  assert.match(told('pay', at('late')), /^Boundary event: message .* \(late\)$/);
 });
 
 test('should say who has to do a task, and until when', () => {
   const task = { ...own, candidateGroups: ['assessors'], candidateUsers: ['ada'], dueDate: '2026-05-01T13:00:00Z' };
 
-  assert.equal(
-    told('pay', { tasks: [task] }),
-    'Waits for somebody of ada or the group assessors to take the task, due in 1 h',
-  );
+  assert.equal(told('pay', { tasks: [task] }), 'Waiting for ada or the group assessors to claim the task, due in 1 h');
   assert.equal(
     told('pay', { tasks: [{ ...task, assignee: 'bob', dueDate: null }] }),
-    'Waits for bob to complete the task',
+    'Waiting for bob to complete the task',
   );
 });
 
@@ -81,12 +78,15 @@ test('should tell a timer once, with its time and repetitions', () => {
   const states = [{ ...own, elementId: 'answer', details: { waitStateType: 'TIMER', dueDate: NOW + 90_000 } }];
   const timers = [{ ...own, elementId: 'answer', dueDate: '2026-05-01T12:01:30Z', repetitions: 3 }];
 
-  assert.match(told('answer', { states }), /^Waits for the time [^;]*, in 1 min 30 s$/);
-  assert.match(told('answer', { states, timers }), /^Waits for the time [^;]*, in 1 min 30 s, and 2 more times$/);
+  assert.match(told('answer', { states }), /^Waiting for the timer due [^;]*, in 1 min 30 s$/);
+  assert.match(
+    told('answer', { states, timers }),
+    /^Waiting for the timer due [^;]*, in 1 min 30 s, and 2 more times$/,
+  );
 });
 
 test('should not promise the signal of an event sub-process once its scope is interrupted', () => {
-  assert.equal(told('order', {}), 'Listens meanwhile for the signal “stop” (On stop, interrupts)');
+  assert.equal(told('order', {}), 'Event subprocess: signal “stop” (On stop, interrupting)');
   assert.equal(told('order', {}, ['on-stop']), '');
 });
 

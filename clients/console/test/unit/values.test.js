@@ -91,9 +91,9 @@ test('should take only an object for variables', () => {
 test('should ask about a change of type', () => {
   const typo = { ...draftOf(20), text: '2o' };
 
-  assert.match(judge(typo).fault, /^Expected a number as before, but this is a text/);
-  assert.deepEqual(judge({ ...typo, agreed: 'a text' }), { value: '2o', becomes: 'a text' });
-  assert.ok(judge({ ...typo, text: '[]', agreed: 'a text' }).fault);
+  assert.match(judge(typo).fault, /^Expected a number as before, but this is a string/);
+  assert.deepEqual(judge({ ...typo, agreed: 'a string' }), { value: '2o', becomes: 'a string' });
+  assert.ok(judge({ ...typo, text: '[]', agreed: 'a string' }).fault);
   assert.deepEqual(judge({ ...draftOf(null), text: '1' }), { value: 1 });
   assert.equal(judge({ ...typo, text: '12345678901234567890' }).fault, undefined);
 });

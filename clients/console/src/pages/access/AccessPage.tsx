@@ -28,7 +28,7 @@ const VIEWS: View[] = [
     Content: () => <EntryList kind={kind} />,
   })),
   { path: 'authorizations', label: 'Authorizations', type: 'AUTHORIZATION', Content: AuthorizationList },
-  { path: 'why', label: 'Why?', type: 'AUTHORIZATION', Content: Why },
+  { path: 'why', label: 'Check access', type: 'AUTHORIZATION', Content: Why },
 ];
 
 export default function AccessPage({ id: path }: PageProps) {
@@ -41,15 +41,15 @@ export default function AccessPage({ id: path }: PageProps) {
     <>
       <h1>Access</h1>
       {user().name === null && (
-        <p class="problem offline">This server asks nobody who they are. What you set up here counts once it does.</p>
+        <p class="problem offline">Authentication is off. These permissions apply once it is on.</p>
       )}
       <div class="access-tabs">
         <Tabs
-          label="Parts of access"
+          label="Access sections"
           tabs={views.map((one) => ({ label: one.label, href: to(['access', one.path]), current: one === view }))}
         />
       </div>
-      {view ? <view.Content /> : <Empty title="There is no such list, or you may not see it" />}
+      {view ? <view.Content /> : <Empty title="This list does not exist, or you do not have permission to view it" />}
     </>
   );
 }

@@ -35,19 +35,19 @@ export function AuthorizationList() {
   return (
     <>
       <p class="quiet">
-        An authorization gives an owner permissions on a resource. What nobody has granted is refused. Those of
-        predefined roles are listed once you filter.
+        An authorization grants an owner permissions on a resource. Anything that is not granted is denied. Set a filter
+        to include the authorizations of predefined roles.
       </p>
       <div class="access-tools">
         <div class="access-filters">
           <OwnerChoice<OwnerType | ''> value={ownerType ?? ''} none="All" onChange={choose('ownerType')} />
           <ResourceChoice<ResourceType | ''> value={resourceType ?? ''} none="All" onChange={choose('type')} />
-          <TextFilters fields={{ owner: 'Owner id', resource: 'Resource id' }} />
+          <TextFilters fields={{ owner: 'Owner ID', resource: 'Resource ID' }} />
         </div>
         <GrantButton given={{ ownerType, ownerId, resourceType, resourceId }} />
       </div>
       {!data && !error && <Loading />}
-      {data?.items.length === 0 && <Empty title={isFiltered ? 'No authorization matches' : 'Nothing is granted yet'} />}
+      {data?.items.length === 0 && <Empty title={isFiltered ? 'No authorization matches' : 'No authorizations yet'} />}
       {!!data?.items.length && <AuthorizationTable rows={data.items.map((authorization) => ({ authorization }))} />}
       {data && <Pager page={data.page} />}
     </>

@@ -42,7 +42,7 @@ export function AuthorizationTable({
     <Table label="Authorizations" class="list access-table access-grants">
       <thead>
         <tr>
-          <th>{rows[0]?.chain ? 'Comes from' : 'Owner'}</th>
+          <th>{rows[0]?.chain ? 'Granted through' : 'Owner'}</th>
           <th>Resource type</th>
           <th>Resource</th>
           <th>Permissions</th>

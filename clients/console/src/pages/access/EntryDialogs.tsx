@@ -32,7 +32,7 @@ export function EditEntry({ kind, entry }: { kind: Kind; entry?: Entry }) {
         const isKept = type === 'password' && !!entry;
         const text = { name, defaultValue: entry?.[name] ?? '', required: isRequired && !isKept };
         return (
-          <Field key={name} label={label} hint={isKept ? 'Leave it empty to keep the password.' : hint}>
+          <Field key={name} label={label} hint={isKept ? 'Leave empty to keep the current password.' : hint}>
             {type === 'password' ? (
               <input {...text} type="password" autocomplete="new-password" />
             ) : (

@@ -48,7 +48,7 @@ export function EntryList({ kind }: { kind: Kind }) {
       {!data && !error && <Loading />}
       {data?.items.length === 0 && (
         <Empty title={typed.length ? `No ${kind.one} matches` : `No ${kind.many.toLowerCase()}`}>
-          {typed.length > 0 && 'Upper and lower case count.'}
+          {typed.length > 0 && 'Filters are case-sensitive.'}
         </Empty>
       )}
       {!!data?.items.length && <Rows kind={kind} entries={data.items} />}
@@ -62,7 +62,9 @@ function KeptElsewhere({ kind }: { kind: Kind }) {
   const id = useAddress().query.get(kind.id.name)?.trim();
   return (
     <>
-      <p class="quiet">{kind.many} are kept by the identity provider. Enter a name to see what it has here.</p>
+      <p class="quiet">
+        {kind.many} are managed by the identity provider. Enter a name to see its memberships and permissions.
+      </p>
       <TextFilters fields={{ [kind.id.name]: kind.id.label }} />
       {id && (
         <p class="user-text">

@@ -17,9 +17,10 @@ import { DIRECTORY } from './reading';
 
 /** These need not be kept here to have permissions. */
 const FROM_ELSEWHERE: Partial<Record<string, string>> = {
-  users: 'This user is not kept here, or you may not see the account. It may be one of the identity provider.',
-  groups: 'This group is not kept here, or you may not see it. It may be one that tokens name.',
-  clients: 'Clients are not kept here: their tokens name them.',
+  users:
+    'This user is not stored in Skep, or you do not have permission to view the account. It may be managed by the identity provider.',
+  groups: 'This group is not stored in Skep, or you do not have permission to view it. It may come from a token claim.',
+  clients: 'Clients are not stored in Skep. They are identified by their tokens.',
 };
 
 export function EntryView({ party, id }: { party: Party; id: string }) {
@@ -32,7 +33,7 @@ export function EntryView({ party, id }: { party: Party; id: string }) {
   if (entry === undefined) return error ? null : <Loading />;
   const list = isKept(party) ? <a href={to(['access', party.path])}>{party.many}</a> : party.many;
   if (!entry && !FROM_ELSEWHERE[party.path])
-    return <Empty title={`There is no such ${party.one}, or you may not see it`} action={list} />;
+    return <Empty title={`This ${party.one} does not exist, or you do not have permission to view it`} action={list} />;
   const kind = entry && isKept(party) ? party : null;
   return (
     <>

@@ -82,10 +82,10 @@ function Reach({ type, before }: { type: ResourceType; before: Partial<Authoriza
   if (!id && (before.resourceId ?? '*') === '*') return null;
   return (
     <IdField
-      label={id ?? 'Resource id'}
+      label={id ?? 'Resource ID'}
       name="resource"
       value={before.resourceId}
-      hint="* stands for all, also those that come later."
+      hint="* matches all resources, including future ones."
       known={known}
       choices={choices}
     />
@@ -101,7 +101,7 @@ export const Revoke = ({ authorization: one }: { authorization: Authorization })
     onConfirm={() => call('DELETE', `authorizations/${one.authorizationKey}`)}
   >
     <p class="user-text">
-      The {ownerName(one)} loses these, unless another authorization gives them too:{' '}
+      The {ownerName(one)} loses these permissions, unless another authorization also grants them:{' '}
       {one.permissionTypes.map(words).join(', ')}.
     </p>
     <p class="user-text">

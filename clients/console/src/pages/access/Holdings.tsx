@@ -28,7 +28,7 @@ export function Holdings({ owner, obstacle }: { owner: Owner; obstacle?: string 
       {data?.reasons.length === 0 && (
         <Empty title="No authorizations">
           {data.roles.some((one) => ROLES.some((role) => role === one)) &&
-            `The roles ${ROLES.join(', ')} allow what they do without any.`}
+            `The roles ${ROLES.join(', ')} have built-in permissions and need no authorizations.`}
         </Empty>
       )}
       {!!data?.reasons.length && <AuthorizationTable rows={data.reasons} />}

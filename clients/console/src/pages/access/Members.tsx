@@ -51,7 +51,7 @@ export function Members({ kind, id }: Holder) {
           Assign {party.one}
         </Button>
       </div>
-      <Tabs label="Kinds of members" tabs={tabs} />
+      <Tabs label="Member types" tabs={tabs} />
       {!found && !error && <Loading />}
       {found?.items.length === 0 && <Empty title={`No ${party.many.toLowerCase()} are assigned`} />}
       <ul class="access-members">
@@ -65,7 +65,7 @@ export function Members({ kind, id }: Holder) {
               <Button
                 kind="plain"
                 aria-label={`Unassign ${member}`}
-                disabled={obstacle ?? (isFixed && 'The users file gives this, and it is changed there.')}
+                disabled={obstacle ?? (isFixed && 'This assignment is defined in the users file. Change it there.')}
                 onClick={() => show(<Unassign kind={kind} id={id} party={party} member={member} />)}
               >
                 Unassign
@@ -101,11 +101,12 @@ const Unassign = ({ kind, id, party, member }: Holder & { party: Party; member: 
     onConfirm={() => call('DELETE', `${pathOf(kind, id)}/${pathOf(party, member)}`)}
   >
     <p class="user-text">
-      What the {kind.one} {id} gives to its members no longer counts for {member}.
+      {member} loses the access granted through the {kind.one} {id}.
     </p>
     {isOwn(party, member) && (
       <p>
-        <strong>That includes you.</strong> If this is what lets you change access, you cannot undo it.
+        <strong>That includes you.</strong> If your permission to manage access depends on this assignment, you cannot
+        undo the change.
       </p>
     )}
   </Dialog>

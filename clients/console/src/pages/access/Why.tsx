@@ -46,7 +46,7 @@ export function Why() {
   const [claims, setClaims] = useState<Claims>();
   return (
     <>
-      <p class="quiet">Why may somebody do something, or why not?</p>
+      <p class="quiet">Check whether an owner has a permission, and which authorizations grant it.</p>
       <QuestionForm key={String(query)} asked={asked} claims={claims} onClaims={setClaims} />
       {asked.ownerId && asked.permissionType && <Answer question={{ ...asked, claims }} />}
     </>
@@ -72,7 +72,7 @@ function QuestionForm({ asked, claims, onClaims }: FormProps) {
       typedIn(event.currentTarget as HTMLFormElement, name),
     );
     const given = text ? claimsIn(text) : undefined;
-    setFault(given === null ? 'Expected a JSON object such as {"team": "sales"}, but this is none.' : '');
+    setFault(given === null ? 'Expected a JSON object, such as {"team": "sales"}.' : '');
     if (given === null) return;
     onClaims(given);
     go(to(['access', 'why'], { ownerType, owner, type, permission, resource }));
@@ -102,8 +102,8 @@ function QuestionForm({ asked, claims, onClaims }: FormProps) {
         <details open={!!claims}>
           <summary>With a token</summary>
           <Field
-            label="Its claims"
-            hint="As JSON. With an identity provider, mapping rules and the token’s groups then count too."
+            label="Token claims"
+            hint="A JSON object. With an identity provider, the check then includes mapping rules and the token’s groups."
             error={fault}
           >
             <textarea class="mono" name="claims" rows={3} defaultValue={claims ? JSON.stringify(claims) : ''} />
@@ -134,7 +134,7 @@ function Answer({ question }: { question: ExplainAuthorizationsRequest }) {
       {data.reasons.length > 0 && <AuthorizationTable rows={data.reasons} />}
       {!data.allowed && data.nearMisses.length > 0 && (
         <>
-          <p>These are about another resource or another permission:</p>
+          <p>These authorizations apply to a different resource or permission:</p>
           <AuthorizationTable rows={data.nearMisses} />
         </>
       )}

@@ -66,7 +66,7 @@ export function Choice<T extends string>({ label, value, onChange, none, of }: C
 }
 
 export const OwnerChoice = <T extends OwnerType | ''>(props: Omit<ChoiceProps<T>, 'label'>) => (
-  <Choice label="Kind of owner" of={Object.keys(OWNERS)} {...props} />
+  <Choice label="Owner type" of={Object.keys(OWNERS)} {...props} />
 );
 
 export const ResourceChoice = <T extends ResourceType | ''>(props: Omit<ChoiceProps<T>, 'label'>) => (

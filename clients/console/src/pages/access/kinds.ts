@@ -43,7 +43,7 @@ export const CLIENTS: Party = {
   path: 'clients',
   one: 'client',
   many: 'Clients',
-  id: { name: 'clientId', label: 'Client id' },
+  id: { name: 'clientId', label: 'Client ID' },
   ownerType: 'CLIENT',
 };
 
@@ -60,63 +60,74 @@ export const USERS: Kind = {
     { name: 'password', label: 'Password', type: 'password', isRequired: true },
   ],
   members: [],
-  purpose: 'People who sign in with a password. Those of an identity provider are not listed.',
-  loss: 'They can no longer sign in, and lose their memberships and permissions.',
+  purpose: 'Users who sign in with a password. Users from an identity provider are not listed.',
+  loss: 'The user can no longer sign in and loses all memberships and permissions.',
 };
 
 const MAPPING_RULES: Kind = {
   path: 'mapping-rules',
   one: 'mapping rule',
   many: 'Mapping rules',
-  id: { name: 'mappingRuleId', label: 'Rule id', hint: ID_HINT, isSought: true },
+  id: { name: 'mappingRuleId', label: 'Rule ID', hint: ID_HINT, isSought: true },
   ownerType: 'MAPPING_RULE',
   resourceType: 'MAPPING_RULE',
   fields: [
     NAME,
-    { name: 'claimName', label: 'Claim', hint: 'Its name, or a path: $.org.unit', isRequired: true, isSought: true },
-    { name: 'claimValue', label: 'Value', hint: 'The claim is this, or a list that has it.', isRequired: true },
+    {
+      name: 'claimName',
+      label: 'Claim',
+      hint: 'A claim name, or a path such as $.org.unit',
+      isRequired: true,
+      isSought: true,
+    },
+    {
+      name: 'claimValue',
+      label: 'Value',
+      hint: 'The claim must equal this value, or be a list that contains it.',
+      isRequired: true,
+    },
   ],
   members: [],
-  purpose: 'A rule stands for everybody whose token has a claim with a certain value.',
-  loss: 'Tokens that match it lose what it gave them.',
+  purpose: 'A mapping rule matches every user or client whose token has a claim with a given value.',
+  loss: 'Matching users and clients lose the access granted through this rule.',
 };
 
 const GROUPS: Kind = {
   path: 'groups',
   one: 'group',
   many: 'Groups',
-  id: { name: 'groupId', label: 'Group id', hint: 'Models name it as a candidate group.', isSought: true },
+  id: { name: 'groupId', label: 'Group ID', hint: 'Models use this ID as a candidate group.', isSought: true },
   ownerType: 'GROUP',
   resourceType: 'GROUP',
   fields: [NAME, DESCRIPTION],
   members: [USERS, CLIENTS, MAPPING_RULES],
-  purpose: 'People who work together. They share the permissions and the tasks of their group.',
-  loss: 'Its members stay, and lose what it gave them.',
+  purpose: 'The members of a group share its permissions and tasks.',
+  loss: 'Its members are not deleted, but they lose the access that it granted.',
 };
 
 export const ROLES: Kind = {
   path: 'roles',
   one: 'role',
   many: 'Roles',
-  id: { name: 'roleId', label: 'Role id', hint: ID_HINT, isSought: true },
+  id: { name: 'roleId', label: 'Role ID', hint: ID_HINT, isSought: true },
   ownerType: 'ROLE',
   resourceType: 'ROLE',
   fields: [NAME, DESCRIPTION],
   members: [USERS, GROUPS, CLIENTS, MAPPING_RULES],
-  purpose: 'A role is a set of permissions, which all of its members have.',
-  loss: 'Its members stay, and lose what it gave them.',
+  purpose: 'A role is a set of permissions granted to all of its members.',
+  loss: 'Its members are not deleted, but they lose the access that it granted.',
 };
 
 export const TENANTS: Kind = {
   path: 'tenants',
   one: 'tenant',
   many: 'Tenants',
-  id: { name: 'tenantId', label: 'Tenant id', hint: 'Up to 31 letters, digits and _ . -', isSought: true },
+  id: { name: 'tenantId', label: 'Tenant ID', hint: 'Up to 31 letters, digits and _ . -', isSought: true },
   resourceType: 'TENANT',
   fields: [NAME, DESCRIPTION],
   members: [USERS, GROUPS, ROLES, CLIENTS, MAPPING_RULES],
-  purpose: 'Where tenants are kept apart, the members of one use its processes and data.',
-  loss: 'Its members can no longer use it. Its processes and their data stay.',
+  purpose: 'With multi-tenancy enabled, the members of a tenant can access its processes and data.',
+  loss: 'Its members lose access to it. Its processes and their data are not deleted.',
 };
 
 export const KINDS = [USERS, GROUPS, ROLES, MAPPING_RULES, TENANTS];
@@ -136,7 +147,7 @@ export const linkTo = (party: Party, id: string) => to(['access', party.path, id
 /** An id as a part of a call's path. */
 export function segment(id: string) {
   // Browsers resolve these, so that the call would be about something else.
-  if (/^\.{0,2}$/.test(id)) throw new Error(`Expected an id, but it is “${id}”.`);
+  if (/^\.{0,2}$/.test(id)) throw new Error(`“${id}” is not a valid ID.`);
   return encodeURIComponent(id);
 }
 
@@ -146,6 +157,6 @@ export const isOfFile = (entry: Entry) => entry.source === 'FILE';
 
 /** Why its fields cannot be changed, or undefined. */
 export function fixedReason(party: Party, entry: Entry) {
-  if (isOfFile(entry)) return 'This user comes from the users file, and is changed there.';
+  if (isOfFile(entry)) return 'This user is defined in the users file. Change it there.';
   return entry.predefined ? `This ${party.one} is predefined: only its members can be changed.` : undefined;
 }

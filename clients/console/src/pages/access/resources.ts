@@ -15,7 +15,7 @@ const CRUD = ['CREATE', 'READ', 'UPDATE', 'DELETE'];
 
 export const RESOURCES: Record<ResourceType, Resource> = {
   PROCESS_DEFINITION: {
-    id: 'Process id',
+    id: 'Process ID',
     known: ['process-definitions', 'processDefinitionId'],
     permissions: [
       'READ_PROCESS_DEFINITION',
@@ -34,7 +34,7 @@ export const RESOURCES: Record<ResourceType, Resource> = {
   },
   USER_TASK: { permissions: ['READ', 'CLAIM', 'COMPLETE', 'UPDATE'] },
   DECISION_DEFINITION: {
-    id: 'Decision id',
+    id: 'Decision ID',
     known: ['decision-definitions', 'decisionDefinitionId'],
     permissions: [
       'CREATE_DECISION_INSTANCE',
@@ -44,12 +44,12 @@ export const RESOURCES: Record<ResourceType, Resource> = {
     ],
   },
   DECISION_REQUIREMENTS_DEFINITION: {
-    id: 'Id of the graph',
+    id: 'Decision requirements ID',
     known: ['decision-requirements', 'decisionRequirementsId'],
     permissions: ['READ'],
   },
   RESOURCE: {
-    id: 'Id of the process, graph or form',
+    id: 'Process, decision requirements or form ID',
     known: ['deployed-files', 'resourceId'],
     permissions: ['CREATE', 'READ', 'DELETE_PROCESS', 'DELETE_DRD', 'DELETE_FORM', 'DELETE_RESOURCE'],
   },
@@ -72,10 +72,10 @@ export const RESOURCES: Record<ResourceType, Resource> = {
     ],
   },
   USER: { id: 'Username', known: ['users', 'username'], permissions: CRUD },
-  GROUP: { id: 'Group id', known: ['groups', 'groupId'], permissions: CRUD },
-  ROLE: { id: 'Role id', known: ['roles', 'roleId'], permissions: CRUD },
-  TENANT: { id: 'Tenant id', known: ['tenants', 'tenantId'], permissions: CRUD },
-  MAPPING_RULE: { id: 'Rule id', known: ['mapping-rules', 'mappingRuleId'], permissions: CRUD },
+  GROUP: { id: 'Group ID', known: ['groups', 'groupId'], permissions: CRUD },
+  ROLE: { id: 'Role ID', known: ['roles', 'roleId'], permissions: CRUD },
+  TENANT: { id: 'Tenant ID', known: ['tenants', 'tenantId'], permissions: CRUD },
+  MAPPING_RULE: { id: 'Rule ID', known: ['mapping-rules', 'mappingRuleId'], permissions: CRUD },
   AUTHORIZATION: { permissions: CRUD },
   CLUSTER_VARIABLE: { id: 'Variable name', known: ['cluster-variables', 'name'], permissions: CRUD },
   DOCUMENT: { permissions: ['CREATE', 'READ', 'DELETE'] },
@@ -85,7 +85,7 @@ export const RESOURCES: Record<ResourceType, Resource> = {
   },
   SYSTEM: { permissions: ['READ', 'READ_JOB_METRIC', 'READ_USAGE_METRIC', 'UPDATE'] },
   AUDIT_LOG: { id: 'Category', choices: ['ADMIN', 'DEPLOYED_RESOURCES', 'USER_TASKS'], permissions: ['READ'] },
-  COMPONENT: { id: 'Part of the console', choices: ['operate', 'tasklist', 'admin'], permissions: ['ACCESS'] },
+  COMPONENT: { id: 'Component', choices: ['operate', 'tasklist', 'admin'], permissions: ['ACCESS'] },
   SECRET: { id: 'Reference', permissions: ['READ', 'REVEAL'] },
   BACKUP: { permissions: ['CREATE', 'READ', 'DELETE', 'RESTORE'] },
   EXPORTER: { permissions: ['PAUSE'] },
@@ -96,9 +96,9 @@ export const RESOURCE_TYPES = Object.keys(RESOURCES) as ResourceType[];
 
 /** Which user tasks an authorization is about. */
 export const TASK_PROPERTIES: Record<string, string> = {
-  assignee: 'Those assigned to the user',
-  candidateUsers: 'Those with the user as a candidate',
-  candidateGroups: 'Those for one of the user’s groups',
+  assignee: 'Tasks assigned to the user',
+  candidateUsers: 'Tasks with the user as a candidate',
+  candidateGroups: 'Tasks for one of the user’s groups',
 };
 
 export const reachOf = ({ resourceId, resourcePropertyName: property }: Authorization) =>

@@ -43,7 +43,7 @@ export default function AnalysisPage() {
 
   function content() {
     const period = periodOf(query, zone.get() === 'utc');
-    if (typeof period === 'string') return <Empty title="This period is not understood">{period}</Empty>;
+    if (typeof period === 'string') return <Empty title="Invalid period">{period}</Empty>;
     if (!processes || !versions) return latest.error || all.error ? null : <Loading />;
     if (!id) return <AllProcesses processes={processes} tenantId={tenantId} />;
     if (isComparing) return <Comparison versions={versions} />;
@@ -63,7 +63,7 @@ export default function AnalysisPage() {
           label="Views"
           tabs={[
             { label: 'Durations', href: changed(address, { view: null }), current: !isComparing },
-            { label: 'Versions side by side', href: changed(address, { view: 'versions' }), current: isComparing },
+            { label: 'Compare versions', href: changed(address, { view: 'versions' }), current: isComparing },
           ]}
         />
       )}
@@ -85,7 +85,9 @@ function AllProcesses({ processes, tenantId }: { processes: ProcessDefinition[];
           <h2>See where a process spends its time</h2>
         </div>
         {!processes.length && (
-          <Empty title={may(READ_PROCESS, '*') ? 'No process is deployed' : 'There is no model that you may see'} />
+          <Empty
+            title={may(READ_PROCESS, '*') ? 'No process is deployed' : 'You do not have permission to view any model'}
+          />
         )}
         <ul class="analysis-processes">
           {processes.map((one) => (

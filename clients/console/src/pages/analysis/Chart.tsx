@@ -27,6 +27,6 @@ export function Chart({ summary, ...plotted }: Plotted & { summary: string }) {
       .catch((error) => setFailure(explain(error)));
     return () => void drawn.then((erase) => erase?.());
   }, inputs);
-  if (failure) return <p class="problem">The chart cannot be drawn. {failure}</p>;
+  if (failure) return <p class="problem">The chart cannot be displayed. {failure}</p>;
   return <div class="analysis-chart" role="img" aria-label={summary} ref={place} />;
 }

@@ -29,7 +29,7 @@ export function Comparison({ versions }: { versions: ProcessDefinition[] }) {
   const chosen = (part: string, usual: number) =>
     query.has(part) ? versions.find(({ version }) => String(version) === query.get(part)) : versions[usual];
   const [a, b] = [chosen('a', 1), chosen('b', 0)];
-  if (!a || !b) return <Empty title="There are no two such versions to compare" />;
+  if (!a || !b) return <Empty title="Two existing versions are required for a comparison" />;
   return <Compared versions={versions} first={a} second={b} />;
 }
 
@@ -77,7 +77,7 @@ function Differences({ a, b }: { a: Side; b: Side }) {
   const slowest = (id: string) => Math.max(...[a, b].map(({ data }) => find(data, id)?.medianMs ?? -1));
   const heads = ['Median', 'p95', 'Completed', 'Incidents'];
   return (
-    <Table label="Versions side by side" class="list analysis-differences">
+    <Table label="Compare versions" class="list analysis-differences">
       <thead>
         <tr>
           <th rowSpan={2}>Element</th>
@@ -97,7 +97,7 @@ function Differences({ a, b }: { a: Side; b: Side }) {
         </tr>
       </thead>
       <tbody>
-        <Row name="Whole instances" a={a.data?.instances} b={b.data?.instances} kind="analysis-whole" />
+        <Row name="Process instances" a={a.data?.instances} b={b.data?.instances} kind="analysis-whole" />
         {[...ids]
           .sort((one, other) => slowest(other) - slowest(one))
           .map((id) => (

@@ -10,7 +10,11 @@ export function CoverageNote({ of }: { of: (Coverage & { period: Period }) | und
   const { isIncomplete, oldestEndDate, period } = of;
   return (
     <>
-      {isIncomplete && <p class="problem">The history has a gap in this period. What ended in it is not counted.</p>}
+      {isIncomplete && (
+        <p class="problem">
+          The history has a gap in this period. Instances that ended during the gap are not counted.
+        </p>
+      )}
       <p class="hint">
         Counted from <Time iso={period.from} />.{' '}
         {oldestEndDate && oldestEndDate > period.from && (

@@ -87,7 +87,7 @@ export function Filters({ processes, chosen, versions }: FiltersProps) {
               {name}
             </option>
           ))}
-          <option value={DAYS}>Chosen days</option>
+          <option value={DAYS}>Custom range</option>
         </select>
       </Field>
       {hasDays && dayField('from', 'First day')}

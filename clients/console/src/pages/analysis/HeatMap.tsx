@@ -26,7 +26,7 @@ export function HeatChoice({ most }: { most: number }) {
           0 <span class="analysis-colours" data-scheme={scheme} /> <span class="hidden">to</span> {measure.text(most)}
         </span>
       )}
-      <Tabs kind="choices" label="Colour by" tabs={tabs} />
+      <Tabs kind="choices" label="Color by" tabs={tabs} />
     </>
   );
 }

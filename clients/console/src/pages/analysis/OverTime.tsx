@@ -66,12 +66,12 @@ export function OverTime({ throughput: { data, error } }: { throughput: ReturnTy
 
 function peak(buckets: ThroughputBucket[], name: Count) {
   const most = buckets.toSorted((a, b) => b[name] - a[name])[0];
-  return most?.[name] ? ` The most, ${count(most[name])}, from ${when(most.from)}.` : '';
+  return most?.[name] ? ` Peak: ${count(most[name])} in the interval starting ${when(most.from)}.` : '';
 }
 
 const Numbers = ({ buckets }: { buckets: ThroughputBucket[] }) => (
   <details class="analysis-numbers">
-    <summary>The charts as a table</summary>
+    <summary>Show chart data as a table</summary>
     <SaveButton<ThroughputBucket>
       entity="throughput"
       source={() => buckets}

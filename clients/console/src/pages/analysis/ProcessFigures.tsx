@@ -27,7 +27,7 @@ export function ProcessFigures({ subject, shown }: { subject: Subject; shown: Pr
       <>
         <CoverageNote of={data} />
         <div class="card">
-          <Empty title="Nothing has ended in this period, and nothing runs">Choose a longer period.</Empty>
+          <Empty title="No instances are running or ended in this period">Choose a longer period.</Empty>
         </div>
       </>
     );
@@ -51,7 +51,8 @@ export function ProcessFigures({ subject, shown }: { subject: Subject; shown: Pr
       )}
       <Elements elements={elements} model={model} />
       <p class="hint">
-        Durations are of what was completed in the period, and at most 2.5 % too low. 95 of 100 took no longer than p95.
+        Durations cover instances and elements completed in the period, and may be up to 2.5% too low. p95 is the 95th
+        percentile.
       </p>
       <OverTime throughput={throughput} />
       {versions.length > 1 && <Versions versions={versions} />}

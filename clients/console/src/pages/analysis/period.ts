@@ -49,7 +49,7 @@ export function periodOf(query: URLSearchParams, isUtc: boolean, nowMs = Date.no
     const [from, to] = [query.get('from') ?? '', query.get('to') ?? ''];
     const [fromMs, toMs] = [midnight(from, isUtc, 0), midnight(to, isUtc, 1)];
     if (fromMs >= 0 && fromMs < toMs) return period(fromMs, toMs, widthFor(toMs - fromMs));
-    return `Expected a first day from 1970 on and a last day that is not before it, but got “${from}” and “${to}”.`;
+    return `Expected a first day in 1970 or later and a last day on or after it, but got “${from}” and “${to}”.`;
   }
   const name = query.get('period') ?? STANDARD_PERIOD;
   const ms = PERIODS.get(name)?.ms;

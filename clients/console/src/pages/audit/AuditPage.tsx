@@ -73,7 +73,7 @@ export default function AuditPage() {
           <SaveButton entity="audit-logs" source={source} columns={COLUMNS} disabled={!data?.items.length} />
         </div>
       </div>
-      <Tabs label="Kind of entry" tabs={tabs} />
+      <Tabs label="Entry type" tabs={tabs} />
       <div class="audit-filters">
         <TextFilters fields={FIELDS} dates={['from', 'to']} />
       </div>
@@ -84,10 +84,10 @@ export default function AuditPage() {
       )}
       {data === undefined && !error && <Loading />}
       {data?.items.length === 0 && (
-        <Empty title={query.size ? 'No such entry' : 'No entries yet'}>
+        <Empty title={query.size ? 'No matching entries' : 'No entries yet'}>
           {user().name === null
-            ? 'The audit log begins once users have to sign in.'
-            : 'What users change, or try to without permission, is listed here as far as you may see it.'}
+            ? 'The audit log is recorded only when authentication is on.'
+            : 'Changes and denied requests appear here if you have permission to view them.'}
         </Empty>
       )}
       {!!data?.items.length && <EntryTable entries={data.items} />}
@@ -104,7 +104,7 @@ const EntryTable = ({ entries }: { entries: AuditLog[] }) => (
           Time
         </SortHead>
         <SortHead field="actorId" standard={SORT}>
-          Who
+          Actor
         </SortHead>
         <th>Action</th>
         <th>Result</th>

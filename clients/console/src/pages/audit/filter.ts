@@ -7,14 +7,14 @@ export const VIEWS = new Map([
   ['processes', { label: 'Processes', filter: { category: 'DEPLOYED_RESOURCES' } }],
   ['tasks', { label: 'Tasks', filter: { category: 'USER_TASKS' } }],
   ['access', { label: 'Access', filter: { category: 'ADMIN' } }],
-  ['failed', { label: 'Refused', filter: { result: 'FAIL' } }],
+  ['failed', { label: 'Failed', filter: { result: 'FAIL' } }],
 ]);
 
 export const FIELDS = {
-  actor: 'Who',
-  process: 'Process id',
+  actor: 'Actor',
+  process: 'Process ID',
   instance: 'Instance key',
-  key: 'Other key or id',
+  key: 'Other key or ID',
   from: 'From',
   to: 'To',
 };
@@ -28,10 +28,9 @@ function moment(day: string | null, time: string) {
 /** Why nothing can be searched for; undefined if all is well. */
 export function problemOf(query: URLSearchParams) {
   const instance = query.get('instance')?.trim() ?? '';
-  if (!/^\d{0,18}$/.test(instance))
-    return `Expected the key of an instance, which has only digits, but it is “${instance}”.`;
+  if (!/^\d{0,18}$/.test(instance)) return `Expected an instance key (only digits), but got “${instance}”.`;
   const wrong = [query.get('from'), query.get('to')].find((day) => day && !moment(day, '00:00'));
-  return wrong ? `Expected a day such as 2026-03-01, but it is “${wrong}”.` : undefined;
+  return wrong ? `Expected a date such as 2026-03-01, but got “${wrong}”.` : undefined;
 }
 
 export function filterOf(query: URLSearchParams) {

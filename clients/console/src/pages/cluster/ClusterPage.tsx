@@ -16,7 +16,7 @@ export default function ClusterPage() {
     poll: true,
     everyMs: 5000,
   });
-  const health = error ? 'UNKNOWN' : cluster?.isHealthy ? 'HEALTHY' : 'NOT_HEALTHY';
+  const health = error ? 'UNKNOWN' : cluster?.isHealthy ? 'HEALTHY' : 'UNHEALTHY';
   return (
     <>
       <h1>Cluster {cluster && <Health state={health} />}</h1>
@@ -41,7 +41,7 @@ function Parts({ cluster }: { cluster: Cluster }) {
       <Part title="Brokers">
         <Brokers cluster={cluster} />
       </Part>
-      <Part title="Partitions and their histories">
+      <Part title="Partitions and history">
         <Partitions cluster={cluster} />
       </Part>
       <div class="split even">

@@ -18,7 +18,9 @@ export function LastErasure() {
       <h2>Last erasure</h2>
       <p>
         <Time iso={status.erasedAt} />:{' '}
-        {status.files.length ? 'its values may still be in these files.' : 'its values are in no file of any broker.'}
+        {status.files.length
+          ? 'the erased values may still be in these files.'
+          : 'the erased values have been removed from all broker files.'}
       </p>
       {status.files.length > 0 && (
         <ul>
@@ -31,13 +33,13 @@ export function LastErasure() {
       )}
       {status.backups.length > 0 && (
         <p>
-          Backups that may have them: {status.backups.map(({ backupId }) => backupId).join(', ')}.{' '}
+          Backups that may still contain them: {status.backups.map(({ backupId }) => backupId).join(', ')}.{' '}
           {status.backupsGoneBy ? (
             <>
-              The schedule deletes the last by <Time iso={status.backupsGoneBy} />.
+              The backup schedule deletes the last of them by <Time iso={status.backupsGoneBy} />.
             </>
           ) : (
-            'No schedule deletes these.'
+            'These backups are not scheduled for deletion.'
           )}
         </p>
       )}

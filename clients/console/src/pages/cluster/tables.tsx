@@ -19,8 +19,8 @@ export const Brokers = ({ cluster: { brokers, partitions } }: { cluster: Cluster
       <tr>
         <th>Broker</th>
         <th>Health</th>
-        <th>Leads</th>
-        <th>Follows</th>
+        <th>Leader of</th>
+        <th>Follower of</th>
         <th>Address</th>
         <th>Version</th>
       </tr>
@@ -88,7 +88,7 @@ export const Partitions = ({ cluster: { brokers, partitions } }: { cluster: Clus
 export function Exporters({ cluster: { exporters, partitions } }: { cluster: Cluster }) {
   const isWhole = partitions.every(({ leader, replicas }) => replicas.find((one) => one.nodeId === leader)?.position);
   const lacking = !isWhole && (
-    <p class="quiet">Partitions without a leader, or with one of a former version, are left out.</p>
+    <p class="quiet">Partitions that have no leader, or whose leader runs an older version, are not shown.</p>
   );
   if (!exporters.length) return lacking || <p class="quiet">No exporter is configured.</p>;
   return (
@@ -130,12 +130,12 @@ function size(bytes: number) {
 }
 
 export function Backups({ backups: { hasStore, problem, items, totalItems } }: { backups: ClusterBackups }) {
-  if (problem) return <p class="quiet">They cannot be listed just now.</p>;
-  if (!hasStore) return <p class="quiet">No store for backups is configured.</p>;
+  if (problem) return <p class="quiet">Backups cannot be listed right now.</p>;
+  if (!hasStore) return <p class="quiet">No backup store is configured.</p>;
   if (!items.length)
     return (
       <p class="quiet">
-        There are none yet. <code class="mono">skep backup</code> takes one.
+        No backups yet. Run <code class="mono">skep backup</code> to take one.
       </p>
     );
   return (
@@ -167,7 +167,8 @@ export function Backups({ backups: { hasStore, problem, items, totalItems } }: {
       </Table>
       {totalItems > items.length && (
         <p class="quiet">
-          The newest {items.length} of {count(totalItems)}. <code class="mono">skep backups</code> lists all.
+          Showing the latest {items.length} of {count(totalItems)}. <code class="mono">skep backups</code> lists all of
+          them.
         </p>
       )}
     </>

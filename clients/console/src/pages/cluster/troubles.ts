@@ -4,17 +4,17 @@ import { when, words } from '../../ui/format';
 
 export function troublesOf({ brokers, partitions, exporters, backups }: Cluster) {
   const all = [
-    ...(brokers.length ? [] : ['This gateway knows no broker.']),
+    ...(brokers.length ? [] : ['This gateway has not discovered any brokers.']),
     ...partitions
       .filter(({ health }) => health === 'UNAVAILABLE')
       .map(({ partitionId, leader }) => {
-        const why = leader === null ? 'it has no leader' : 'most of its replicas are away';
-        return `Partition ${partitionId} takes no commands: ${why}.`;
+        const why = leader === null ? 'it has no leader' : 'a majority of its replicas are unreachable';
+        return `Partition ${partitionId} is not accepting commands: ${why}.`;
       }),
     ...brokers.flatMap(ofBroker),
     ...exporters
       .filter(({ problem }) => problem)
-      .map((one) => `Exporter ${one.exporterId} fails on partition ${one.partitionId}: ${one.problem}`),
+      .map((one) => `Exporter ${one.exporterId} is failing on partition ${one.partitionId}: ${one.problem}`),
     ...partitions.flatMap(ofHistory),
     ...(backups.problem ? [`Backups cannot be listed: ${backups.problem}`] : []),
   ];
@@ -22,7 +22,7 @@ export function troublesOf({ brokers, partitions, exporters, backups }: Cluster)
 }
 
 const ofBroker = ({ nodeId, health, problems }: ClusterBroker) =>
-  problems.map((problem) => `Broker ${nodeId}${health === 'AWAY' ? ' is away' : ''}: ${problem}`);
+  problems.map((problem) => `Broker ${nodeId}${health === 'AWAY' ? ' is unreachable' : ''}: ${problem}`);
 
 const ofHistory = ({ partitionId, replicas }: ClusterPartition) =>
   replicas.flatMap(({ nodeId, history }) => {

@@ -41,8 +41,8 @@ export default function DecisionPage({ id }: PageProps) {
   if (data === undefined) return error ? null : <Loading />;
   if (!data) {
     return (
-      <Empty title="No such decision" action={<a href="#/decisions">Show all decisions</a>}>
-        Its history may no longer be kept.
+      <Empty title="Decision not found" action={<a href="#/decisions">Show all decisions</a>}>
+        It may have been removed from the history.
       </Empty>
     );
   }
@@ -123,7 +123,7 @@ function Head({ decision }: { decision: DecisionInstance }) {
 const Steps = ({ all, current }: { all: DecisionInstance[]; current: DecisionInstance }) => (
   <nav class="card" aria-labelledby="decision-steps">
     <div class="card-head">
-      <h2 id="decision-steps">Decisions of this evaluation</h2>
+      <h2 id="decision-steps">Decisions in this evaluation</h2>
     </div>
     <ol class="decision-list">
       {all.map((one) => (
@@ -161,7 +161,7 @@ const Inputs = ({ decision: { evaluatedInputs = [] } }: { decision: DecisionInst
     {evaluatedInputs.length ? (
       <Values rows={evaluatedInputs.map((one) => [one.inputName || one.inputId, one.inputValue])} />
     ) : (
-      <p class="quiet">None are kept. An evaluation keeps the inputs of tables that it has read.</p>
+      <p class="quiet">No inputs were recorded. Inputs are recorded only for evaluated decision tables.</p>
     )}
   </section>
 );

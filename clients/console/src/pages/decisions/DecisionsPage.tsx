@@ -64,7 +64,7 @@ export default function DecisionsPage() {
 
 const Views = ({ isDeployed }: { isDeployed: boolean }) => (
   <Tabs
-    label="Views of decisions"
+    label="Decision views"
     tabs={[
       { label: 'Evaluations', href: to('decisions'), current: !isDeployed },
       { label: 'Deployed', href: to('decisions', { show: 'deployed' }), current: isDeployed },
@@ -131,7 +131,7 @@ function Evaluations({ address, deployed }: { address: Address; deployed?: Decis
           <ul class="chips">
             <li>
               Process instance {query.get('instance')}
-              <a href={link('instance', null)} aria-label="Show those of all instances">
+              <a href={link('instance', null)} aria-label="Show evaluations of all instances">
                 ×
               </a>
             </li>
@@ -162,9 +162,7 @@ function Evaluations({ address, deployed }: { address: Address; deployed?: Decis
         </Table>
       ) : (
         <Empty title="No decisions">
-          {deployed?.length === 0 && may(READ_DECISION, '*')
-            ? NOTHING_DEPLOYED
-            : 'Nothing was decided with these filters.'}
+          {deployed?.length === 0 && may(READ_DECISION, '*') ? NOTHING_DEPLOYED : 'No evaluations match these filters.'}
         </Empty>
       )}
       {found && <Pager page={found.page} />}
@@ -235,7 +233,7 @@ const Deployed = ({ deployed }: { deployed?: DecisionDefinition[] }) => (
     ) : may(READ_DECISION, '*') ? (
       <Empty title="No decision is deployed">{NOTHING_DEPLOYED}</Empty>
     ) : (
-      <Empty title="There is no decision that you may see" />
+      <Empty title="You do not have permission to view any decision" />
     )}
   </>
 );

@@ -66,7 +66,7 @@ export default function DefinitionPage({ id }: PageProps) {
   if (data === undefined) return error ? null : <Loading />;
   if (!data || !definition) {
     return (
-      <Empty title="No such decision" action={<a href="#/decisions?show=deployed">Show the deployed decisions</a>}>
+      <Empty title="Decision not found" action={<a href="#/decisions?show=deployed">Show the deployed decisions</a>}>
         It may have been deleted.
       </Empty>
     );
@@ -81,7 +81,7 @@ export default function DefinitionPage({ id }: PageProps) {
 
   async function save() {
     const xml = await fetchXml(decisionDefinitionKey);
-    if (xml === null) throw new Error('The model is no longer kept.');
+    if (xml === null) throw new Error('The model is no longer available.');
     download(`${data?.opened.decisionRequirementsId}.dmn`, new Blob([xml], { type: 'application/octet-stream' }));
   }
 

@@ -31,13 +31,13 @@ export function Evaluate(props: {
     );
     if (may(READ_EVALUATION, decisionDefinitionId)) return go(to(['decision', decisionEvaluationKey]));
     // The evaluation's page is closed to this user.
-    notify(failureMessage ? `It has failed: ${failureMessage}` : `The result is ${output}`, !!failureMessage);
+    notify(failureMessage ? `Evaluation failed: ${failureMessage}` : `The result is ${output}`, !!failureMessage);
     return false;
   }
   return (
     <Dialog title={`Evaluate ${props.name}`} confirm="Evaluate" onConfirm={evaluate} onClose={props.onClose}>
       <VariablesField initial={tried.get(memory) ?? JSON.stringify(props.node ? sampleFor(props.node) : {}, null, 2)} />
-      <p class="quiet">The evaluation is kept in the history, like one by a process.</p>
+      <p class="quiet">The evaluation is recorded in the history, like an evaluation by a process.</p>
     </Dialog>
   );
 }

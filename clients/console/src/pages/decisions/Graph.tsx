@@ -44,14 +44,16 @@ export function Graph({ model, selected, evaluated, linkOf }: GraphProps) {
     <section class={`card decision-graph ${model.nodes.length > 8 ? 'is-large' : ''}`}>
       <div class="card-head">
         <h2>Requirements</h2>
-        {model.isLaidOut && <span class="quiet">The file has no diagram of all decisions: arranged here</span>}
+        {model.isLaidOut && (
+          <span class="quiet">The file has no diagram of all decisions, so the layout is automatic</span>
+        )}
       </div>
-      {failure && <Empty title="The graph cannot be drawn">{failure}</Empty>}
+      {failure && <Empty title="The graph cannot be displayed">{failure}</Empty>}
       <div class="diagram selectable" data-scheme={scheme} aria-busy={isBusy} hidden={Boolean(failure)}>
         <div class="diagram-canvas" ref={container} />
         {drawn && (
           <div class="diagram-tools">
-            <Button aria-label="Zoom in" title="Zoom in (or Ctrl and the wheel)" onClick={() => drawn.zoom(1)}>
+            <Button aria-label="Zoom in" title="Zoom in (Ctrl + mouse wheel)" onClick={() => drawn.zoom(1)}>
               +
             </Button>
             <Button aria-label="Zoom out" title="Zoom out" onClick={() => drawn.zoom(-1)}>

@@ -23,7 +23,7 @@ export function Logic({ node, evaluated }: { node: GraphNode; evaluated?: Decisi
         <h2>{TITLES[kind] ?? `Function ${node.name}`}</h2>
         {kind === 'decisionTable' && evaluated && (
           <span class="quiet">
-            {evaluated.matchedRules?.length ? 'Rules that matched are marked' : 'No rule matched'}
+            {evaluated.matchedRules?.length ? 'Matched rules are highlighted' : 'No rule matched'}
           </span>
         )}
       </div>
@@ -43,7 +43,7 @@ function Drawn({ logic, name, evaluated }: { logic: Element; name: string; evalu
   );
   return (
     <>
-      {failure && <Empty title="This cannot be drawn">{failure}</Empty>}
+      {failure && <Empty title="The decision logic cannot be displayed">{failure}</Empty>}
       <div class="decision-logic" ref={container} aria-busy={isBusy} />
     </>
   );

@@ -6,7 +6,7 @@ export const NoModel = ({ model }: { model: string | null | undefined }) => (
     {model === undefined ? (
       <div class="diagram" />
     ) : (
-      <Empty title={model === null ? 'The model is no longer kept' : 'The model cannot be shown'}>{model}</Empty>
+      <Empty title={model === null ? 'The model is no longer available' : 'The model cannot be shown'}>{model}</Empty>
     )}
   </section>
 );

@@ -16,8 +16,10 @@ export const CompleteJob = ({ job }: { job: Job }) => (
       })
     }
   >
-    <p>The process goes on as if a worker had done it.</p>
-    {job.isLeased && <p>This overrides the job’s lease. A worker that still has the job cannot finish it.</p>}
+    <p>The process continues as if a worker had completed the job.</p>
+    {job.isLeased && (
+      <p>This overrides the job’s lease. A worker that still holds the job can no longer complete it.</p>
+    )}
     <VariablesField />
   </Dialog>
 );
@@ -39,8 +41,10 @@ export function SendMessage({ subscription }: { subscription: MessageSubscriptio
       onConfirm={(form) => post('messages/publication', { ...message, variables: variablesIn(form) })}
     >
       <p>
-        {correlationKey ? `It reaches whoever waits for the key “${correlationKey}”.` : 'It reaches one who waits.'}
-        {businessId && ` Only instances with the business id “${businessId}” take it.`}
+        {correlationKey
+          ? `The message is correlated to a subscription with the correlation key “${correlationKey}”.`
+          : 'The message is correlated to a waiting subscription.'}
+        {businessId && ` Only instances with the business ID “${businessId}” can receive it.`}
       </p>
       <VariablesField />
     </Dialog>

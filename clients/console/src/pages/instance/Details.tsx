@@ -31,16 +31,18 @@ export function Details({ selection, standing }: { selection: Selection; standin
       {node?.documentation && <p class="user-text">{node.documentation}</p>}
       <dl class="facts">
         <Fact name="Type">{words(element.type)}</Fact>
-        <Fact name="Id">{elementId}</Fact>
+        <Fact name="ID">{elementId}</Fact>
         <Fact name="Key">
           <KeyText value={key} />
         </Fact>
         <Fact name="Started">
           <Time iso={element.startDate} />
         </Fact>
-        <Fact name={element.endDate ? 'Took' : 'Running for'}>{lasted(element.startDate, element.endDate, nowMs)}</Fact>
+        <Fact name={element.endDate ? 'Duration' : 'Running for'}>
+          {lasted(element.startDate, element.endDate, nowMs)}
+        </Fact>
         {called.map((one) => (
-          <Fact key={one.processInstanceKey} name="Called">
+          <Fact key={one.processInstanceKey} name="Called instance">
             <a href={to(['instance', one.processInstanceKey])}>
               {one.processDefinitionName || one.processDefinitionId} {one.processInstanceKey}
             </a>

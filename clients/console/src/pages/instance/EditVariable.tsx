@@ -26,7 +26,7 @@ export function EditVariable({ scopeKey, variable, names = [], masks }: EditVari
   );
   const [isChecked, setChecked] = useState(false);
   const name = variable?.name ?? typedName.trim();
-  const taken = names.includes(name) ? `There is a variable “${name}” already. Edit that one.` : null;
+  const taken = names.includes(name) ? `The variable “${name}” already exists. Edit it instead.` : null;
   const isLocked = isMasked(masks, name) && !mayReplace(masks);
   const locked = isLocked ? 'This variable is masked for you, and you cannot set it.' : null;
   const faultOfName = variable ? null : name ? (taken ?? locked) : 'A name is required.';

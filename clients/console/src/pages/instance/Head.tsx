@@ -67,7 +67,7 @@ export function Head(props: HeadProps) {
             {instance.processDefinitionVersion}
             {instance.processDefinitionVersionTag && ` (${instance.processDefinitionVersionTag})`}
           </Fact>
-          <Fact name="Business id">
+          <Fact name="Business ID">
             {instance.businessId ?? (instance.state === 'ACTIVE' && !parent && <AssignId instance={instance} />)}
           </Fact>
           <Fact name="Imported from">
@@ -78,7 +78,7 @@ export function Head(props: HeadProps) {
             <Time iso={instance.startDate} />
           </Fact>
           <Fact name="Ended">{instance.endDate && <Time iso={instance.endDate} />}</Fact>
-          <Fact name={instance.endDate ? 'Took' : 'Running for'}>
+          <Fact name={instance.endDate ? 'Duration' : 'Running for'}>
             {lasted(instance.startDate, instance.endDate, nowMs)}
           </Fact>
           <Fact name="Called by">
@@ -125,7 +125,7 @@ function Commands({ instance, isModifying, onModify }: HeadProps) {
         done="Instance canceled"
         onConfirm={() => post(`process-instances/${key}/cancellation`)}
       >
-        <p>Everything that runs in it ends, with the processes that it has called. This cannot be undone.</p>
+        <p>All active elements and called process instances are terminated. This cannot be undone.</p>
       </Dialog>,
     );
 
@@ -151,7 +151,7 @@ function Commands({ instance, isModifying, onModify }: HeadProps) {
         kind="danger"
         disabled={
           lacks(CANCEL_INSTANCE, id) ??
-          (parent && 'Another instance has called this one. Cancel the root instance instead.')
+          (parent && 'This instance was started by a call activity. Cancel the root instance instead.')
         }
         onClick={cancel}
       >
@@ -166,19 +166,19 @@ function AssignId({ instance }: { instance: ProcessInstance }) {
   const ask = () =>
     show(
       <Dialog
-        title="Give this instance a business id"
-        confirm="Set business id"
-        done="Business id set"
+        title="Set the business ID of this instance"
+        confirm="Set business ID"
+        done="Business ID set"
         onConfirm={(form) => post(path, { businessId: new FormData(form).get('businessId') })}
       >
-        <Field label="Business id" hint="It cannot be changed. Jobs, tasks and subscriptions get it from now on">
+        <Field label="Business ID" hint="It cannot be changed later. New jobs, tasks and subscriptions inherit it">
           <input name="businessId" required maxLength={256} />
         </Field>
       </Dialog>,
     );
   return (
     <Button kind="plain" disabled={lacks(UPDATE_INSTANCE, instance.processDefinitionId)} onClick={ask}>
-      Set one
+      Set ID
     </Button>
   );
 }
@@ -201,7 +201,7 @@ function Delete({ instance }: { instance: ProcessInstance }) {
   const ask = () =>
     show(
       <Dialog title="Delete this instance?" confirm="Delete instance" danger done="Instance deleted" onConfirm={remove}>
-        <p>The history forgets it, with its elements and variables. This cannot be undone.</p>
+        <p>The instance, its elements and its variables are deleted from the history. This cannot be undone.</p>
       </Dialog>,
     );
   return (

@@ -46,7 +46,7 @@ export function IncidentBox({ incident, processId, obstacle }: IncidentProps) {
           </a>
         </p>
       )}
-      <p class="user-text instance-clamped">{errorMessage || 'It has no message.'}</p>
+      <p class="user-text instance-clamped">{errorMessage || 'No error message.'}</p>
       <div class="row-actions">
         <Button
           kind="primary"
@@ -68,7 +68,7 @@ export function IncidentBox({ incident, processId, obstacle }: IncidentProps) {
               class="button plain"
               href={to('instances', { state: 'active', incident: 'yes', error: errorMessage.slice(0, 100) })}
             >
-              Same error elsewhere
+              Find instances with this error
             </a>
           </>
         )}

@@ -46,12 +46,17 @@ export default function InstancePage({ id }: PageProps) {
   const standing = live.data;
   useTitle(`${standing?.instance.processDefinitionName || standing?.instance.processDefinitionId || 'Instance'} ${id}`);
   if (live.error instanceof Problem && live.error.status === 403)
-    return <Empty title="You may not see this instance" action={<a href="#/instances">Show all instances</a>} />;
+    return (
+      <Empty
+        title="You do not have permission to view this instance"
+        action={<a href="#/instances">Show all instances</a>}
+      />
+    );
   if (standing === undefined) return <Loading />;
   if (standing) return <Instance standing={standing} />;
   return (
-    <Empty title="No such instance" action={<a href="#/instances">Show all instances</a>}>
-      It has never been here, or it has ended and its history is no longer kept.
+    <Empty title="Instance not found" action={<a href="#/instances">Show all instances</a>}>
+      The instance does not exist, or it has ended and was removed from the history.
     </Empty>
   );
 }
@@ -75,7 +80,7 @@ function Instance({ standing }: { standing: Standing }) {
     const isActive = Boolean(counts.get(id)?.active || counts.get(id)?.incidents);
     if (modification) return setPlanned(choose(modification, id, isActive));
     const meant = await meantBy(id, standing);
-    if (!meant) notify(`The instance has not been at “${nameIn(model, id)}”.`);
+    if (!meant) notify(`The instance has not reached “${nameIn(model, id)}”.`);
     const now = addressNow();
     if (now.path[1] === key) go(changed(now, { element: meant === now.query.get('element') ? null : meant }));
   }
@@ -83,7 +88,7 @@ function Instance({ standing }: { standing: Standing }) {
 
   const tabs = [
     { label: 'Elements', href: changed(address, { show: null }), current: !isTimeline && !isAudit },
-    { label: 'Time line', href: changed(address, { show: 'history', state: null }), current: isTimeline },
+    { label: 'Timeline', href: changed(address, { show: 'history', state: null }), current: isTimeline },
   ];
   if (user().name !== null)
     tabs.push({ label: 'Audit log', href: changed(address, { show: 'audit', state: null }), current: isAudit });
@@ -99,7 +104,7 @@ function Instance({ standing }: { standing: Standing }) {
           <Diagram
             model={model}
             processId={instance.processDefinitionId}
-            label="Diagram of the instance"
+            label="Instance diagram"
             counts={counts}
             ended="repeated"
             taken={taken}
@@ -117,7 +122,7 @@ function Instance({ standing }: { standing: Standing }) {
       <div class="split even instance-below">
         <section class="card instance-steps" aria-label="Steps">
           <div class="instance-tabs">
-            <Tabs label="Views of the steps" tabs={tabs} />
+            <Tabs label="Step views" tabs={tabs} />
             {!isAudit && (
               <SaveButton
                 entity="element-instances"

@@ -7,8 +7,8 @@ export function JobHolds({ instance, types }: { instance: ProcessInstance; types
   const settings = useJobSettings(true);
   const texts = [...new Set(types)].map((jobType) => {
     const setting = settingOf(settings, { jobType, tenantId });
-    if (setting?.isPaused) return `Jobs of the type “${jobType}” are paused.`;
-    return setting?.limit && `Jobs of the type “${jobType}” are limited to ${describeLimit(setting.limit)}.`;
+    if (setting?.isPaused) return `Jobs of type “${jobType}” are paused.`;
+    return setting?.limit && `Jobs of type “${jobType}” are limited to ${describeLimit(setting.limit)}.`;
   });
   if (
     settings?.pausedProcesses.some(

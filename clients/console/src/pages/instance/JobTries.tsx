@@ -21,9 +21,9 @@ export function JobTries({ job, processId, obstacle }: { job: Tried; processId: 
           kind="plain"
           busy={busy}
           disabled={lacks(REPAIR_INSTANCE, processId) ?? obstacle}
-          onClick={() => run('The job waits for a worker', () => post(`jobs/${job.jobKey}/retry`))}
+          onClick={() => run('The job is now available to workers', () => post(`jobs/${job.jobKey}/retry`))}
         >
-          Try now
+          Retry now
         </Button>
       )}
       {job.failureCount > 0 && (
@@ -40,7 +40,7 @@ function Failures({ job: { failures, failureCount } }: { job: Tried }) {
     failureCount > failures.length ? `The last ${failures.length} of ${count(failureCount)} errors` : 'Errors';
   return (
     <Dialog title={title} wide>
-      <Table label="Errors of the job">
+      <Table label="Job errors">
         <thead>
           <tr>
             <th>Time</th>

@@ -38,10 +38,10 @@ export function Modify({ standing: { instance, model }, modification, onChange, 
       <p aria-live="polite">
         {chosen
           ? `Choose where ${name(chosen)} moves to.`
-          : 'Click an element that runs to move or cancel it, or another one to start it.'}
+          : 'Click an active element to move or cancel it, or an inactive element to start it.'}
       </p>
       <div class="modify-choice">
-        <Field label="Or from the list">
+        <Field label="Or select from the list">
           <select value={listed} onChange={({ currentTarget }) => setListed(currentTarget.value)}>
             <option value="">Element</option>
             {choices.map(({ id }) => (
@@ -84,7 +84,7 @@ export function Modify({ standing: { instance, model }, modification, onChange, 
           Apply
         </Button>
         <Button kind="plain" onClick={() => onChange(null)}>
-          Leave as it is
+          Discard
         </Button>
       </div>
     </section>

@@ -15,7 +15,7 @@ export interface ShowMoreProps {
 
 /** Below a list that has been read up to `limit`. */
 export function ShowMore({ limit, step, left, isMore, onLimit }: ShowMoreProps) {
-  if (limit >= MOST) return <p class="quiet">Save as CSV gives the rest.</p>;
+  if (limit >= MOST) return <p class="quiet">Use “Save as CSV” to get the remaining rows.</p>;
   return (
     <Button kind="plain" onClick={() => onLimit(Math.min(MOST, limit + step))}>
       Show more ({count(Math.max(0, left))}

@@ -25,7 +25,7 @@ const OPERATIONS: Record<string, string> = {
   RESUME_PROCESS_INSTANCE: 'Resumed',
   UPDATE_JOB: 'Job updated',
   RESCHEDULE_TIMER: 'Timer rescheduled',
-  TRIGGER_TIMER: 'Timer fired by hand',
+  TRIGGER_TIMER: 'Timer fired manually',
 };
 
 async function read({ instance: { processInstanceKey }, model }: Standing, limit: number, signal: AbortSignal) {
@@ -154,7 +154,7 @@ const Notes = ({ notes }: { notes: string[] }) =>
 function notesOf(jobs: Job[], incidents: Incident[]) {
   const notes: string[] = [];
   for (const { type, worker, state, errorMessage, errorCode, retries, creationTime, endTime } of jobs) {
-    const took = endTime && creationTime ? `, ${lasted(creationTime, endTime)} from its creation to its end` : '';
+    const took = endTime && creationTime ? `, ${lasted(creationTime, endTime)} from creation to end` : '';
     const left = state === 'COMPLETED' ? '' : ` (${counted(retries, 'retry', 'retries')} left)`;
     if (worker) notes.push(`Job “${type}” by worker “${worker}”${took}`);
     if (errorCode) notes.push(`Ended with the error “${errorCode}”${errorMessage ? `: ${errorMessage}` : ''}`);

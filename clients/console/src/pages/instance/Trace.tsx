@@ -12,7 +12,7 @@ export function Trace({ instanceKey, traceId }: { instanceKey: string; traceId: 
   );
   return (
     <>
-      <KeyText value={traceId} what="Trace id" />{' '}
+      <KeyText value={traceId} what="Trace ID" />{' '}
       {data?.url && (
         <a href={data.url} target="_blank" rel="noreferrer">
           Open trace

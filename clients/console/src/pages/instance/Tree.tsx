@@ -100,7 +100,7 @@ function Level({ scope, first, ...props }: TreeProps & { scope: string | null; f
   const rows = data.all.filter((one) => one.type !== 'PROCESS').sort((a, b) => +isPinned(b) - +isPinned(a));
   const busy = rows.filter((one) => isScope(one) && one.state === 'ACTIVE');
   const opening = busy.length > MOST_OPEN ? busy.filter(hasStopped).slice(0, MOST_OPEN) : busy;
-  if (!rows.length && !scope) return <Empty title="No element has this state" />;
+  if (!rows.length && !scope) return <Empty title="No elements in this state" />;
 
   return (
     <ul>
@@ -114,7 +114,7 @@ function Level({ scope, first, ...props }: TreeProps & { scope: string | null; f
               {opens && (
                 <button
                   type="button"
-                  aria-label={`What is in ${one.elementName || one.elementId}`}
+                  aria-label={`Contents of ${one.elementName || one.elementId}`}
                   aria-expanded={isOpen}
                   onClick={() => setToggled(new Map(toggled).set(own, !isOpen))}
                 >

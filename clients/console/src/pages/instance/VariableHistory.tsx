@@ -22,7 +22,7 @@ export function VariableHistory({ variable, model }: { variable: Variable; model
   return (
     <Dialog wide title={`History of ${variable.name}`}>
       {!data && (error ? <p class="problem user-text">{explain(error)}</p> : <Loading />)}
-      {data && !former.length && <Empty title="It has had one value only" />}
+      {data && !former.length && <Empty title="This variable has not changed" />}
       {former.length > 0 && (
         <table class="list variable-history">
           <thead>
@@ -46,7 +46,7 @@ export function VariableHistory({ variable, model }: { variable: Variable; model
           </tbody>
         </table>
       )}
-      {isCut && <p class="quiet">These are its last {MOST} values.</p>}
+      {isCut && <p class="quiet">Showing the last {MOST} values.</p>}
     </Dialog>
   );
 }

@@ -103,7 +103,7 @@ export function Variables({ standing, element }: { standing: Standing; element: 
           )}
           {!isTruncated && value.length <= 300 && (
             <a class="button plain" href={to('instances', { variable: `${name}=${value}` })}>
-              Find same
+              Find instances
             </a>
           )}
         </div>
@@ -112,7 +112,7 @@ export function Variables({ standing, element }: { standing: Standing; element: 
   };
 
   return (
-    <section class="card instance-variables" aria-label="Variables of the instance">
+    <section class="card instance-variables" aria-label="Instance variables">
       <div class="card-head">
         <h2>
           Variables{' '}
@@ -146,11 +146,12 @@ export function Variables({ standing, element }: { standing: Standing; element: 
         )}
       </div>
       {!data && <Loading />}
-      {data && !shown.length && <Empty title={all.length ? 'No variable matches' : 'No variables here'} />}
+      {data && !shown.length && <Empty title={all.length ? 'No variable matches' : 'No variables in this scope'} />}
       {shown.length > 0 && <ul class="variable-list">{shown.map(row)}</ul>}
       {data && data.page.totalItems > all.length && (
         <p class="quiet">
-          These are the first {count(all.length)} of {count(data.page.totalItems)}. Copy all and Save as CSV give all.
+          Showing the first {count(all.length)} of {count(data.page.totalItems)}. “Copy all” and “Save as CSV” include
+          all variables.
         </p>
       )}
     </section>

@@ -75,7 +75,7 @@ export function WaitingFor({ standing }: { standing: Standing }) {
       </div>
       {!rows.length && (
         <Empty title="Nothing">
-          It is just moving on, or waits at a joining gateway for a branch that does not come.
+          The instance is between elements, or is waiting at a joining gateway for a token that has not arrived.
         </Empty>
       )}
       {waits.jobs.length > 0 && may(READ_WORKERS) && (
@@ -118,8 +118,8 @@ export function WaitingFor({ standing }: { standing: Standing }) {
             {!reasons.length && (
               <p class="reason">
                 {element?.type === 'USER_TASK' && !may(READ_USER_TASK, processId)
-                  ? 'A person. You may not see the task.'
-                  : 'Is on its way'}
+                  ? 'A user task that you do not have permission to view.'
+                  : 'In progress'}
               </p>
             )}
           </li>
@@ -153,11 +153,13 @@ function Actions({ reason, processId, obstacle }: { reason: Reason; processId: s
             disabled={
               lacks(UPDATE_INSTANCE, processId) ??
               obstacle ??
-              (reason.job.nextRetryTime ? 'The job waits in a back-off. Press “Try now” first.' : undefined)
+              (reason.job.nextRetryTime
+                ? 'The job is waiting for its retry backoff. Click “Retry now” first.'
+                : undefined)
             }
             onClick={() => show(<CompleteJob job={reason.job} />)}
           >
-            Complete by hand
+            Complete manually
           </Button>
           <JobTries job={reason.job} processId={processId} obstacle={obstacle} />
           {reason.job.type === USER_TASK_JOB ? (

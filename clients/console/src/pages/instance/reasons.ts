@@ -55,7 +55,7 @@ export function reasonsOf(waiter: Waiter, waits: Waits, around: Surroundings): R
     all.filter((one) => one.elementInstanceKey === key);
   const say = (eventId: string, what: string) => eventText(nodes.get(eventId), waiter, nodes, what);
   const event = (eventId: string, what: string): Reason => ({ kind: 'event', text: say(eventId, what) });
-  const time = (iso: string) => `time ${when(iso, nowMs)}, ${fromNow(iso, nowMs)}`;
+  const time = (iso: string) => `timer due ${when(iso, nowMs)}, ${fromNow(iso, nowMs)}`;
 
   const found: Reason[] = [];
   const incidents = waits.incidents.filter((one) => one.at === key);
@@ -66,19 +66,19 @@ export function reasonsOf(waiter: Waiter, waits: Waits, around: Surroundings): R
       found.push({ kind: 'job', job, text: jobText(job, nowMs) });
   for (const task of own(waits.tasks)) found.push({ kind: 'task', task, text: taskText(task, nowMs) });
   for (const instance of waits.called.filter((one) => one.parentElementInstanceKey === key)) {
-    const text = `Waits for the called process ${instance.processDefinitionName || instance.processDefinitionId} to end`;
+    const text = `Waiting for the called process ${instance.processDefinitionName || instance.processDefinitionId} to end`;
     if (!incidents.some((one) => one.within)) found.push({ kind: 'called', instance, text });
   }
   for (const subscription of own(waits.messages)) {
     const { elementId, messageName, correlationKey } = subscription;
-    const what = `message “${messageName}”${correlationKey ? ` with the key “${correlationKey}”` : ''}`;
+    const what = `message “${messageName}”${correlationKey ? ` with correlation key “${correlationKey}”` : ''}`;
     found.push({ kind: 'message', subscription, text: say(elementId, what) });
   }
   const timers = own(waits.timers).sort((a, b) => Date.parse(a.dueDate) - Date.parse(b.dueDate));
   for (const timer of timers) {
     const { elementId, dueDate, repetitions } = timer;
     const again =
-      repetitions < 0 ? ', and again' : repetitions > 1 ? `, and ${counted(repetitions - 1, 'more time')}` : '';
+      repetitions < 0 ? ', repeating' : repetitions > 1 ? `, and ${counted(repetitions - 1, 'more time')}` : '';
     found.push({ kind: 'timer', timer, text: say(elementId, time(dueDate) + again) });
   }
   for (const { elementId, details } of own(waits.states)) {
@@ -88,7 +88,7 @@ export function reasonsOf(waiter: Waiter, waits: Waits, around: Surroundings): R
     if (type === 'TIMER' && dueDate && !timers.some((one) => one.elementId === elementId))
       found.push(event(elementId, time(new Date(dueDate as number).toISOString())));
     if (type === 'AD_HOC_ACTIVATION')
-      found.push({ kind: 'event', text: 'Waits for somebody to activate one of its activities' });
+      found.push({ kind: 'event', text: 'Waiting for one of its activities to be activated' });
   }
   // The history has no signals and conditions that only accompany an element. It listens for none before it has begun.
   if (incidents.every((one) => one.jobKey || one.within))
@@ -113,11 +113,12 @@ function accompanying({ elementId, type }: Waiter, { nodes, isActive }: Surround
 }
 
 function eventText(event: ModelNode | undefined, waiter: Waiter, nodes: Surroundings['nodes'], what: string) {
-  if (!event || event.id === waiter.elementId) return `Waits for the ${what}`;
+  if (!event || event.id === waiter.elementId) return `Waiting for the ${what}`;
   if (event.type !== 'boundaryEvent' && event.type !== 'startEvent')
-    return `Waits for the first of several events: the ${what}`;
+    return `Waiting for the first of several events: the ${what}`;
   const name = event.name || (event.type === 'startEvent' && nodes.get(event.parent)?.name) || event.id;
-  return `Listens meanwhile for the ${what} (${name}${event.interrupting ? ', interrupts' : ''})`;
+  const kind = event.type === 'boundaryEvent' ? 'Boundary event' : 'Event subprocess';
+  return `${kind}: ${what} (${name}${event.interrupting ? ', interrupting' : ''})`;
 }
 
 function jobText(job: Job, nowMs: number) {
@@ -126,25 +127,26 @@ function jobText(job: Job, nowMs: number) {
     ? `${kind === 'TASK_LISTENER' ? 'task' : 'execution'} listener “${type}” (${listenerEventType.toLowerCase()})`
     : `job “${type}”`;
   const left = `${counted(retries, 'retry', 'retries')} left${priority ? `, priority ${priority}` : ''}`;
-  const next = isLeased ? 'a worker with leases' : 'a worker';
+  const next = isLeased ? 'a worker that uses leases' : 'a worker';
   const dueMs = deadline ? Date.parse(deadline) : 0;
-  const why = errorMessage ? `. It failed with: ${errorMessage}` : '';
+  const why = errorMessage ? `. Last error: ${errorMessage}` : '';
   const again = job.nextRetryTime;
-  if (again) return `The ${name} is tried again ${fromNow(again, nowMs)} (${when(again, nowMs)}), ${left}${why}`;
-  if (state === 'FAILED') return `Waits for ${next} to try the ${name} again, ${left}${why}`;
+  if (again) return `The ${name} will be retried ${fromNow(again, nowMs)} (${when(again, nowMs)}), ${left}${why}`;
+  if (state === 'FAILED') return `Waiting for ${next} to retry the ${name}, ${left}${why}`;
   if (state === 'TIMED_OUT') {
     const who = worker ? `Worker “${worker}”` : 'The last worker';
-    return `Waits for ${next} to take the ${name}, ${left}. ${who} did not finish it in time`;
+    return `Waiting for ${next} to activate the ${name}, ${left}. ${who} did not complete it before the timeout`;
   }
-  if (type === USER_TASK_JOB && dueMs <= nowMs) return 'Waits for somebody to complete the task';
-  if (worker && dueMs > nowMs) return `Worker “${worker}” has the ${name}, for ${span(dueMs - nowMs)} more at most`;
-  return `Waits for ${next} to take the ${name}, ${left}`;
+  if (type === USER_TASK_JOB && dueMs <= nowMs) return 'Waiting for a user to complete the task';
+  if (worker && dueMs > nowMs)
+    return `Worker “${worker}” activated the ${name}, which times out in ${span(dueMs - nowMs)}`;
+  return `Waiting for ${next} to activate the ${name}, ${left}`;
 }
 
 function taskText({ assignee, candidateGroups: groups, candidateUsers, dueDate }: UserTask, nowMs: number) {
   const group = groups.length ? `${groups.length > 1 ? 'the groups' : 'the group'} ${groups.join(', ')}` : '';
   const people = [candidateUsers.join(', '), group].filter(Boolean).join(' or ');
   const due = dueDate ? `, due ${fromNow(dueDate, nowMs)}` : '';
-  if (assignee) return `Waits for ${assignee} to complete the task${due}`;
-  return `Waits for somebody${people ? ` of ${people}` : ''} to take the task${due}`;
+  if (assignee) return `Waiting for ${assignee} to complete the task${due}`;
+  return `Waiting for ${people || 'a user'} to claim the task${due}`;
 }

@@ -10,5 +10,5 @@ export async function retry({ incidentKey, jobKey, errorType, processInstanceKey
   const filter = { processInstanceKey, elementInstanceKey, state: 'ACTIVE' };
   const { items } = await search<Incident>('incidents', { filter });
   const again = items.find((one) => BigInt(one.incidentKey) > BigInt(incidentKey));
-  if (again) throw new Error(`Retried, but it has stopped again: ${again.errorMessage.slice(0, 300)}`);
+  if (again) throw new Error(`The retry raised a new incident: ${again.errorMessage.slice(0, 300)}`);
 }

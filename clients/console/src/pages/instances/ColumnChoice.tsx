@@ -33,7 +33,7 @@ export function ColumnChoice({ keys }: { keys: string[] }) {
     <Dialog title="Variables as columns" confirm="Show" onConfirm={apply}>
       {names.length > 0 && (
         <fieldset class="column-names">
-          <legend>Of the instances on this page</legend>
+          <legend>Variables of the instances on this page</legend>
           {names.map((name) => (
             <label key={name} class="choice user-text">
               <input type="checkbox" name="column" value={name} defaultChecked={chosen.includes(name)} />
@@ -42,7 +42,7 @@ export function ColumnChoice({ keys }: { keys: string[] }) {
           ))}
         </fieldset>
       )}
-      <Field label="Other variables" hint="Separated by commas; a dot leads into an object">
+      <Field label="Other variables" hint="Separate names with commas. Use dots for nested fields">
         <input name="others" placeholder="customer.name" />
       </Field>
     </Dialog>

@@ -91,7 +91,7 @@ export function FilterBar({ definitions }: { definitions: ProcessDefinition[] })
           <input
             name="text"
             type="search"
-            placeholder="Key, business id, city=Bern, amount>100"
+            placeholder="Key, business ID, city=Bern, amount>100"
             title={EXAMPLES}
             aria-label="Find instances"
             aria-invalid={Boolean(fault)}
@@ -117,8 +117,8 @@ export function FilterBar({ definitions }: { definitions: ProcessDefinition[] })
 
 const FIELDS: [name: string, hint: string][] = [
   ['error', 'Part of the message'],
-  ['business', '* stands for any text'],
-  ['element', 'Its id in the model'],
+  ['business', '* matches any text'],
+  ['element', 'Element ID in the model'],
   ['from', ''],
   ['to', ''],
   ['ended', ''],
@@ -157,7 +157,7 @@ function MoreFilters({ query }: { query: URLSearchParams }) {
 
   return (
     <form class="more-filters" onSubmit={apply}>
-      <Field label="Variable" hint="With = != > >= < <=" error={fault}>
+      <Field label="Variable" hint="Operators: = != > >= < <=" error={fault}>
         <input name="variable" placeholder="customer.name=Ada" />
       </Field>
       {FIELDS.map(([name, hint]) => (
@@ -183,7 +183,7 @@ function Chips({ query }: { query: URLSearchParams }) {
   const chips = [...query].filter(([name, value]) => value && Object.hasOwn(NAMES, name));
   if (!chips.length) return null;
   return (
-    <ul class="chips" aria-label="Filters in force">
+    <ul class="chips" aria-label="Active filters">
       {chips.map(([name, value]) => (
         <li key={`${name}=${value}`} title={value}>
           <span class="quiet">{NAMES[name]}</span>

@@ -67,7 +67,7 @@ export function InstanceTable({ items, isChosen, onChoose }: InstanceTableProps)
             Key
           </SortHead>
           <SortHead standard={NEWEST_FIRST} field="businessId" class="wide-only">
-            Business id
+            Business ID
           </SortHead>
           {columns.map((column) => (
             <th key={column} class="mono">

@@ -158,12 +158,7 @@ export default function InstancesPage() {
 
 function None({ address, total, isAnyDeployed }: { address: Address; total: number; isAnyDeployed: boolean }) {
   if (total)
-    return (
-      <Empty
-        title="The list ends before this page"
-        action={<a href={changed(address, { page: null })}>First page</a>}
-      />
-    );
+    return <Empty title="No results on this page" action={<a href={changed(address, { page: null })}>First page</a>} />;
   if (!isAnyDeployed)
     return (
       <Empty title="Nothing is deployed yet" action={<a href="#/processes">Deploy a model</a>}>
@@ -171,15 +166,15 @@ function None({ address, total, isAnyDeployed }: { address: Address; total: numb
       </Empty>
     );
   const action = address.query.has('state') ? (
-    <a href={changed(address, { state: null, incident: null })}>Look in all states</a>
+    <a href={changed(address, { state: null, incident: null })}>Search all states</a>
   ) : String(filtering(address.query)) ? (
     <a href="#/instances">Show all instances</a>
   ) : (
-    mayOpen('processes') && <a href="#/processes">Start one</a>
+    mayOpen('processes') && <a href="#/processes">Start an instance</a>
   );
   return (
     <Empty title="No instance matches" action={action}>
-      Finished instances are kept for the time that is configured.
+      Finished instances are kept for the configured retention period.
     </Empty>
   );
 }

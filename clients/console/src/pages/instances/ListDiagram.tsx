@@ -97,7 +97,7 @@ export function ListDiagram({ versions, filter, isAfterRows }: ListDiagramProps)
       <div class="card-head">
         <h2>{versionName(drawn)}</h2>
         <span class="quiet">
-          {!data ? 'Counting…' : `Counts are of ${filter.state ? '' : 'running instances in '}${which}`}
+          {!data ? 'Counting…' : `Counts cover ${filter.state ? '' : 'running instances in '}${which}`}
           {elsewhere > 0 && `; ${count(elsewhere)} more at elements that this version does not have`}
         </span>
         <a

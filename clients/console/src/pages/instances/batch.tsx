@@ -15,7 +15,7 @@ import { counted } from '../../ui/format';
 import { type Filter, within } from './filters';
 
 export const RUNNING = { $in: ['ACTIVE', 'SUSPENDED'] };
-export const NOTHING_TO_DO = 'No instance in this selection can be changed that way.';
+export const NOTHING_TO_DO = 'No instance in this selection is eligible for this operation.';
 
 /** Of those that a filter finds, the ones that the server takes for a command. */
 const TAKEN = {
@@ -71,7 +71,7 @@ export async function askForMany(
     <Dialog
       title={title}
       confirm={`${title.split(' ')[0]} ${page.hasMoreTotalItems ? 'more than ' : ''}${number}`}
-      done={may(READ_BATCH) ? '' : 'The operation has begun'}
+      done={may(READ_BATCH) ? '' : 'Batch operation started'}
       danger={danger}
       onConfirm={begin}
     >

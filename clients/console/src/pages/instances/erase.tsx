@@ -13,20 +13,23 @@ export async function askToErase({ filter, onBegun }: Selected) {
   const number = counted(extent.erasedInstances, 'instance');
   async function erase() {
     const { filesGoneBy } = await post<Erasure>('process-instances/erasure', { filter });
-    notify(`Erased. The values leave the brokers’ files by ${new Date(filesGoneBy).toLocaleTimeString()}`);
+    notify(
+      `Erased. The values will be removed from the brokers’ files by ${new Date(filesGoneBy).toLocaleTimeString()}`,
+    );
     onBegun();
   }
   show(
     <Dialog title="Erase instances" confirm={`Erase ${number}`} done="" danger onConfirm={erase}>
       <p>
-        <strong>{number}</strong> that have ended, called ones included, will be erased with their documents: from the
-        history, and from the files of all brokers. This cannot be undone. Backups keep them until they are deleted.
+        <strong>{number}</strong> (finished, including called instances) will be erased from the history and from the
+        files of all brokers, along with any documents. This cannot be undone. The data remains in existing backups
+        until those are deleted.
       </p>
       {extent.runningInstances > 0 && (
         <p>Still running, and not erased: {counted(extent.runningInstances, 'instance')}.</p>
       )}
       {extent.sharedDocuments > 0 && (
-        <p>Kept, as others refer to them: {counted(extent.sharedDocuments, 'document')}.</p>
+        <p>Kept because other instances refer to them: {counted(extent.sharedDocuments, 'document')}.</p>
       )}
       <FilterReading filter={filter} />
     </Dialog>,

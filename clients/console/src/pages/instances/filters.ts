@@ -7,8 +7,8 @@ export type Filter = Record<string, unknown> & { $or?: Record<string, unknown>[]
 export const NAMES: Record<string, string> = {
   variable: 'Variable',
   error: 'Error text',
-  business: 'Business id',
-  id: 'Key or business id',
+  business: 'Business ID',
+  id: 'Key or business ID',
   from: 'Started after',
   to: 'Started before',
   ended: 'Ended after',
@@ -16,11 +16,11 @@ export const NAMES: Record<string, string> = {
   key: 'Key',
   parent: 'Called by',
   root: 'Error group',
-  cause: 'Error like',
+  cause: 'Error pattern',
   at: 'Incident at',
   batch: 'Batch',
   tag: 'Tag',
-  trace: 'Trace id',
+  trace: 'Trace ID',
   tenant: 'Tenant',
 };
 
@@ -42,7 +42,7 @@ export function filtering(query: URLSearchParams) {
 export function instanceFilter(query: URLSearchParams): Filter {
   for (const name of [...Object.keys(NAMES), 'process', 'version', 'state', 'incident'])
     if (name !== 'variable' && name !== 'tag' && new Set(query.getAll(name)).size > 1)
-      throw new Error(`Expected one value for '${name}' in the address, but there are several. Remove all but one.`);
+      throw new Error(`Expected one value for '${name}' in the URL, but there are several. Remove all but one.`);
   const filter: Filter = {};
   function take(name: string, field: string, value: (text: string) => unknown = (text) => text) {
     const text = query.get(name)?.trim();
@@ -76,7 +76,7 @@ export function instanceFilter(query: URLSearchParams): Filter {
   // An element that was passed is not what is looked for, but where an instance stands.
   if (filter.elementId && isOfRunning(filter)) filter.elementInstanceState = 'ACTIVE';
   if (filter.$or && (filter.processInstanceKey || filter.businessId))
-    throw new Error('Expected one key or business id to look for, but there are two. Remove one of them.');
+    throw new Error('Expected one key or business ID to search for, but there are two. Remove one of them.');
   return filter;
 }
 

@@ -12,7 +12,7 @@ export const askToMigrate = (selected: Selected) =>
       askForMany(selected, {
         path: 'migration',
         title: 'Migrate instances',
-        text: 'will go on in the other version.',
+        text: 'will be migrated to the target version.',
         only,
         more: { migrationPlan },
       });

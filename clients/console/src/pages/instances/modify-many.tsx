@@ -29,15 +29,15 @@ async function ask(selected: Selected, { processDefinitionKey, processDefinition
     return askForMany(selected, {
       path: 'modification',
       title: 'Modify instances',
-      text: `will leave “${nameIn(model, from)}” and go on at “${nameIn(model, to)}”.`,
+      text: `will be moved from “${nameIn(model, from)}” to “${nameIn(model, to)}”.`,
       only: { processDefinitionKey, elementId: from, elementInstanceState: 'ACTIVE' },
       more: { moveInstructions: [{ sourceElementId: from, targetElementId: to }] },
     });
   }
 
   show(
-    <Dialog title="Modify many instances" confirm="Next" onConfirm={next}>
-      <Field label="Take those at">
+    <Dialog title="Modify instances" confirm="Next" onConfirm={next}>
+      <Field label="Source element">
         <select name="from">
           {sources.map((one) => (
             <option key={one.elementId} value={one.elementId}>
@@ -46,7 +46,7 @@ async function ask(selected: Selected, { processDefinitionKey, processDefinition
           ))}
         </select>
       </Field>
-      <Field label="Move them to">
+      <Field label="Target element">
         <select name="to" required>
           <option value="">Choose</option>
           {elementsOf(model)

@@ -26,12 +26,12 @@ export async function withOneVersion(filter: Filter, next: (version: ProcessDefi
   if (versions.length === 1) return void (await next(versions[0]!));
   show(
     <Dialog
-      title="Which version?"
+      title="Select a version"
       confirm="Next"
       onConfirm={(form) => next(versions[Number(new FormData(form).get('version'))]!)}
     >
       <fieldset>
-        <legend>The selected instances run in several versions. Take those of:</legend>
+        <legend>The selected instances belong to several versions. Apply the operation to:</legend>
         {versions.map((one, at) => (
           <label key={one.processDefinitionKey} class="choice">
             <input type="radio" name="version" value={at} defaultChecked={at === 0} />

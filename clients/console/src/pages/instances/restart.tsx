@@ -21,11 +21,11 @@ const Choices = () => (
   <>
     <label class="choice">
       <input type="checkbox" name="newest" />
-      In the newest version of the process
+      Use the latest version of the process
     </label>
     <label class="choice">
       <input type="checkbox" name="again" />
-      Even if it was restarted before
+      Restart even if already restarted
     </label>
   </>
 );
@@ -45,14 +45,14 @@ export async function askToRestart({ processInstanceKey, processDefinitionKey, p
   async function restart(form: HTMLFormElement) {
     const result = await post<Restart>(`process-instances/${processInstanceKey}/restart`, planOf(form));
     go(to(['instance', result.processInstanceKey!]));
-    notify(result.status === 'RESTARTED' ? 'Instance restarted' : 'It was restarted before, as this instance');
+    notify(result.status === 'RESTARTED' ? 'Instance restarted' : 'Already restarted as this instance');
   }
   show(
     <Dialog title="Restart this instance?" confirm="Restart instance" onConfirm={restart}>
-      <p>A new instance begins with the variables, tags and business id that this one had at its end.</p>
-      <Field label="Begin at">
+      <p>A new instance starts with the variables, tags and business ID that this instance had when it ended.</p>
+      <Field label="Start at">
         <select name="at">
-          <option value="">Its start</option>
+          <option value="">Start event</option>
           {model &&
             elementsOf(model)
               .filter((one) => CAN_BEGIN.test(one.type))
@@ -72,23 +72,23 @@ export async function askToRestartMany({ filter, onBegun }: Selected) {
   const { page } = await search('process-instances', { filter: within(filter, ENDED_ROOTS), limit: 1 });
   if (!page.totalItems) throw new Error(NOTHING_TO_DO);
   if (page.totalItems > MOST)
-    throw new Error(`Select at most ${count(MOST)} instances, or use “skep restart”, which takes any number.`);
+    throw new Error(`Select at most ${count(MOST)} instances, or use “skep restart”, which has no limit.`);
   const number = counted(page.totalItems, 'instance');
   async function restart(form: HTMLFormElement) {
     const { results } = await post<Restarts>('process-instances/restart', { filter, ...planOf(form) });
     const having = (status: Restart['status']) => results.filter((one) => one.status === status).length;
     const failed = results.filter((one) => one.message);
     const said = [`${counted(having('RESTARTED'), 'instance')} restarted`];
-    if (having('ALREADY_RESTARTED')) said.push(`${count(having('ALREADY_RESTARTED'))} had been before`);
-    if (failed.length) throw new Error(`${said.join(', ')}, ${count(failed.length)} not: ${failed[0]!.message}`);
+    if (having('ALREADY_RESTARTED')) said.push(`${count(having('ALREADY_RESTARTED'))} already restarted`);
+    if (failed.length) throw new Error(`${said.join(', ')}, ${count(failed.length)} failed: ${failed[0]!.message}`);
     notify(said.join(', '));
     onBegun();
   }
   show(
     <Dialog title="Restart instances" confirm={`Restart ${number}`} onConfirm={restart}>
       <p>
-        <strong>{number}</strong> that have ended will begin anew from their start, with the variables that they had at
-        their end.
+        <strong>{number}</strong> will be restarted from the beginning with the final variable values. Only finished
+        instances are restarted.
       </p>
       <FilterReading filter={filter} />
       <Choices />

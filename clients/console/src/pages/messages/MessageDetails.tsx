@@ -22,7 +22,7 @@ export function MessageDetails({ messageKey }: { messageKey: string }) {
     <>
       <div class="head">
         <div>
-          <nav class="crumbs" aria-label="Path">
+          <nav class="crumbs" aria-label="Breadcrumb">
             <a href={to('messages')}>Messages</a>
           </nav>
           <h1 class="user-text">
@@ -32,11 +32,11 @@ export function MessageDetails({ messageKey }: { messageKey: string }) {
             <dl class="facts">
               {Object.entries({
                 'Correlation key': <Exact text={message.correlationKey} />,
-                ...(message.businessId ? { 'Business id': <Exact text={message.businessId} /> } : {}),
-                Id: message.messageId ?? '–',
+                ...(message.businessId ? { 'Business ID': <Exact text={message.businessId} /> } : {}),
+                ID: message.messageId ?? '–',
                 Published: <Time iso={message.publishDate} />,
                 'Time to live': message.timeToLive ? span(message.timeToLive) : 'None',
-                [message.endDate ? 'Was kept until' : 'Kept until']: <Time iso={message.deadline} />,
+                [message.endDate ? 'Was buffered until' : 'Buffered until']: <Time iso={message.deadline} />,
                 Tenant: message.tenantId,
                 Key: message.messageKey,
               }).map(([name, value]) => (
@@ -57,17 +57,17 @@ export function MessageDetails({ messageKey }: { messageKey: string }) {
 
 const Correlations = ({ message, correlations }: MessageDiagnosis) => (
   <>
-    <h2>Went to</h2>
+    <h2>Correlated to</h2>
     {correlations.length ? (
       <Receivers
-        label="Went to"
+        label="Correlated to"
         rows={correlations.map((one) => ({ ...one, time: one.correlationTime }))}
         timeHead="Correlated"
       />
     ) : (
       <p class="quiet user-text">
-        {message.processDefinitionIds.join(', ')}. The history has no such instance any more, or the message is on its
-        way.
+        {message.processDefinitionIds.join(', ')}. The instance is no longer in the history, or the message is still
+        being delivered.
       </p>
     )}
   </>
@@ -76,7 +76,7 @@ const Correlations = ({ message, correlations }: MessageDiagnosis) => (
 const Miss = ({ message, nearest }: MessageDiagnosis) => (
   <>
     <section class="card message-miss">
-      <h2>{message.state === 'KEPT' ? 'Why nobody has had it yet' : 'Why it met nobody'}</h2>
+      <h2>{message.state === 'KEPT' ? 'Why it has not been correlated yet' : 'Why it was not correlated'}</h2>
       <ul>
         {nearest?.differences.map(({ kind, text }) => (
           <li key={kind} class="user-text">
@@ -87,8 +87,8 @@ const Miss = ({ message, nearest }: MessageDiagnosis) => (
     </section>
     {nearest && (
       <>
-        <h2>Nearest {nearest.processInstanceKey ? 'subscription' : 'start event'}</h2>
-        <Receivers label="Nearest" rows={[nearest]} />
+        <h2>Closest {nearest.processInstanceKey ? 'subscription' : 'start event'}</h2>
+        <Receivers label="Closest match" rows={[nearest]} />
       </>
     )}
   </>

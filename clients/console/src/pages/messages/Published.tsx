@@ -12,7 +12,7 @@ import { typedFilter } from '../../ui/TextFilters';
 import { Time } from '../../ui/Time';
 import { MessageState } from './MessageState';
 
-const STATES = { '': 'All', KEPT: 'Kept', CORRELATED: 'Correlated', EXPIRED: 'Expired' };
+const STATES = { '': 'All', KEPT: 'Buffered', CORRELATED: 'Correlated', EXPIRED: 'Expired' };
 const SORT = '-publishDate';
 
 export function Published() {
@@ -42,8 +42,8 @@ export function Published() {
       </div>
       {!data && !error && <Loading />}
       {data?.items.length === 0 && (
-        <Empty title={query.size ? 'No such messages' : 'No messages yet'}>
-          Published messages are listed with what has become of them. In a filter, * is any text.
+        <Empty title={query.size ? 'No matching messages' : 'No messages yet'}>
+          Published messages appear here with their correlation state. In a filter, * matches any text.
         </Empty>
       )}
       {!!data?.items.length && (
@@ -57,12 +57,12 @@ export function Published() {
                 Correlation key
               </SortHead>
               <th>State</th>
-              <th>Went to</th>
+              <th>Correlated to</th>
               <SortHead field="publishDate" standard={SORT}>
                 Published
               </SortHead>
               <th>Time to live</th>
-              <th>Id</th>
+              <th>ID</th>
             </tr>
           </thead>
           <tbody>
@@ -80,7 +80,7 @@ export function Published() {
                 </td>
                 <td class="user-text">
                   <a href={to(['messages', message.messageKey])}>
-                    {message.processDefinitionIds.join(', ') || 'Nobody. Why?'}
+                    {message.processDefinitionIds.join(', ') || 'Not correlated. Why?'}
                   </a>
                 </td>
                 <td>

@@ -48,7 +48,7 @@ export const Receivers = ({ label, rows, timeHead }: Props) => (
             {row.processInstanceKey ? (
               <PageLink href={to(['instance', row.processInstanceKey])}>{row.processInstanceKey}</PageLink>
             ) : (
-              <span class="quiet">Starts one</span>
+              <span class="quiet">New instance</span>
             )}
           </td>
           {timeHead && (

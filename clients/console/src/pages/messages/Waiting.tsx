@@ -35,7 +35,7 @@ export function Waiting({ areStarts }: { areStarts: boolean }) {
           timeHead={areStarts ? '' : 'Since'}
         />
       ) : (
-        <Empty title={`No ${areStarts ? 'start event' : 'instance'} waits for such a message`} />
+        <Empty title={`No ${areStarts ? 'start event' : 'instance'} is waiting for a matching message`} />
       )}
       <Pager page={data.page} />
     </>

@@ -70,7 +70,7 @@ export default function OperationsPage() {
       {data &&
         !data.items.length &&
         (key ? (
-          <Empty title="There is no such operation">The history may have dropped it.</Empty>
+          <Empty title="Operation not found">It may have been removed from the history.</Empty>
         ) : (
           <Empty title="No operations yet" action={<a href="#/instances">Show instances</a>}>
             Select instances in a list to retry, cancel or migrate many at once.
@@ -97,12 +97,15 @@ function Operation({ batch, isAlone }: { batch: BatchOperation; isAlone: boolean
     show(
       <Dialog
         title="Stop this operation"
-        confirm="Stop it"
+        confirm="Stop operation"
         danger
         done="Stopped"
         onConfirm={() => tell('cancellation')}
       >
-        <p>What it has done stays. The remaining instances are left as they are, and it cannot be resumed.</p>
+        <p>
+          Changes already made are kept, and the remaining instances are not changed. A stopped operation cannot be
+          resumed.
+        </p>
       </Dialog>,
     );
   return (
@@ -116,18 +119,18 @@ function Operation({ batch, isAlone }: { batch: BatchOperation; isAlone: boolean
         <KeyText value={key} />
         {failed > 0 && !isAlone && (
           <a class="button plain" href={to('operations', { key })}>
-            What failed
+            Failed items
           </a>
         )}
         <a class="button plain" href={to('instances', { batch: key })}>
-          Its instances
+          View instances
         </a>
         <SaveButton
           entity="batch-operation-items"
           source={() => ({ filter: { batchOperationKey: key } })}
           columns={ITEM_COLUMNS}
           disabled={!batch.operationsTotalCount}
-          label="Save its items"
+          label="Save items as CSV"
         />
         {isRunning && (
           <Button disabled={lacks(UPDATE_BATCH)} busy={busy} onClick={() => run('Paused', () => tell('suspension'))}>
@@ -164,7 +167,7 @@ function Failures({ batchKey, total }: { batchKey: string; total: number }) {
   );
   return (
     <section class="operation-more">
-      <h2>What failed</h2>
+      <h2>Failed items</h2>
       <ul class="operation-failures">
         {data?.items.map((item) => (
           <li key={item.itemKey}>
@@ -181,7 +184,7 @@ function Failures({ batchKey, total }: { batchKey: string; total: number }) {
       </ul>
       {total > PAGE && (
         <p class="hint">
-          These are the first {PAGE} of {count(total)}. “Save its items” has all.
+          Showing the first {PAGE} of {count(total)}. “Save items as CSV” includes all of them.
         </p>
       )}
     </section>

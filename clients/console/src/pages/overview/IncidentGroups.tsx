@@ -37,7 +37,7 @@ export function IncidentGroups() {
       <div class="card-head">
         <h2>Incidents</h2>
         <Tabs
-          label="Groups of incidents"
+          label="Incident grouping"
           kind="choices"
           tabs={[
             { label: 'By message', href: changed(address, { by: null }), current: !isByElement },
@@ -59,7 +59,7 @@ export function IncidentGroups() {
             <li key={linkOf(group)}>
               <a class="user-text" href={linkOf(group)}>
                 {'errorPattern' in group ? (
-                  group.errorPattern || 'Without a message'
+                  group.errorPattern || 'No error message'
                 ) : (
                   <>
                     {group.elementName || group.elementId}{' '}
@@ -75,7 +75,7 @@ export function IncidentGroups() {
           ))}
         </ul>
       ) : (
-        <Empty title="No incidents">When something stops, it is grouped here by its cause.</Empty>
+        <Empty title="No incidents">Incidents appear here, grouped by cause.</Empty>
       )}
       {data && data.page.totalItems > data.items.length && (
         <p class="quiet">

@@ -60,7 +60,7 @@ export default function OverviewPage() {
           <Figure
             value={tasks?.totalItems}
             isMore={tasks?.hasMoreTotalItems}
-            label="open tasks for people"
+            label="open user tasks"
             href={to('tasks', { who: 'all' })}
           />
         )}
@@ -102,7 +102,7 @@ function Health() {
   const away = data.clusterSize - data.brokers.length;
   const troubles = [
     lacking > 0 && `${lacking} of them without a healthy leader`,
-    away > 0 && `${counted(away, 'broker is', 'brokers are')} away`,
+    away > 0 && `${counted(away, 'broker is', 'brokers are')} unreachable`,
   ].filter(Boolean);
   return (
     <a class={troubles.length ? 'wrong' : 'quiet'} href={mayOpen('cluster') ? to('cluster') : undefined}>
@@ -116,9 +116,9 @@ function StartedLast({ items }: { items: ProcessInstance[] }) {
   const now = useNow();
   if (!items.length) return null;
   return (
-    <section class="card" aria-label="Started last">
+    <section class="card" aria-label="Recently started">
       <div class="card-head">
-        <h2>Started last</h2>
+        <h2>Recently started</h2>
         <a class="button plain" href={to('instances')}>
           All instances
         </a>

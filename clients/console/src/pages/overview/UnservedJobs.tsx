@@ -20,7 +20,7 @@ export function UnservedJobs() {
   if (!unserved.length) return null;
   return (
     <section class="card unserved" aria-label="Jobs without a worker">
-      <strong>Jobs wait, and no worker asks for them:</strong>
+      <strong>Jobs are waiting, but no worker is requesting them:</strong>
       {unserved.slice(0, MOST_NAMED).map((one) => (
         <span key={`${one.jobType} ${one.tenantId}`}>
           <a class="mono user-text" href={to('workers', { type: one.jobType })}>

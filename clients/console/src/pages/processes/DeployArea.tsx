@@ -32,7 +32,7 @@ export function DeployArea() {
   };
   return (
     <>
-      <TenantChoice label="Deploy for" />
+      <TenantChoice label="Deploy to tenant" />
       <label
         class={`drop ${isOver ? 'over' : ''}`}
         onDragOver={drag(true)}
@@ -48,12 +48,13 @@ export function DeployArea() {
         />
         <strong>Deploy files</strong>
         <span>
-          Drop BPMN, DMN and form files here, or click to choose them. Those that belong together go together.
+          Drop BPMN, DMN and form files here, or click to choose them. Add related files together to deploy them in one
+          deployment.
         </span>
       </label>
       {warnings.map(({ processDefinitionId, elementId, message }) => (
         <p key={`${processDefinitionId} ${elementId}`} class="problem user-text" role="status">
-          Element {elementId} of {processDefinitionId} is deployed, and may not run. {message}
+          Element {elementId} of {processDefinitionId} was deployed but might not run. {message}
         </p>
       ))}
     </>

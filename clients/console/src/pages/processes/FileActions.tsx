@@ -58,10 +58,11 @@ async function save(file: DeployedFile) {
 }
 
 const CONSEQUENCES: Record<Kind, string> = {
-  PROCESS: 'No new instances of this version can be started. Those that run go on.',
-  DECISIONS: 'The decisions of this version can no longer be evaluated. Tasks that require them get an incident.',
-  FORM: 'Tasks that have this version lose their form. New tasks that require it get an incident.',
-  OTHER: 'Tasks that require this version get an incident.',
+  PROCESS:
+    'No new instances of this version can be started. The deletion is rejected while the version has running instances on partition 1. Instances on other partitions continue.',
+  DECISIONS: 'The decisions of this version can no longer be evaluated. Tasks that require them raise an incident.',
+  FORM: 'Tasks that use this version lose their form. New tasks that require it raise an incident.',
+  OTHER: 'Tasks that require this version raise an incident.',
 };
 const DELETIONS: Record<Kind, string> = {
   PROCESS: 'DELETE_PROCESS',
@@ -70,7 +71,7 @@ const DELETIONS: Record<Kind, string> = {
   OTHER: 'DELETE_RESOURCE',
 };
 const HISTORIES: Partial<Record<Kind, string>> = {
-  PROCESS: 'Also delete its ended instances from the history',
+  PROCESS: 'Also delete its finished instances from the history',
   DECISIONS: 'Also delete its evaluations from the history',
 };
 

@@ -68,7 +68,9 @@ function Row({ file, isOther, children }: { file: DeployedFile; isOther?: boolea
         {file.version}
         {file.versionTag && ` (${file.versionTag})`}{' '}
         {isDeleted(file) && (
-          <span class="state canceled">{file.state === 'DRAINING' ? 'Deleted, instances still run' : 'Deleted'}</span>
+          <span class="state canceled">
+            {file.state === 'DRAINING' ? 'Deleted, instances still running' : 'Deleted'}
+          </span>
         )}
         {children}
       </td>

@@ -55,7 +55,7 @@ export default function ProcessesPage() {
       </div>
       <DeployArea />
       <Tabs
-        label="Kinds of files"
+        label="File types"
         tabs={VIEWS.map((one) => ({
           label: (
             <>
@@ -74,7 +74,7 @@ export default function ProcessesPage() {
         <Empty
           title={
             sought
-              ? 'Nothing here has that name'
+              ? 'No files match this name'
               : files.length
                 ? `No ${view.label.toLowerCase()} are deployed`
                 : 'Nothing is deployed yet'
@@ -82,7 +82,7 @@ export default function ProcessesPage() {
         />
       )}
       {files?.length === MOST_FILES && (
-        <p class="quiet">These are the {count(MOST_FILES)} versions that were deployed last.</p>
+        <p class="quiet">Showing the {count(MOST_FILES)} most recently deployed versions.</p>
       )}
     </>
   );

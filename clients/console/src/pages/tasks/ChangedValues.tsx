@@ -19,8 +19,8 @@ export const ChangedValues = ({ changes, busy, onConfirm, onClose }: ChangedValu
     onClose={onClose}
   >
     <p>
-      These values have changed since you opened the task. It is not completed yet, and now shows the current values
-      with your entries.
+      These values have changed since you opened the task. The task has not been completed. It now shows the current
+      values together with your input.
     </p>
     <table class="task-changes">
       <thead>
@@ -39,7 +39,7 @@ export const ChangedValues = ({ changes, busy, onConfirm, onClose }: ChangedValu
               <td class="mono user-text">{before}</td>
               <td class="user-text">
                 <span class="mono">{now}</span>
-                {isEntered && <div class="hint">Your entry replaces it</div>}
+                {isEntered && <div class="hint">Your input replaces this value</div>}
               </td>
             </tr>
           ))}

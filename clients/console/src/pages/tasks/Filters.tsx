@@ -73,7 +73,7 @@ export function Filters({ tasks, class: more }: { tasks: Task[]; class: string }
   return (
     <section class={`filters ${more}`} aria-label="Filters">
       <div class="filter-row">
-        <nav class="choices inbox-choices" aria-label="Whose tasks">
+        <nav class="choices inbox-choices" aria-label="Task views">
           {whoChoices().map(([who, label]) => (
             <a
               key={who}
@@ -135,8 +135,8 @@ function Find() {
       <form class="quick" role="search" onSubmit={find}>
         <input
           type="search"
-          aria-label="Key, business id or variable"
-          placeholder="Key, business id, or amount>1000"
+          aria-label="Key, business ID or variable"
+          placeholder="Key, business ID, or amount>1000"
           aria-invalid={!!fault}
           aria-describedby={fault ? 'inbox-fault' : undefined}
           value={text}
@@ -156,7 +156,7 @@ function Find() {
 function Chips({ query }: { query: URLSearchParams }) {
   const date = DATES[dateOf(query)];
   const labels = {
-    business: 'Business id',
+    business: 'Business ID',
     instance: 'Instance',
     ...(['', 'mine'].includes(whoOf(query)) ? {} : { assignee: 'Assignee' }),
     candidate: 'Candidate',
@@ -172,7 +172,7 @@ function Chips({ query }: { query: URLSearchParams }) {
   ];
   if (!chips.length) return null;
   return (
-    <ul class="chips" aria-label="Filters in use">
+    <ul class="chips" aria-label="Active filters">
       {chips.map(([label, without]) => (
         <li key={label}>
           {label}
@@ -192,7 +192,7 @@ function MoreFilters({ query }: { query: URLSearchParams }) {
     const columns = namesIn(said.columns ?? '');
     if (columns.length > MOST_COLUMNS)
       throw new Error(`Expected at most ${MOST_COLUMNS} variables as columns, but there are ${columns.length}.`);
-    if (from && to && from > to) throw new Error('Expected the first day before the last, but it is later.');
+    if (from && to && from > to) throw new Error('The “From” date must not be after the “Until” date.');
     const who = assignee && ['', 'mine'].includes(whoOf(query)) ? 'all' : whoOf(query);
     go(narrowed({ ...said, who: whoInLink(who), date: from || to ? date : null, columns: columns.join(',') }));
   }
@@ -220,10 +220,7 @@ function MoreFilters({ query }: { query: URLSearchParams }) {
         <Field label="Candidate user">{input('candidate')}</Field>
         <Field label="Candidate group">{input('group')}</Field>
       </div>
-      <Field
-        label="Variables as columns"
-        hint="Their names, with commas between them. A bookmark keeps the whole view."
-      >
+      <Field label="Variables as columns" hint="Separate names with commas. Bookmark the page to save this view.">
         <input name="columns" defaultValue={columnsOf(query).join(', ')} placeholder="customer, amount" />
       </Field>
     </Dialog>

@@ -11,14 +11,14 @@ export function Outcome({ contents }: { contents: Contents }) {
   const { schema, variables, masks, entered, isCompleted } = contents;
   return (
     <div class="task-work">
-      {isCompleted && !entered && <p class="task-locked">The history does not have what was entered in this task.</p>}
+      {isCompleted && !entered && <p class="task-locked">The values entered in this task are not in the history.</p>}
       {schema && entered && (
         <FormView schema={schema} variables={{ ...variables, ...entered }} masks={masks} readOnly />
       )}
       {!schema && entered && <Attachments variables={entered} />}
       {entered && <VariableList title="Entered" variables={entered} isOpen={!schema} />}
       <VariableList
-        title={isCompleted ? 'Variables at completion' : 'Variables as they are now'}
+        title={isCompleted ? 'Variables at completion' : 'Current variables'}
         variables={variables}
         isOpen={!entered}
       />

@@ -24,7 +24,7 @@ export function TaskActions({ task }: { task: Task }) {
   function take() {
     if (task.assignee === me()) return;
     if (task.assignee) show(<TakeOver task={task} />);
-    else void run('The task is yours', () => claim(task));
+    else void run('Task assigned to you', () => claim(task));
   }
   const unassign = () => run('Unassigned', () => call('DELETE', `${path(task)}/assignee`));
   return (
@@ -52,7 +52,12 @@ export function TaskActions({ task }: { task: Task }) {
 }
 
 const TakeOver = ({ task }: { task: Task }) => (
-  <Dialog title="Claim this task?" confirm="Take it over" done="The task is yours" onConfirm={() => claim(task, true)}>
+  <Dialog
+    title="Claim this task?"
+    confirm="Assign to me"
+    done="Task assigned to you"
+    onConfirm={() => claim(task, true)}
+  >
     <p class="user-text">
       “{nameOf(task)}” is assigned to {task.assignee}, who may be working on it.
     </p>
@@ -67,7 +72,7 @@ function Assign({ task }: { task: Task }) {
   }
   return (
     <Dialog title="Assign the task" confirm="Assign" done="Assigned" onConfirm={assign}>
-      <Field label="User" hint={task.assignee && `Now it is assigned to ${task.assignee}.`}>
+      <Field label="User" hint={task.assignee && `Currently assigned to ${task.assignee}.`}>
         <input name="assignee" list="task-candidates" autocomplete="off" required />
       </Field>
       <datalist id="task-candidates">
@@ -98,7 +103,7 @@ function Schedule({ task }: { task: Task }) {
     <Dialog title="Dates and priority" confirm="Save" done="Saved" onConfirm={save}>
       <Field label={`Due${utc}`}>{time('dueDate')}</Field>
       <Field label={`Follow-up${utc}`}>{time('followUpDate')}</Field>
-      <Field label="Priority" hint="From 0 to 100, which is the most important.">
+      <Field label="Priority" hint="From 0 (lowest) to 100 (highest).">
         <input name="priority" type="number" min={0} max={100} defaultValue={String(task.priority)} required />
       </Field>
     </Dialog>

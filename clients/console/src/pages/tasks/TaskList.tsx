@@ -44,11 +44,11 @@ export function TaskTable({ rows, columns }: Props) {
           <tr>
             <th>Task</th>
             <th>Process</th>
-            {hasIds && <th>Business id</th>}
+            {hasIds && <th>Business ID</th>}
             {columns.map((name) => (
               <th key={name}>{name}</th>
             ))}
-            <th>Who</th>
+            <th>Assignee or candidates</th>
             <th class="number">Priority</th>
             <th>Due</th>
             <th>{isEnded ? 'Ended' : 'Created'}</th>

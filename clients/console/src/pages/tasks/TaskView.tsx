@@ -83,10 +83,10 @@ function Facts({ task }: { task: Task }) {
           placeOf(task)
         )}
       </Fact>
-      <Fact name="Business id">{task.businessId}</Fact>
+      <Fact name="Business ID">{task.businessId}</Fact>
       <Fact name="Assignee">{task.assignee ?? 'Unassigned'}</Fact>
-      <Fact name="Groups">{task.candidateGroups.join(', ')}</Fact>
-      <Fact name="Users">{task.candidateUsers.join(', ')}</Fact>
+      <Fact name="Candidate groups">{task.candidateGroups.join(', ')}</Fact>
+      <Fact name="Candidate users">{task.candidateUsers.join(', ')}</Fact>
       <Fact name="Created">{time(task.creationDate)}</Fact>
       <Fact name="Due">
         {task.dueDate && (
@@ -99,7 +99,7 @@ function Facts({ task }: { task: Task }) {
       <Fact name="Follow-up">{time(task.followUpDate)}</Fact>
       <Fact name="Priority">{String(task.priority)}</Fact>
       <Fact name={task.state === 'COMPLETED' ? 'Completed' : 'Canceled'}>{time(task.completionDate)}</Fact>
-      <Fact name="Completed by">{task.state === 'COMPLETED' && (task.completedBy ?? 'not known')}</Fact>
+      <Fact name="Completed by">{task.state === 'COMPLETED' && (task.completedBy ?? 'Unknown')}</Fact>
     </dl>
   );
 }

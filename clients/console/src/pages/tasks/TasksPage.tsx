@@ -118,8 +118,9 @@ export default function TasksPage() {
         )}
         {key && task === undefined && !error && <Loading />}
         {key && task === null && (
-          <Empty title="There is no such task" action={<a href={changed(address, { task: null })}>Back to the list</a>}>
-            It may have been deleted with its instance, belong to another tenant, or not be for you.
+          <Empty title="Task not found" action={<a href={changed(address, { task: null })}>Back to the list</a>}>
+            The task may have been deleted with its instance or belong to another tenant, or you may not have permission
+            to view it.
           </Empty>
         )}
       </div>
@@ -136,5 +137,5 @@ function Nothing({ address, name }: { address: Address; name: string }) {
   if (who === 'mine') return <Empty title="Nothing to do" action={link('', 'Show unassigned tasks')} />;
   if (who === 'me') return <Empty title="Nothing to do">Tasks for you and your groups appear here.</Empty>;
   if (who === '') return <Empty title="No unassigned tasks" action={link('all', 'Show all open tasks')} />;
-  return <Empty title="No tasks">When a process needs somebody and the filters match, the task appears here.</Empty>;
+  return <Empty title="No tasks">User tasks that match the filters appear here.</Empty>;
 }

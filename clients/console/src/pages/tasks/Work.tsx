@@ -160,15 +160,17 @@ export function Work({ task, contents }: { task: Task; contents: Contents }) {
             </Button>
             {isKept ? (
               <span class="hint">
-                Draft kept in this browser, <Time iso={draft.savedAt} />
+                Draft saved in this browser, <Time iso={draft.savedAt} />
               </span>
             ) : (
-              <span class="hint wrong">The browser cannot keep this draft: it is lost when the tab is closed.</span>
+              <span class="hint wrong">
+                The browser cannot save this draft. It will be lost when you close the tab.
+              </span>
             )}
           </>
         )}
       </div>
-      {isJob && <p class="hint">This task is a job, so its dates stay as the model says.</p>}
+      {isJob && <p class="hint">This is a job-based user task, so its dates cannot be changed.</p>}
       {(schema || refusal) && (
         <VariableList title="Variables" variables={refusal ? contents.variables : variables} isOpen={!schema} />
       )}
@@ -181,11 +183,11 @@ export function Work({ task, contents }: { task: Task; contents: Contents }) {
 
 function MissingForm({ task: { externalFormReference: reference, formKey } }: { task: Task }) {
   if (formKey || reference?.startsWith('camunda-forms:'))
-    return <p class="task-locked">The form of this task is no longer deployed, or its model does not have it.</p>;
+    return <p class="task-locked">The form of this task is no longer deployed, or is missing from its model.</p>;
   if (!reference) return null;
   return (
     <p class="user-text">
-      Its form is outside of Skep:{' '}
+      This task uses an external form:{' '}
       {/^https?:\/\//.test(reference) ? (
         <a href={reference} target="_blank" rel="noreferrer noopener">
           {reference}
@@ -199,6 +201,6 @@ function MissingForm({ task: { externalFormReference: reference, formKey } }: { 
 
 const Discard = ({ then }: { then: () => void }) => (
   <Dialog title="Discard the draft?" confirm="Discard" danger onConfirm={then}>
-    <p>What you have entered in this task is lost.</p>
+    <p>The values that you entered in this task will be lost.</p>
   </Dialog>
 );

@@ -27,7 +27,7 @@ export const SORTS = {
   creationDate: 'Oldest first',
   dueDate: 'Due first',
   followUpDate: 'Follow-up first',
-  '-priority': 'Most important first',
+  '-priority': 'Highest priority first',
   '-completionDate': 'Last completed first',
 };
 
@@ -53,7 +53,7 @@ export const columnsOf = (query: URLSearchParams) => namesIn(query.get('columns'
 
 function startOf(day: string, days: number) {
   const time = fromField(`${day}T00:00`, days);
-  if (!time) throw new Error(`Expected a day such as 2026-03-01, but it is “${day}”.`);
+  if (!time) throw new Error(`Expected a date such as 2026-03-01, but got “${day}”.`);
   return time;
 }
 

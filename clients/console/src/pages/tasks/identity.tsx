@@ -52,7 +52,7 @@ function NameDialog({ then }: { then?: () => unknown }) {
     <Dialog title="Who are you?" confirm="Continue" onConfirm={confirm}>
       <Field
         label="Your name"
-        hint="This server has no accounts. Tasks are assigned to this name; the browser keeps it."
+        hint="Authentication is off. Tasks are assigned to this name, which is saved in your browser."
       >
         <input name="name" defaultValue={me()} maxLength={256} autocomplete="username" required />
       </Field>

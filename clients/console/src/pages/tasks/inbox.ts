@@ -56,7 +56,7 @@ export async function readAll(wanted: Wanted) {
   let tasks: Task[] = [];
   for (const one of searches(wanted)) {
     const before = tasks.length;
-    const progress = (read: number) => notify(`Reading the list: ${counted(before + read, 'row')}`);
+    const progress = (read: number) => notify(`Loading the list: ${counted(before + read, 'row')}`);
     tasks = tasks.concat(await searchAll<Task>('tasks', one, MOST_ROWS - before, progress));
   }
   return withVariables(tasks, wanted.columns);

@@ -3,10 +3,10 @@ import type { Task, TaskAction } from '../../api/types';
 import { goesByRoles, lacks } from '../../app/user';
 
 const REFUSALS: Record<TaskAction, string> = {
-  CLAIM: 'You may not claim this task.',
-  COMPLETE: 'You may not complete this task.',
-  CLAIM_AND_COMPLETE: 'You may not complete this task.',
-  UPDATE: 'You may not reassign, unassign or change this task.',
+  CLAIM: 'You do not have permission to claim this task.',
+  COMPLETE: 'You do not have permission to complete this task.',
+  CLAIM_AND_COMPLETE: 'You do not have permission to complete this task.',
+  UPDATE: 'You do not have permission to reassign, unassign or change this task.',
 };
 
 /** As `lacks`. A server of an earlier version knows only the role. */

@@ -37,4 +37,6 @@ export const draftSubject = (task: Task) => `task ${task.userTaskKey} ${task.cre
 
 /** Why nothing can be done with an open task just now. */
 export const waitsFor = (task: Task) =>
-  task.state === 'CREATED' ? undefined : 'The task waits for a listener. Try again when its worker has answered.';
+  task.state === 'CREATED'
+    ? undefined
+    : 'The task is waiting for a task listener. Try again after the listener completes.';

@@ -27,12 +27,13 @@ function Fire({ target }: { target: Target }) {
     <Dialog
       title={`Fire ${nameOf(target)}`}
       confirm="Fire"
-      done={'timer' in target ? 'The timer has fired' : 'The operation has begun'}
+      done={'timer' in target ? 'Timer fired' : 'Batch operation started'}
       danger
       onConfirm={() => send(target, 'trigger', {})}
     >
       <p>
-        The process goes on, or starts, as if the time had come. A cycle uses up one repetition and keeps its next date.
+        The process continues or starts as if the timer were due. A cycle uses one repetition and keeps its next due
+        date.
       </p>
       {'filter' in target && <FilterReading filter={target.filter} />}
     </Dialog>
@@ -53,10 +54,10 @@ function Reschedule({ target }: { target: Target }) {
     <Dialog
       title={`Change the date of ${nameOf(target)}`}
       confirm="Change"
-      done={'timer' in target ? 'The date is changed' : 'The operation has begun'}
+      done={'timer' in target ? 'Due date changed' : 'Batch operation started'}
       onConfirm={change}
     >
-      <p>A date that is past fires at once. A cycle keeps its later dates.</p>
+      <p>A timer set to a past date fires immediately. A cycle keeps its later dates.</p>
       {'filter' in target && <FilterReading filter={target.filter} />}
       <Field label="Due">
         <select value={how} onChange={(event) => setHow(event.currentTarget.value)}>
@@ -97,10 +98,12 @@ function Pause({ timer: { processDefinitionId, tenantId } }: { timer: Timer }) {
     <Dialog
       title={`Pause the start timers of “${processDefinitionId}”`}
       confirm="Pause"
-      done="The start timers are paused"
+      done="Start timers paused"
       onConfirm={() => post('start-timers/suspension', { processDefinitionId, tenantId })}
     >
-      <p>No timer starts this process until you resume, also not in a new version. Its instances go on.</p>
+      <p>
+        Timers will not start this process, including new versions, until you resume them. Running instances continue.
+      </p>
     </Dialog>
   );
 }
@@ -110,7 +113,7 @@ function Resume({ timer: { processDefinitionId, tenantId } }: { timer: Timer }) 
     <Dialog
       title={`Resume the start timers of “${processDefinitionId}”`}
       confirm="Resume"
-      done="The start timers are resumed"
+      done="Start timers resumed"
       onConfirm={(form) =>
         post('start-timers/resumption', { processDefinitionId, tenantId, catchUp: new FormData(form).has('catchUp') })
       }

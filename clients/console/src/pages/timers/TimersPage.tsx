@@ -19,7 +19,7 @@ const TYPES: Record<Timer['type'], string> = {
   START_EVENT: 'Start event',
   CATCH_EVENT: 'Catch event',
   BOUNDARY_EVENT: 'Boundary event',
-  EVENT_SUB_PROCESS: 'Event sub-process',
+  EVENT_SUB_PROCESS: 'Event subprocess',
 };
 const SORT = 'dueDate';
 
@@ -61,16 +61,16 @@ export default function TimersPage() {
           </span>
         )}
       </div>
-      <Tabs label="Kind of timer" tabs={tabs} />
-      <TextFilters fields={{ process: 'Process id', element: 'Element id', instance: 'Instance key' }} />
+      <Tabs label="Timer type" tabs={tabs} />
+      <TextFilters fields={{ process: 'Process ID', element: 'Element ID', instance: 'Instance key' }} />
       {!isKey && (
         <p class="problem user-text" role="alert">
-          Expected the key of an instance, which has only digits, but it is “{instance}”.
+          Expected an instance key (only digits), but got “{instance}”.
         </p>
       )}
       {data === undefined && !error && <Loading />}
       {data?.items.length === 0 && (
-        <Empty title={query.size ? 'No such timer is set' : 'No timer is set'}>
+        <Empty title={query.size ? 'No matching timers' : 'No timers'}>
           Timers of instances and of start events are listed until they fire or are canceled.
         </Empty>
       )}
@@ -102,7 +102,7 @@ function TimerList({ timers }: { timers: Timer[] }) {
           <SortHead field="elementId" standard={SORT}>
             Element
           </SortHead>
-          <th>Kind</th>
+          <th>Type</th>
           <th>Fires</th>
           <th>Instance</th>
           <th>Actions</th>
@@ -132,7 +132,7 @@ function TimerList({ timers }: { timers: Timer[] }) {
               {timer.repetitions === 1
                 ? 'Once'
                 : timer.repetitions < 0
-                  ? 'For ever'
+                  ? 'Indefinitely'
                   : counted(timer.repetitions, 'time')}
               {timer.repetitions !== 1 && <span class="quiet"> {timer.interval}</span>}
             </td>
@@ -140,7 +140,7 @@ function TimerList({ timers }: { timers: Timer[] }) {
               {timer.processInstanceKey ? (
                 <a href={to(['instance', timer.processInstanceKey])}>{timer.processInstanceKey}</a>
               ) : (
-                <span class="quiet">Starts one</span>
+                <span class="quiet">New instance</span>
               )}
             </td>
             <td>

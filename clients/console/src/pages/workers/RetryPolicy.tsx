@@ -11,10 +11,10 @@ import { pathOf, type NamedType } from './settings';
 
 function describePolicy({ backoff, multiplier, maxBackoff, jitter, noRetryOn }: RetryPolicy) {
   return [
-    backoff && `Waits ${backoff.replaceAll(',', ', ')}`,
-    multiplier > 1 && `then ${multiplier} times as long each time`,
-    maxBackoff && `${maxBackoff} at most`,
-    jitter > 0 && `up to ${Math.round(jitter * 1000) / 10}% less at random`,
+    backoff && `Backoff ${backoff.replaceAll(',', ', ')}`,
+    multiplier > 1 && `then multiplied by ${multiplier} after each failure`,
+    maxBackoff && `maximum ${maxBackoff}`,
+    jitter > 0 && `up to ${Math.round(jitter * 1000) / 10}% shorter (jitter)`,
     noRetryOn.length > 0 && `${backoff ? 'no' : 'No'} retry on ${noRetryOn.map((one) => `“${one}”`).join(', ')}`,
   ]
     .filter(Boolean)
@@ -29,7 +29,7 @@ export function RetryPolicyOfType({ type, setting }: { type: NamedType; setting:
     <>
       <h2>Retry policy</h2>
       <p class={policy ? 'user-text' : 'quiet'}>
-        {policy ? describePolicy(policy) : 'None is set for the type. Models may have their own.'}
+        {policy ? describePolicy(policy) : 'No retry policy is set for this job type. Models may define their own.'}
       </p>
       <div class="actions">
         <Button disabled={lack} onClick={() => show(<EditPolicy type={type} policy={policy} />)}>
@@ -40,7 +40,7 @@ export function RetryPolicyOfType({ type, setting }: { type: NamedType; setting:
             kind="plain"
             busy={busy}
             disabled={lack}
-            onClick={() => run('The retry policy is removed', () => call('DELETE', pathOf(type, 'retry-policy')))}
+            onClick={() => run('Retry policy removed', () => call('DELETE', pathOf(type, 'retry-policy')))}
           >
             Remove retry policy
           </Button>
@@ -63,12 +63,12 @@ function EditPolicy({ type, policy }: { type: NamedType; policy?: RetryPolicy | 
     return call('PUT', pathOf(type, 'retry-policy'), { body });
   }
   return (
-    <Dialog title={`Retry policy of “${type.jobType}”`} confirm="Save" done="The retry policy is set" onConfirm={save}>
-      <p>It holds from the next failure on. It comes before the model’s, and after a back-off that the worker names.</p>
-      <Field label="Back-off" hint="Such as PT30S, or one for each failure: PT1M,PT5M,PT1H">
+    <Dialog title={`Retry policy of “${type.jobType}”`} confirm="Save" done="Retry policy saved" onConfirm={save}>
+      <p>Applies from the next failure. Overrides the model’s policy. A backoff set by the worker overrides both.</p>
+      <Field label="Backoff" hint="A duration such as PT30S, or one per failure: PT1M,PT5M,PT1H">
         <input name="backoff" defaultValue={policy?.backoff ?? ''} autocomplete="off" />
       </Field>
-      <Field label="Multiplier" hint="By which the last back-off grows with each further failure">
+      <Field label="Multiplier" hint="The factor by which the last backoff grows with each further failure">
         <input
           type="number"
           name="multiplier"
@@ -78,13 +78,16 @@ function EditPolicy({ type, policy }: { type: NamedType; policy?: RetryPolicy | 
           defaultValue={`${policy?.multiplier ?? 1}`}
         />
       </Field>
-      <Field label="Maximum" hint="Such as PT1H">
+      <Field label="Maximum" hint="A duration such as PT1H">
         <input name="maxBackoff" defaultValue={policy?.maxBackoff ?? ''} autocomplete="off" />
       </Field>
-      <Field label="Jitter" hint="The share that may be taken off at random, 0 to 1">
+      <Field label="Jitter" hint="The largest fraction by which a delay is randomly shortened, from 0 to 1">
         <input type="number" name="jitter" min={0} max={1} step={0.001} defaultValue={`${policy?.jitter ?? 0}`} />
       </Field>
-      <Field label="No retry on" hint="One text a line. An error message that has it is an incident at once.">
+      <Field
+        label="No retry on"
+        hint="One text per line. An error message that contains one of them raises an incident immediately."
+      >
         <textarea name="noRetryOn" rows={3} defaultValue={policy?.noRetryOn.join('\n') ?? ''} />
       </Field>
     </Dialog>

@@ -4,36 +4,36 @@ import { Exact, OfTenant } from '../../ui/Exact';
 import { counted } from '../../ui/format';
 import { isForPeople } from './unserved';
 
-const DIFFERENCES: Record<NearestJobType['likeness'], string> = {
+const DIFFERENCES: Record<Exclude<NearestJobType['likeness'], 'OTHER'>, string> = {
   SAME: ', in another tenant',
-  BLANKS: ', which differs only in blanks',
-  CASE: ', which differs in upper and lower case',
+  BLANKS: ', which differs only in whitespace',
+  CASE: ', which differs in letter case',
   SPELLING: ', which is spelled almost the same',
-  OTHER: ', which is not similar: is the worker running?',
 };
 
 export function Served({ type, isComplete }: { type: JobTypeWorkers; isComplete: boolean }) {
-  if (type.isAskedFor) return <span class="state running">Asked for</span>;
-  if (isForPeople(type)) return <span class="state running">For people</span>;
-  if (!isComplete) return <span class="state canceled">Not known</span>;
-  return <span class={`state ${type.backlog ? 'stopped' : 'canceled'}`}>Nobody asks</span>;
+  if (type.isAskedFor) return <span class="state running">Worker connected</span>;
+  if (isForPeople(type)) return <span class="state running">User tasks</span>;
+  if (!isComplete) return <span class="state canceled">Unknown</span>;
+  return <span class={`state ${type.backlog ? 'stopped' : 'canceled'}`}>No worker</span>;
 }
 
 export function Unasked({ type }: { type: JobTypeWorkers }) {
   const { nearest } = type;
   return (
     <p class="problem unasked">
-      Nobody asks for <Exact text={type.jobType} />
-      <OfTenant id={type.tenantId} />, and {counted(type.backlog, 'job waits', 'jobs wait')}.{' '}
-      {nearest ? (
+      No worker is requesting <Exact text={type.jobType} />
+      <OfTenant id={type.tenantId} />, and {counted(type.backlog, 'job is waiting', 'jobs are waiting')}.{' '}
+      {nearest?.likeness === 'OTHER' ? (
+        'Check that the worker is running.'
+      ) : nearest ? (
         <>
-          The nearest type that somebody asks for is <Exact text={nearest.jobType} />
+          The closest type that a worker requests is <Exact text={nearest.jobType} />
           <OfTenant id={nearest.tenantId} />
-          {DIFFERENCES[nearest.likeness]}
-          {nearest.likeness === 'OTHER' ? '' : '.'}
+          {DIFFERENCES[nearest.likeness]}.
         </>
       ) : (
-        'No worker asks for any other type either.'
+        'No worker is requesting any other job type either.'
       )}
     </p>
   );

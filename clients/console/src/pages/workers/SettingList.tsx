@@ -24,11 +24,11 @@ export function SettingList({ settings: { items, pausedProcesses, isComplete } }
     <>
       <h2>Limits and pauses</h2>
       {!items.length && !pausedProcesses.length && (
-        <p class="quiet">There are none. Open a job type to limit or pause it.</p>
+        <p class="quiet">No limits or pauses are set. Open a job type to limit or pause it.</p>
       )}
-      {!isComplete && <p class="quiet">The counts lack a partition that does not answer.</p>}
+      {!isComplete && <p class="quiet">The counts are incomplete because a partition is not responding.</p>}
       {items.length > 0 && (
-        <Table label="Settings of job types">
+        <Table label="Job type settings">
           <thead>
             <tr>
               <th>Job type</th>
@@ -64,7 +64,7 @@ export function SettingList({ settings: { items, pausedProcesses, isComplete } }
         <Table label="Paused processes">
           <thead>
             <tr>
-              <th>Process whose jobs are paused</th>
+              <th>Process with paused jobs</th>
               <th>
                 <span class="hidden">Actions</span>
               </th>
@@ -82,7 +82,7 @@ export function SettingList({ settings: { items, pausedProcesses, isComplete } }
                     kind="plain"
                     busy={busy}
                     disabled={lacks(SUSPEND_INSTANCE, one.processDefinitionId)}
-                    onClick={() => run('Its jobs are handed out again', () => call('DELETE', pathOf(one)))}
+                    onClick={() => run('Jobs resumed', () => call('DELETE', pathOf(one)))}
                   >
                     Resume jobs
                   </Button>
@@ -107,9 +107,12 @@ function PauseProcess() {
     return call('PUT', pathOf({ processDefinitionId, tenantId: chosenTenant() }));
   }
   return (
-    <Dialog title="Pause the jobs of a process" confirm="Pause" done="Its jobs are paused" onConfirm={pause}>
-      <p>Workers get no more jobs of any of its versions. Instances still start, and timers and messages move them.</p>
-      <Field label="Process id">
+    <Dialog title="Pause the jobs of a process" confirm="Pause" done="Jobs paused" onConfirm={pause}>
+      <p>
+        Workers receive no more jobs from any version of this process. Instances still start, timers fire and messages
+        are correlated.
+      </p>
+      <Field label="Process ID">
         <input name="process" required autocomplete="off" />
       </Field>
       <TenantChoice />

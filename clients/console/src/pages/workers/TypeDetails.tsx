@@ -24,7 +24,7 @@ export function TypeDetails({ type }: { type: JobTypeWorkers }) {
   return (
     <>
       <h2>
-        Who asks
+        Workers
         <OfTenant id={tenantId} />
       </h2>
       {pollers.length ? (
@@ -32,8 +32,8 @@ export function TypeDetails({ type }: { type: JobTypeWorkers }) {
           <thead>
             <tr>
               <th>Worker</th>
-              <th>Asks by</th>
-              <th class="number">Waiting now</th>
+              <th>Mode</th>
+              <th class="number">Open requests</th>
               <th>Last seen</th>
             </tr>
           </thead>
@@ -51,12 +51,12 @@ export function TypeDetails({ type }: { type: JobTypeWorkers }) {
           </tbody>
         </Table>
       ) : (
-        <p class="quiet">No worker has asked in the last hour.</p>
+        <p class="quiet">No worker has requested this job type in the last hour.</p>
       )}
       {type.leased > 0 && (
         <p class="problem">
-          {counted(type.leased, 'job waits', 'jobs wait')} for a worker with leases. Other workers do not get a job that
-          was leased once.
+          {counted(type.leased, 'job is waiting', 'jobs are waiting')} for a worker that uses leases. Once a job has
+          been leased, other workers cannot activate it.
         </p>
       )}
       {!!data?.items.length && (
@@ -73,7 +73,7 @@ export function TypeDetails({ type }: { type: JobTypeWorkers }) {
                 <th class="number">Retries</th>
                 <th class="number">Priority</th>
                 <th>Last error</th>
-                <th>Next try</th>
+                <th>Next retry</th>
               </tr>
             </thead>
             <tbody>

@@ -8,7 +8,7 @@ import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { OfTenant } from '../../ui/Exact';
 import { Field } from '../../ui/Field';
-import { count, counted } from '../../ui/format';
+import { counted } from '../../ui/format';
 import { describeLimit, pathOf, type NamedType } from './settings';
 
 export function Held({ setting }: { setting: JobTypeSetting }) {
@@ -22,8 +22,8 @@ export function TypeLimit({ type, setting }: { type: NamedType; setting: JobType
   const { run, busy } = useCommand();
   const lack = lacks(SUSPEND_INSTANCE, '*');
   const limit = setting?.limit;
-  const resume = () => run('Its jobs are handed out again', () => call('DELETE', pathOf(type, 'pause')));
-  const remove = () => run('The limit is removed', () => call('DELETE', pathOf(type, 'limit')));
+  const resume = () => run('Jobs resumed', () => call('DELETE', pathOf(type, 'pause')));
+  const remove = () => run('Limit removed', () => call('DELETE', pathOf(type, 'limit')));
   return (
     <>
       <h2>
@@ -33,11 +33,11 @@ export function TypeLimit({ type, setting }: { type: NamedType; setting: JobType
       {setting && (limit || setting.isPaused) ? (
         <p class="user-text">
           <Held setting={setting} /> {limit && `Limited to ${describeLimit(limit)}. `}
-          {setting.active !== null && `Workers have ${count(setting.active)}. `}
-          {counted(setting.waiting, 'job waits', 'jobs wait')}.
+          {setting.active !== null && `${counted(setting.active, 'job is', 'jobs are')} active. `}
+          {counted(setting.waiting, 'job is waiting', 'jobs are waiting')}.
         </p>
       ) : (
-        <p class="quiet">Workers get as many jobs as they ask for.</p>
+        <p class="quiet">No limit is set. Workers receive as many jobs as they request.</p>
       )}
       <div class="actions">
         <Button disabled={lack} onClick={() => show(<EditLimit type={type} limit={limit} />)}>
@@ -66,10 +66,10 @@ const PauseType = ({ type }: { type: NamedType }) => (
   <Dialog
     title={`Pause “${type.jobType}”`}
     confirm="Pause"
-    done="The job type is paused"
+    done="Job type paused"
     onConfirm={() => call('PUT', pathOf(type, 'pause'))}
   >
-    <p>Workers get no more jobs of this type, and finish those that they have. New jobs wait.</p>
+    <p>Workers receive no more jobs of this type but can complete active jobs. New jobs wait until you resume.</p>
   </Dialog>
 );
 
@@ -89,18 +89,18 @@ function EditLimit({ type, limit }: { type: NamedType; limit?: JobLimit | null }
   );
   const seconds = (limit?.period ?? 1000) / 1000;
   return (
-    <Dialog title={`Limit of “${type.jobType}”`} confirm="Save" done="The limit is set" onConfirm={save}>
-      <p>It holds over the whole cluster. What is left empty is not limited.</p>
-      {jobs('maxActive', 'Jobs at once')}
-      {jobs('rate', 'Jobs in a period')}
+    <Dialog title={`Limit of “${type.jobType}”`} confirm="Save" done="Limit saved" onConfirm={save}>
+      <p>Limits apply across the whole cluster. Enter at least one. An empty field means no limit.</p>
+      {jobs('maxActive', 'Maximum active jobs')}
+      {jobs('rate', 'Maximum jobs per period')}
       <Field label="Period in seconds">
         <input type="number" name="period" min={0.01} max={86_400} step={0.001} defaultValue={`${seconds}`} />
       </Field>
-      <Field label="Key" hint="A variable, such as order.customerId. Jobs take turns by its value.">
+      <Field label="Key" hint="A variable, such as order.customerId. Jobs are activated round-robin across its values.">
         <input name="key" defaultValue={limit?.key ?? ''} autocomplete="off" />
       </Field>
-      {jobs('maxActivePerKey', 'At once for each key')}
-      {jobs('ratePerKey', 'In a period for each key')}
+      {jobs('maxActivePerKey', 'Active jobs per key')}
+      {jobs('ratePerKey', 'Jobs per key and period')}
     </Dialog>
   );
 }

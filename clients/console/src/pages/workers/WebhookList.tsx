@@ -7,12 +7,12 @@ import { count } from '../../ui/format';
 import { Table } from '../../ui/Table';
 
 const SHOWN = 500;
-const STATES = { LISTENING: 'Listens', BROKEN: 'Broken', CONTEXT_TAKEN: 'Address taken' };
+const STATES = { LISTENING: 'Listening', BROKEN: 'Broken', CONTEXT_TAKEN: 'Path in use' };
 const CREDENTIALS = { NONE: '', BASIC: 'Password', APIKEY: 'API key', JWT: 'Token' };
 
 function guards({ authentication, isSigned }: Webhook) {
   if (!authentication) return '–';
-  return [CREDENTIALS[authentication], isSigned && 'Signature'].filter(Boolean).join(', ') || 'Open to all';
+  return [CREDENTIALS[authentication], isSigned && 'Signature'].filter(Boolean).join(', ') || 'None';
 }
 
 export function WebhookList() {
@@ -29,7 +29,7 @@ export function WebhookList() {
       <Table label="Webhooks">
         <thead>
           <tr>
-            {['Address', 'State', 'Methods', 'Guarded by', 'Process', 'Element'].map((name) => (
+            {['Path', 'State', 'Methods', 'Authentication', 'Process', 'Element'].map((name) => (
               <th key={name}>{name}</th>
             ))}
           </tr>

@@ -44,13 +44,13 @@ export default function WorkersPage() {
       <div class="head">
         <div>
           {type && (
-            <nav class="crumbs" aria-label="Path">
+            <nav class="crumbs" aria-label="Breadcrumb">
               <a href={changed(address, { type: null })}>Workers</a>
             </nav>
           )}
           <h1 class="user-text">{type ?? 'Workers'}</h1>
         </div>
-        <Tabs kind="choices" label="Period of rates and failures" tabs={windows} />
+        <Tabs kind="choices" label="Time window for rates and failures" tabs={windows} />
       </div>
       {!data && !error && <Loading />}
       {data && <Answer workers={data} settings={settings} isOne={!!type} />}
@@ -93,7 +93,7 @@ function Answer({ workers, settings, isOne }: { workers: Workers; settings?: Job
   if (!items.length)
     return (
       <Empty title={isOne ? 'No jobs of this type, and no workers' : 'No jobs and no workers'}>
-        A job type is listed once it has jobs, or a worker asks for it.
+        A job type is listed once it has jobs or a worker requests it.
       </Empty>
     );
   const unasked = items.filter((one) => isComplete && isUnserved(one)).slice(0, EXPLAINED);
@@ -101,7 +101,7 @@ function Answer({ workers, settings, isOne }: { workers: Workers; settings?: Job
     <>
       {!isComplete && (
         <p class="quiet" role="status">
-          Not all workers are known: there are too many, or a broker is away.
+          The list of workers is incomplete: there are too many, or a broker is unreachable.
         </p>
       )}
       {unasked.map((one) => (
@@ -141,7 +141,7 @@ function TypeList({ types, minutes, isComplete }: { types: JobTypeWorkers[]; min
             </th>
           ))}
           <th>Workers</th>
-          <th>Last asked</th>
+          <th>Last request</th>
         </tr>
       </thead>
       <tbody>

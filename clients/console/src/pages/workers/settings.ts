@@ -21,13 +21,13 @@ export const pathOf = ({ jobType, tenantId }: NamedType, what: 'limit' | 'pause'
   `job-types/${encodeURIComponent(jobType)}/${what}?tenantId=${encodeURIComponent(tenantId)}`;
 
 export function describeLimit({ maxActive, rate, period, key, maxActivePerKey, ratePerKey }: JobLimit) {
-  const within = period === 1000 ? 'a second' : `in ${span(period)}`;
+  const within = period === 1000 ? 'per second' : `per ${span(period)}`;
   return [
-    maxActive && `${count(maxActive)} at once`,
+    maxActive && `${count(maxActive)} active`,
     rate && `${count(rate)} ${within}`,
-    maxActivePerKey && `${count(maxActivePerKey)} at once for each ${key}`,
+    maxActivePerKey && `${count(maxActivePerKey)} active for each ${key}`,
     ratePerKey && `${count(ratePerKey)} ${within} for each ${key}`,
-    key && !maxActivePerKey && !ratePerKey && `in turn by ${key}`,
+    key && !maxActivePerKey && !ratePerKey && `round-robin by ${key}`,
   ]
     .filter(Boolean)
     .join(', ');
