@@ -127,7 +127,7 @@ test('should tell where messages went, and why one met nobody', async () => {
   await page.goto(`${skep.broker.url}#/messages?state=EXPIRED`);
   await page.getByRole('link', { name: 'Why?' }).click();
   await page.getByText('The names differ in upper and lower case').waitFor();
-  await page.getByText('The correlation keys differ in blanks').waitFor();
+  await page.getByText('The correlation keys differ in whitespace').waitFor();
   await rows(page, 'Closest match').getByRole('link', { name: instances[1] }).waitFor();
   await expectAccessible(page);
   await screenshots(page, 'messages-why');

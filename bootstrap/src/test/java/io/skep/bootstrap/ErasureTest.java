@@ -144,7 +144,7 @@ class ErasureTest {
         // then
         assertEquals(List.of(403, 403), List.of(called.status(), found.status()), called::body);
         assertTrue(called.body().contains("DELETE_PROCESS_INSTANCE"), called::body);
-        assertTrue(called.body().contains("have called"), called::body);
+        assertTrue(called.body().contains("instances called by"), called::body);
         assertFalse(called.body().contains("check"), called::body);
         assertTrue(found.body().contains("'order'"), found::body);
       }

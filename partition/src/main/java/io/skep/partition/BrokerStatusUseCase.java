@@ -122,8 +122,8 @@ final class BrokerStatusUseCase implements NodeStatus {
   private Stream<Check> documentTrouble() {
     DocumentReport report = documents();
     if (!report.diskFailure().isEmpty())
-      return Stream.of(new Check("documents", false, "the disk fails: " + report.diskFailure()));
-    String missing = "documents without a good copy on this broker: " + report.missing();
+      return Stream.of(new Check("documents", false, "disk failure: " + report.diskFailure()));
+    String missing = "documents without an intact copy on this broker: " + report.missing();
     return report.missing() == 0 ? Stream.of() : Stream.of(new Check("documents", true, missing));
   }
 
@@ -151,9 +151,9 @@ final class BrokerStatusUseCase implements NodeStatus {
       if (reports.isEmpty() && !partitions.isSpare())
         return new Check("brokerReady", false, "no partition is open");
       if (!missing.isEmpty()) {
-        return new Check("brokerReady", false, "partitions that take no commands yet: " + missing);
+        return new Check("brokerReady", false, "partitions that do not accept commands yet: " + missing);
       }
-      if (!start.isThrough()) return new Check("brokerReady", false, "the start is not through");
+      if (!start.isThrough()) return new Check("brokerReady", false, "startup is not complete");
       wasReady = true;
     }
     return new Check("brokerReady", true, "");
@@ -171,6 +171,6 @@ final class BrokerStatusUseCase implements NodeStatus {
         new Check("diskSpace", enough, enough ? "" : disk.shortage()),
         ill.isEmpty()
             ? new Check("brokerStatus", true, "")
-            : new Check("brokerStatus", false, "partitions that are not well: " + ill));
+            : new Check("brokerStatus", false, "unhealthy partitions: " + ill));
   }
 }

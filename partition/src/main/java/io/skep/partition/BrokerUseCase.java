@@ -204,7 +204,7 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
           .forEach(
               (nodeId, progress) -> {
                 if (!progress.waitingFor().isEmpty())
-                  waits.add("%s (says broker %d)".formatted(progress.waitingFor(), nodeId));
+                  waits.add("%s (reported by broker %d)".formatted(progress.waitingFor(), nodeId));
               });
     return new LayoutRead(layout, waits.toString(), layouts != null);
   }

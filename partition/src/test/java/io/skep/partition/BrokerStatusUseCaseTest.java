@@ -77,7 +77,7 @@ class BrokerStatusUseCaseTest {
     partitions.add(partition(3, "FOLLOWER", false));
     assertFalse(status.readiness().isUp());
     assertEquals(
-        "partitions that take no commands yet: 2, 3",
+        "partitions that do not accept commands yet: 2, 3",
         status.readiness().checks().getFirst().detail());
 
     // when
@@ -102,7 +102,7 @@ class BrokerStatusUseCaseTest {
     assertTrue(status.readiness().isUp());
     assertTrue(status.liveness().isUp());
     assertFalse(status.health().isUp());
-    assertEquals("partitions that are not well: 1", status.health().checks().getLast().detail());
+    assertEquals("unhealthy partitions: 1", status.health().checks().getLast().detail());
   }
 
   @Test
@@ -155,7 +155,7 @@ class BrokerStatusUseCaseTest {
     assertFalse(status.liveness().isUp());
     assertFalse(status.health().isUp());
     assertEquals(
-        "1 of 1 threads that serve connections have stood still for 30 s or more",
+        "1 of 1 threads that serve connections have been blocked for 30 s or more",
         status.liveness().checks().getLast().detail());
 
     // when
@@ -177,7 +177,7 @@ class BrokerStatusUseCaseTest {
 
     // then
     assertFalse(report.isUp());
-    assertEquals("the start is not through", report.checks().getFirst().detail());
+    assertEquals("startup is not complete", report.checks().getFirst().detail());
   }
 
   @Test

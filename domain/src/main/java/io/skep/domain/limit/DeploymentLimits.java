@@ -50,7 +50,7 @@ public final class DeploymentLimits {
     long max = limit.max() * Math.clamp(heapBytes / HEAP_STEP_BYTES, 1, 1_000L);
     if (count <= max) return;
     throw new LimitExceededException(
-        "Expected at most %d %s, but there are %d. Send less at a time, or set SKEP_MEMORY to more"
+        "Expected at most %d %s, but there are %d. Send less at a time, or increase SKEP_MEMORY"
             .formatted(max, limit.what(), count));
   }
 

@@ -194,7 +194,7 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
                 confirmed();
               });
       case Reply.Refused refused when refused.reason() == Reply.Reason.MALFORMED ->
-          awaitUpgrade("its leader is of an older version");
+          awaitUpgrade("its leader runs an older version");
       default -> failed(describe(reply), PAUSE_MS);
     }
   }
@@ -221,7 +221,7 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
         return;
       }
       case Reply.Answered(Rejection why) -> {
-        rejection = "Nothing of camunda.security.initialization was made: " + why.message();
+        rejection = "camunda.security.initialization was not applied: " + why.message();
         log.error(rejection, null);
       }
       case Reply.Answered _ -> {}
@@ -267,7 +267,7 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
       try {
         listener.run();
       } catch (RuntimeException e) {
-        log.error("Expected to tell of a change of the directory, but that has failed", e);
+        log.error("Failed to notify a listener that users or permissions changed", e);
       }
     }
   }
@@ -297,8 +297,8 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
         .formatted(
             failure,
             current == null
-                ? "Callers who depend on them are turned away"
-                : "The last copy counts for %d more minutes"
+                ? "Requests that depend on them are rejected"
+                : "The last copy remains valid for %d more minutes"
                     .formatted(Math.max(0, OUTAGE_MS - ageMs()) / 60_000));
   }
 
@@ -319,7 +319,7 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
       case Reply.Refused refused -> refused.message();
       case Reply.Answered(Rejection why) -> why.message();
       case Reply.Answered answered ->
-          "the answer is a " + answered.response().getClass().getSimpleName();
+          "the response is a " + answered.response().getClass().getSimpleName();
     };
   }
 }

@@ -65,13 +65,13 @@ final class BackupsUseCase implements Backups {
     if (!store.isOpen())
       throw new BackupException(
           Reason.NO_STORE,
-          "Expected a store for backups, but there is none: set zeebe.broker.data.backup.store on all brokers");
+          "Expected a backup store, but none is configured: set zeebe.broker.data.backup.store on all brokers");
     try {
       return work.run();
     } catch (IOException e) {
       throw new BackupException(
           Reason.STORE_FAILED,
-          "Expected the store for backups to work, but: %s"
+          "Expected the backup store to be available, but: %s"
               .formatted(e.getMessage() == null ? e.toString() : e.getMessage()));
     }
   }
@@ -91,7 +91,7 @@ final class BackupsUseCase implements Backups {
           if (last == 0) return null;
           throw new BackupException(
               Reason.ID_TAKEN,
-              "Expected an id higher than that of the last backup, which is %d, but it is %d"
+              "Expected a backup id higher than the latest one (%d), but it is %d"
                   .formatted(last, backupId));
         });
   }
@@ -119,7 +119,7 @@ final class BackupsUseCase implements Backups {
     Topology topology = membership.topology();
     int partitionCount = topology.partitionCount();
     if (partitionCount == 0)
-      throw new BackupException(Reason.UNREACHABLE, "Expected brokers, but none is known yet");
+      throw new BackupException(Reason.UNREACHABLE, "Expected to reach a broker, but none is known yet");
     if (!isSettledAt(partitionCount)) throw unsettled();
     store.begin(backupId, partitionCount, topology.layout());
     BackupMarked first = markFirst(backupId);
@@ -144,7 +144,7 @@ final class BackupsUseCase implements Backups {
   private static BackupException unsettled() {
     return new BackupException(
         Reason.UNREACHABLE,
-        "Expected the partitions to stay as they are for a backup, but one is being added or deleted: try again in a moment");
+        "Expected to take a backup, but a partition is being added or deleted: try again in a moment");
   }
 
   private BackupMarked markFirst(long backupId) throws IOException {

@@ -59,11 +59,11 @@ final class ClusterChangesUseCase implements ClusterChanges {
     ClusterLayout now = read.layout();
     if (!read.isChangeable())
       throw new ChangeException(
-          Refusal.INVALID, "Expected a broker with its data on disk, but they are in memory");
+          Refusal.INVALID, "Expected a broker that stores its data on disk, but this one keeps it in memory");
     if (now.step() != null)
       throw new ChangeException(
           Refusal.CONFLICT,
-          "Expected no other change, but change %d is at %s. Wait for its end, or cancel it"
+          "Expected no other cluster change in progress, but change %d is at %s. Wait for it to finish, or cancel it"
               .formatted(now.change().id(), now.step().describe()));
     try {
       List<ChangeStep> steps = ChangePlan.steps(now, request);
@@ -83,7 +83,7 @@ final class ClusterChangesUseCase implements ClusterChanges {
       return commit(now.cancel(clock.nowMs()));
     throw new ChangeException(
         Refusal.CONFLICT,
-        "Expected change %d to be under way, but %s is"
+        "Expected change %d to be in progress, but %s is"
             .formatted(changeId, now.step() == null ? "none" : "change " + now.change().id()));
   }
 

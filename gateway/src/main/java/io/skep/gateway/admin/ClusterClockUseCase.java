@@ -57,7 +57,7 @@ final class ClusterClockUseCase implements ClusterClock {
     if (!settings.isClockControlled()) {
       return CompletableFuture.failedStage(
           new NotAllowedException(
-              "Expected a clock that may be moved, but it may not: start the broker with zeebe.clock.controlled=true (ZEEBE_CLOCK_CONTROLLED=true), for tests only"));
+              "Expected to change the clock, but clock control is disabled: start the broker with zeebe.clock.controlled=true (ZEEBE_CLOCK_CONTROLLED=true), for tests only"));
     }
     last =
         last.handle((_, _) -> null).thenCompose(_ -> read()).thenCompose(now -> set(now, change));

@@ -39,7 +39,7 @@ final class ClusterExportingUseCase implements ClusterExporting {
     for (PartitionView partition : cluster.partitions()) {
       if (partition.leader() == null)
         throw new UnreachableException(
-            "Expected the exporters of partition %d, but it has no leader that answers"
+            "Expected to reach the exporters of partition %d, but it has no reachable leader"
                 .formatted(partition.partitionId()));
     }
     var phases = EnumSet.noneOf(ExportPhase.class);

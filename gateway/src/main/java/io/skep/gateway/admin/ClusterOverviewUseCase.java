@@ -93,7 +93,7 @@ final class ClusterOverviewUseCase implements ClusterOverview {
     }
     answer.complete(
         unlisted(
-            "Expected the list of backups within %d s, but it has not come yet: ask again"
+            "Expected the list of backups within %d s, but it is still loading: try again"
                 .formatted(TIMEOUT_MS / 1_000)));
   }
 

@@ -44,7 +44,7 @@ final class ClusterPurgeUseCase implements ClusterPurge {
     if (!settings.isPurgeAllowed()) {
       return CompletableFuture.failedStage(
           new NotAllowedException(
-              "Expected a cluster that may be purged, but it may not: start the broker with skep.broker.purge.enabled=true or zeebe.clock.controlled=true, for tests only"));
+              "Expected to purge the cluster, but purging is disabled: start the broker with skep.broker.purge.enabled=true or zeebe.clock.controlled=true, for tests only"));
     }
     last =
         last.handle((_, _) -> null)
@@ -69,7 +69,7 @@ final class ClusterPurgeUseCase implements ClusterPurge {
               if (round < MOST_ROUNDS) return purge(sent, round + 1);
               return CompletableFuture.failedFuture(
                   new UnreachableException(
-                      "Expected nothing to be left after %d rounds of purging, but clients go on working: stop them first"
+                      "Expected nothing to be left after %d rounds of purging, but clients are still creating data: stop them first"
                           .formatted(round)));
             });
   }

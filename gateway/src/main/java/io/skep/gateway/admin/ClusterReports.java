@@ -77,7 +77,7 @@ record ClusterReports(Topology topology, Map<Integer, Broker> seen, Map<Integer,
     return switch (replies.get(nodeId)) {
       case null ->
           new BrokerView(
-              nodeId, member, BrokerHealth.AWAY, List.of("the other members do not hear from it"));
+              nodeId, member, BrokerHealth.AWAY, List.of("the other members cannot reach it"));
       case Reply.Answered(BrokerReport report) ->
           new BrokerView(
               nodeId,
@@ -92,7 +92,7 @@ record ClusterReports(Topology topology, Map<Integer, Broker> seen, Map<Integer,
               nodeId,
               member,
               BrokerHealth.UNKNOWN,
-              List.of("it is of a former version: ask its Monitoring API how it is"));
+              List.of("it runs an older version: check its health on its monitoring port"));
     };
   }
 

@@ -39,7 +39,7 @@ final class ForwardedBackups implements Backups {
   @Override
   public CompletionStage<Long> lastCompletedMs() {
     return CompletableFuture.failedStage(
-        new BackupException(Reason.NO_STORE, "Expected a broker to be asked, not a gateway"));
+        new BackupException(Reason.NO_STORE, "Expected this request to be sent to a broker, but this is a gateway"));
   }
 
   @Override
@@ -84,7 +84,7 @@ final class ForwardedBackups implements Backups {
           throw new BackupException(Reason.UNREACHABLE, rejection.message());
       case Reply.Answered(var other) ->
           throw new BackupException(
-              Reason.UNREACHABLE, "Expected to be told of backups, but got " + other);
+              Reason.UNREACHABLE, "Expected a backup status, but got " + other);
       case Reply.Refused refused ->
           throw new BackupException(Reason.UNREACHABLE, refused.message());
     };

@@ -33,7 +33,7 @@ final class PartitionTimesUseCase implements PartitionTimes {
     int count = membership.topology().partitionCount();
     if (count == 0)
       return CompletableFuture.failedStage(
-          new UnreachableException("Expected brokers, but none is known yet"));
+          new UnreachableException("Expected to reach a broker, but none is known yet"));
     int first = partitionId.orElse(1);
     if (first < 1 || first > count)
       return CompletableFuture.failedStage(

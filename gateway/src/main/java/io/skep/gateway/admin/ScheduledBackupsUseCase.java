@@ -146,7 +146,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
       if (underWay == 0 && clock.nowMs() >= deleteAtMs) deleteOld();
     } catch (IOException | RuntimeException e) {
       String reason = e.getMessage() == null ? e.toString() : e.getMessage();
-      fail("Expected to take and delete backups as planned, but: " + reason);
+      fail("Expected to take and delete backups on schedule, but: " + reason);
       dueAtMs = clock.nowMs() + RETRY_MS;
       deleteAtMs = dueAtMs;
     }
@@ -171,7 +171,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
     dueAtMs = last == null ? after(0) : dueAfter(last);
     if (underWay == 0 && clock.nowMs() >= dueAtMs) {
       underWay = backups.takeNext(clock.nowMs() / 1_000);
-      log.info("Backup %d was due and has begun".formatted(underWay));
+      log.info("Scheduled backup %d started".formatted(underWay));
     }
   }
 
@@ -245,12 +245,12 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
       if (!isOld) continue;
       try {
         store.delete(id);
-        log.info("Backup %d was deleted, as newer ones are there".formatted(id));
+        log.info("Backup %d was deleted by the retention policy".formatted(id));
       } catch (IOException e) {
         // It may be locked. That holds up neither the deletion of others nor the next backup.
         if (refusal.isEmpty())
           refusal =
-              "Expected to delete old backup %d, but: %s. It is tried again within an hour"
+              "Expected to delete old backup %d, but: %s. Retrying within an hour"
                   .formatted(id, e.getMessage());
       }
     }

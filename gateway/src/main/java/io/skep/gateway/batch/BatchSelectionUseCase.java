@@ -203,7 +203,7 @@ final class BatchSelectionUseCase implements BatchSelection {
               if (items.size() <= Batches.MAX_ITEMS) return completedFuture(null);
               throw new QueryRejectedException(
                   Rejection.Reason.INVALID_ARGUMENT,
-                  "Expected a filter for at most %d items, but it finds more: narrow it down"
+                  "Expected the filter to match at most %d items, but it matches more: narrow it down"
                       .formatted(Batches.MAX_ITEMS));
             })
         .thenApply(_ -> items);

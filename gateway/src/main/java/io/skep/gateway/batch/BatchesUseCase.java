@@ -109,7 +109,7 @@ final class BatchesUseCase implements Batches {
         });
     if (missing.length() == 0) return key;
     throw inPart(
-        "Expected batch operation '%d' to begin on all partitions, but it is known to run on some only (%s): look at its items, or cancel it, before you ask again"
+        "Expected batch operation '%d' to start on all partitions, but only some have confirmed it (%s): check its items, or cancel it, before you try again"
             .formatted(key, missing));
   }
 
@@ -176,7 +176,7 @@ final class BatchesUseCase implements Batches {
     }
     if (failed != null && isAnyDone) {
       throw inPart(
-          "Expected to change batch operation '%d' on all partitions, but only some have confirmed it (%s): ask again"
+          "Expected to change batch operation '%d' on all partitions, but only some have confirmed it (%s): try again"
               .formatted(batchKey, refused(failed).getMessage()));
     }
     if (failed != null) throw refused(failed);

@@ -73,7 +73,7 @@ final class ResourceHistoryUseCase implements ResourceHistory {
         && told.reply() instanceof Reply.Answered(Rejection rejection)
         && rejection.reason() == Rejection.Reason.INVALID_STATE) return Optional.empty();
     String message =
-        "Expected to delete the history of resource '%d', which is deleted itself, but: %s. Delete what is left by a filter, with POST /v2/process-instances/deletion or /v2/decision-instances/deletion"
+        "Expected to delete the history of resource '%d', but: %s. The resource itself was deleted. Delete the remaining history by filter, with POST /v2/process-instances/deletion or /v2/decision-instances/deletion"
             .formatted(resourceKey, requireNonNull(cause).getMessage());
     throw new ReadingException(message, new Reply.Refused(Reply.Reason.INTERRUPTED, message, -1));
   }

@@ -88,7 +88,7 @@ final class CommandDelivery {
       listener.onReply(
           new Refused(
               Reason.UNREACHABLE,
-              "Expected a gateway that goes on serving, but it is stopping",
+              "Expected the gateway to be running, but it is shutting down",
               -1));
       return;
     }
@@ -164,7 +164,7 @@ final class CommandDelivery {
       return malformed;
     return new Refused(
         Reason.MALFORMED,
-        "Expected all brokers to run this version of Skep before this call, but an older one cannot read it: upgrade them, then try again. It said: "
+        "Expected all brokers to run this version of Skep before this call, but an older one cannot read it: upgrade them, then try again. Cause: "
             + malformed.message(),
         -1);
   }
@@ -179,7 +179,7 @@ final class CommandDelivery {
     hindrance =
         new Refused(
             Reason.UNREACHABLE,
-            "Expected to check that the business id is unique, but uniqueness was just switched on and not all partitions have told of their instances yet: try again",
+            "Expected to check that the business id is unique, but uniqueness was just enabled and not all partitions have reported their instances yet: try again",
             -1);
     backOff(leftMs());
   }
@@ -194,7 +194,7 @@ final class CommandDelivery {
       listener.onReply(
           new Refused(
               Reason.RESOURCE_EXHAUSTED,
-              "Expected to run the command on one of %d partitions, but each that has a leader refused it, please try again later; the last said: %s"
+              "Expected to run the command on one of %d partitions, but every partition with a leader rejected it, please try again later. Last error: %s"
                   .formatted(topology.partitionCount(), busy.message()),
               -1));
       return;

@@ -132,8 +132,8 @@ final class LeaderCallsUseCase implements LeaderCalls {
       if (isLost(membership.topology()) && end()) {
         listener.onReply(
             interruption(
-                "it no longer leads it and was not reached",
-                "it was lost, or another leads since: the command may or may not have been run"));
+                "it is no longer the leader and the command was not sent",
+                "it became unreachable or the leader changed: the command may or may not have been run"));
       }
     }
 
@@ -141,8 +141,8 @@ final class LeaderCallsUseCase implements LeaderCalls {
       if (!end()) return;
       listener.onReply(
           interruption(
-              "this gateway stops and had not reached it",
-              "this gateway stops before it did: the command may or may not have been run"));
+              "this gateway is shutting down and the command was not sent",
+              "this gateway is shutting down: the command may or may not have been run"));
     }
 
     /// @param unsent what hindered a command that had not left
@@ -153,12 +153,12 @@ final class LeaderCallsUseCase implements LeaderCalls {
       return taken != null && taken.abandon()
           ? new Refused(
               Reason.UNREACHABLE,
-              "Expected broker %d to take a command for partition %d, but %s"
+              "Expected broker %d to accept a command for partition %d, but %s"
                   .formatted(nodeId, partitionId, unsent),
               -1)
           : new Refused(
               Reason.INTERRUPTED,
-              "Expected broker %d to answer for partition %d, but %s"
+              "Expected broker %d to respond for partition %d, but %s"
                   .formatted(nodeId, partitionId, sent),
               -1);
     }

@@ -139,7 +139,7 @@ final class DirectoryChangesUseCase implements DirectoryChanges {
                     failure instanceof RejectedExecutionException
                         ? new DirectoryException(
                             Reason.RESOURCE_EXHAUSTED,
-                            "Expected to hash a password, but too many wait for that: try again later")
+                            "Expected to hash a password, but too many requests are queued for hashing: try again later")
                         : failure));
   }
 
@@ -148,7 +148,7 @@ final class DirectoryChangesUseCase implements DirectoryChanges {
     if (external.isInFile(username))
       throw new DirectoryException(
           reason,
-          "Expected to %s user '%s', but it is in the users file: edit that"
+          "Expected to %s user '%s', but the user is defined in the users file: edit that file"
               .formatted(verb, username));
   }
 
@@ -194,10 +194,10 @@ final class DirectoryChangesUseCase implements DirectoryChanges {
       throw invalid(
           "Expected %s to match %s, but it is '%s'".formatted(field, settings.idPattern(), id));
     if (id.equals(".") || id.equals(".."))
-      throw invalid("Expected a %s that can stand in a path, but it is '%s'".formatted(field, id));
+      throw invalid("Expected a %s that can be used in a URL path, but it is '%s'".formatted(field, id));
     if (identity instanceof User && id.contains(":"))
       throw invalid(
-          "Expected a username without ':', which ends it in credentials, but it is '%s'"
+          "Expected a username without ':', which separates it from the password in Basic authentication, but it is '%s'"
               .formatted(id));
   }
 
@@ -248,7 +248,7 @@ final class DirectoryChangesUseCase implements DirectoryChanges {
           // To say that it is done would hide that the user keeps the role.
           throw new DirectoryException(
               Reason.INVALID_STATE,
-              "Expected to take role '%s' from user '%s', but the users file gives it: edit that first"
+              "Expected to unassign role '%s' from user '%s', but the users file assigns it: edit that file first"
                   .formatted(member.holderId(), member.memberId()));
         });
   }

@@ -36,7 +36,7 @@ final class DirectoryGuard {
     if (permit.resourceType() == ResourceType.TENANT && !settings.isTenantApiEnabled()) {
       throw new DirectoryException(
           Reason.FORBIDDEN,
-          "Expected the calls of tenants to be enabled, but camunda.security.multi-tenancy.api-enabled is false");
+          "Expected the tenant API to be enabled, but camunda.security.multi-tenancy.api-enabled is false");
     }
     return asker.scope().grants().reach(permit);
   }
@@ -45,7 +45,7 @@ final class DirectoryGuard {
   void check(Asker asker, Operation operation, String id) {
     if (reach(asker, operation).has(id)) return;
     String reason =
-        "Expected '%s' to have the permission %s for '%s', but it has not"
+        "Expected '%s' to have the permission %s for '%s', but the permission is missing"
             .formatted(asker.caller().name(), operation.permits().getFirst(), id);
     access.refused(new Refusal(asker.caller(), operation, asker.call(), reason));
     throw new DirectoryException(Reason.FORBIDDEN, reason);

@@ -52,7 +52,7 @@ final class Explainer {
     if (!reasons.isEmpty()
         && reasons.stream().allMatch(each -> each.authorization().property() != null))
       notes.add(
-          "This holds only for tasks of which they are the assignee or a candidate, as the authorizations say.");
+          "This applies only to tasks for which they are the assignee or a candidate, as the authorizations specify.");
     boolean isAllowed = isAllowedByRoles(permit) || isOpen || !reasons.isEmpty();
     return new Explanation(
         standing,
@@ -114,7 +114,7 @@ final class Explainer {
     }
     if (!held.isEmpty())
       notes.add(
-          "%s a part of this is allowed on every resource: %s."
+          "%s some of these operations are allowed on every resource: %s."
               .formatted(roles, words(held.stream(), ", ")));
     return false;
   }
@@ -123,7 +123,7 @@ final class Explainer {
     boolean isOnAll = permit.countsOnAllOnly() || id.equals(Reach.WILDCARD);
     String where = isOnAll ? " for *" : id.isEmpty() ? "" : " for '%s' or *".formatted(id);
     Owner self = memberships.self();
-    return "No authorization gives %s%s to the %s '%s', or to anything that it belongs to."
+    return "No authorization grants %s%s to the %s '%s', directly or through a membership."
         .formatted(permit, where, words(Stream.of(self.type()), ""), self.id());
   }
 

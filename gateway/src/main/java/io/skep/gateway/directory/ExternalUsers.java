@@ -53,6 +53,6 @@ final class ExternalUsers {
     if (access.callers() != null) return;
     throw new DirectoryException(
         Reason.NOT_IMPLEMENTED,
-        "Expected users that are kept here, but an identity provider keeps them: ask it");
+        "Expected users to be managed by Skep, but an identity provider manages them: use the identity provider");
   }
 }

@@ -70,7 +70,7 @@ final class CheckedDownload implements DocumentStore.Download {
     return cause instanceof DamagedContentException
         ? new DocumentException(
             Reason.DAMAGED,
-            "Expected document '%s' to be as it was uploaded, but it is damaged: delete it, and upload it again (%s)"
+            "Expected document '%s' to match the uploaded content, but it is damaged: delete it, and upload it again (%s)"
                 .formatted(id, cause.getMessage()))
         : new DocumentException(
             Reason.INTERNAL,

@@ -17,7 +17,7 @@ final class DirectoryUpload implements ContentSink {
     if (!directory.isSet()) {
       throw new DocumentException(
           Reason.UNAVAILABLE,
-          "Expected all brokers to run this version of Skep before a document is uploaded here, but some run an older one or have not been heard of: upgrade them, then try again");
+          "Expected all brokers to run this version of Skep before a document is uploaded here, but some run an older one or have not reported their version: upgrade them, then try again");
     }
     roomBytes =
         maxBytes - directory.list().stream().mapToLong(DocumentDirectory.Entry::bytes).sum();

@@ -106,12 +106,12 @@ final class DocumentImportUseCase implements DocumentImport {
       for (List<Entry> batch : entries.stream().gather(Gatherers.windowFixed(BATCH)).toList())
         if (!lookAt(batch)) return false;
       if (imported > 0)
-        log.info("%d documents of this process's directory are imported".formatted(imported));
+        log.info("Imported %d documents from this node's local document directory".formatted(imported));
       imported = 0;
     } catch (DocumentException _) {
       return false;
     } catch (IOException | RuntimeException e) {
-      if (!isFailing) log.error("Expected to import the documents of this process's directory", e);
+      if (!isFailing) log.error("Failed to import the documents from this node's local document directory", e);
       isFailing = true;
     }
     return true;
@@ -184,7 +184,7 @@ final class DocumentImportUseCase implements DocumentImport {
   private void skip(Entry entry, @Nullable String why) {
     if (reported.add(entry))
       log.warn(
-          "Document '%s' of this process's directory is not imported: %s"
+          "Document '%s' from this node's local document directory was not imported: %s"
               .formatted(entry.id(), why));
   }
 }

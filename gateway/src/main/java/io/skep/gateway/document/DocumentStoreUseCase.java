@@ -156,7 +156,7 @@ final class DocumentStoreUseCase implements DocumentStore {
     }
     throw new DocumentException(
         Reason.UNAVAILABLE,
-        "Expected fewer than %d downloads of large documents at a time, but there are as many: try again later"
+        "Expected fewer than %d concurrent downloads of large documents, but the limit is reached: try again later"
             .formatted(MAX_DOWNLOADS));
   }
 

@@ -47,12 +47,12 @@ final class ReplicaReader implements CheckedDownload.Pieces {
     boolean isLost = denials >= calls.replicaCount();
     throw new DocumentException(
         isLost ? Reason.DAMAGED : Reason.UNAVAILABLE,
-        "Expected a good copy of document '%s', but %s (%s)"
+        "Expected an intact copy of document '%s', but %s (%s)"
             .formatted(
                 document.id(),
                 isLost
                     ? "no broker has one: delete it, and upload it again"
-                    : "no broker that answers has one: try again later",
+                    : "no reachable broker has one: try again later",
                 String.join("; ", failures)));
   }
 

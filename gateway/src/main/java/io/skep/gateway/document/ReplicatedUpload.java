@@ -90,7 +90,7 @@ final class ReplicatedUpload implements ContentSink {
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("this process stops");
+      throw new InterruptedIOException("this node is shutting down");
     }
     replicas = written;
     if (written.size() >= majority) return;
@@ -101,7 +101,7 @@ final class ReplicatedUpload implements ContentSink {
                 majority,
                 replicaCount,
                 written.size(),
-                failures.isEmpty() ? "the others are not up" : String.join("; ", failures)));
+                failures.isEmpty() ? "the other brokers are unavailable" : String.join("; ", failures)));
   }
 
   @Override

@@ -41,7 +41,7 @@ final class NearMiss {
       add(
           Kind.TENANT,
           2,
-          "The message is of the tenant '%s', but the process is of '%s'."
+          "The message belongs to tenant '%s', but the process belongs to tenant '%s'."
               .formatted(tenant, other.tenantId()));
   }
 
@@ -93,7 +93,7 @@ final class NearMiss {
       miss.add(
           Kind.TOO_EARLY,
           1,
-          "The message came too early: start events take only messages that come after their deployment.");
+          "The message came too early: start events receive only messages that are published after the process is deployed.");
     return miss;
   }
 
@@ -117,10 +117,10 @@ final class NearMiss {
 
   private Likeness compareName(String sent, String awaited) {
     Likeness likeness = Likeness.of(sent, awaited);
-    String both = "the message is named '%s', but '%s' is awaited.".formatted(sent, awaited);
+    String both = "the message is named '%s', but the subscription expects '%s'.".formatted(sent, awaited);
     switch (likeness) {
       case SAME -> {}
-      case BLANKS -> add(Kind.NAME_BLANKS, 2, "The names differ in blanks: " + both);
+      case BLANKS -> add(Kind.NAME_BLANKS, 2, "The names differ in whitespace: " + both);
       case CASE -> add(Kind.NAME_CASE, 2, "The names differ in upper and lower case: " + both);
       case SPELLING -> add(Kind.NAME, 3, "The names differ in spelling: " + both);
       case OTHER -> add(Kind.NAME, 7, "The names differ: " + both);
@@ -133,12 +133,12 @@ final class NearMiss {
   private Likeness compareKey(String sent, String awaited) {
     Likeness likeness = Likeness.of(sent, awaited);
     String both =
-        "the message has %s, but '%s' is awaited."
+        "the message has %s, but the subscription expects '%s'."
             .formatted(sent.isEmpty() ? "none" : "'" + sent + "'", awaited);
     switch (likeness) {
       case SAME -> {}
       case BLANKS ->
-          add(Kind.CORRELATION_KEY_BLANKS, 2, "The correlation keys differ in blanks: " + both);
+          add(Kind.CORRELATION_KEY_BLANKS, 2, "The correlation keys differ in whitespace: " + both);
       case CASE ->
           add(
               Kind.CORRELATION_KEY_CASE,
@@ -182,7 +182,7 @@ final class NearMiss {
           "The message came too late: %s at %s."
               .formatted(
                   state == MessageSubscriptionState.CORRELATED
-                      ? "the instance had got another one"
+                      ? "the instance had already received another message"
                       : "the instance had stopped waiting",
                   Instant.ofEpochMilli(changedMs)));
     } else if (changedMs >= deadlineMs && (fits || (isNew && changedMs > deadlineMs))) {
@@ -197,7 +197,7 @@ final class NearMiss {
       add(
           Kind.NOT_READY,
           0,
-          "Name and correlation key fit, but the instance could not take the message: it was suspended, or was just beginning or ceasing to wait.");
+          "The name and correlation key match, but the instance could not receive the message: it was suspended, or its subscription was being opened or closed.");
     }
   }
 

@@ -114,7 +114,7 @@ final class RestartsUseCase implements Restarts {
               if (found.size() <= MAX_INSTANCES) return completedFuture(null);
               throw new QueryRejectedException(
                   Rejection.Reason.INVALID_ARGUMENT,
-                  "Expected a filter for at most %d ended instances, but it finds more: narrow it down, or use 'skep restart'"
+                  "Expected the filter to match at most %d ended instances, but it matches more: narrow it down, or use 'skep restart'"
                       .formatted(MAX_INSTANCES));
             })
         .thenCompose(
@@ -206,7 +206,7 @@ final class RestartsUseCase implements Restarts {
         var full =
             new Rejection(
                 Rejection.Reason.INVALID_STATE,
-                "Expected room for the tag that marks a restart, but instance '%d' has %d tags. With 'again' it is restarted without the mark"
+                "Expected room for the tag that marks a restart, but instance '%d' has %d tags. Set 'again' to restart it without that tag"
                     .formatted(ended.id(), InstanceDetails.MAX_TAGS));
         return completedFuture(new Result.NotRestarted(ended.id(), new Reply.Answered(full)));
       }
@@ -278,7 +278,7 @@ final class RestartsUseCase implements Restarts {
                 reader.startEvents(xml, requireNonNull(PROCESS_DEFINITION_ID.of(ended)));
             if (ids.size() > 1) {
               String why =
-                  "Expected to know at which of the start events %s instance '%d' began, but it was imported or began at an element. Name the element behind one of them, by 'startInstructions' or --at"
+                  "Expected to know at which of the start events %s instance '%d' started, but it was imported or started at another element. Specify the element after one of them with 'startInstructions' or --at"
                       .formatted(String.join(", ", ids), ended.id());
               throw new ReadingException(
                   why, new Reply.Answered(new Rejection(Rejection.Reason.INVALID_STATE, why)));

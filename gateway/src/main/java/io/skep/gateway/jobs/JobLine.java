@@ -232,7 +232,7 @@ final class JobLine {
       request.fail(
           new Refused(
               Reason.RESOURCE_EXHAUSTED,
-              "Expected to activate jobs of type '%s', but there were none where there was time to look, and at least one partition had too much to do, please try again later"
+              "Expected to activate jobs of type '%s', but no jobs were found and at least one partition is overloaded, please try again later"
                   .formatted(type),
               -1));
     } else if (request.waitMs < 0) {

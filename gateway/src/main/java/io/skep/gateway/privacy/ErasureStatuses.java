@@ -73,7 +73,7 @@ final class ErasureStatuses {
       if (report == null || report.history() == null)
         places =
             isErased || partition.leader() == null
-                ? List.of("all its files: it is away or starting")
+                ? List.of("all its files: it is unreachable or starting")
                 : List.of();
       else if ((own == null ? 0 : own.position()) < position)
         places = List.of("all its files: it has not caught up with the erasure");

@@ -91,7 +91,7 @@ final class ErasuresUseCase implements Erasures {
     TenantScope scope = callers.masking(MaskedVariables.NONE);
     var items = new LinkedHashMap<Long, BatchItem>();
     return selectAllOrNone(
-            scope, scope, filter, "instances of the process '%s' that the filter finds"::formatted)
+            scope, scope, filter, "instances of the process '%s' that match the filter"::formatted)
         .thenCompose(found -> addWithCalled(scope, found, items))
         .thenCompose(_ -> ErasedDocuments.find(queries, scope, items.keySet()))
         .thenCombine(
@@ -109,7 +109,7 @@ final class ErasuresUseCase implements Erasures {
     if (items.size() > Batches.MAX_ITEMS) {
       throw new QueryRejectedException(
           Rejection.Reason.INVALID_ARGUMENT,
-          "Expected a filter for at most %d instances with those that they have called, but it finds more: narrow it down"
+          "Expected the filter to match at most %d instances, including called instances, but it matches more: narrow it down"
               .formatted(Batches.MAX_ITEMS));
     }
     CompletionStage<Void> done = completedFuture(null);
@@ -122,7 +122,7 @@ final class ErasuresUseCase implements Erasures {
                           scope,
                           scope.granting(Grants.ALL),
                           PARENT_PROCESS_INSTANCE_KEY.in(parents),
-                          _ -> "instances that those of the filter have called"))
+                          _ -> "instances called by the instances that match the filter"))
               .thenCompose(called -> addWithCalled(scope, called, items));
     }
     return done;

@@ -58,7 +58,7 @@ final class HistoryStatusesUseCase implements HistoryStatuses {
             case Reply.Answered(var other) ->
                 answer.completeExceptionally(
                     new ReadingException(
-                        "Expected the status of a history, but the answer is " + other, reply));
+                        "Expected a history status, but the response is " + other, reply));
           }
         });
     return answer;

@@ -233,7 +233,7 @@ final class PartitionQueries {
     return refused(
         new Reply.Refused(
             Reply.Reason.TIMEOUT,
-            "Expected the client to wait for its search, but it has gone",
+            "Expected the client to wait for its search, but it disconnected",
             -1));
   }
 
@@ -277,11 +277,11 @@ final class PartitionQueries {
           // A history rejects so only what it cannot read.
           case Reply.Answered(Rejection rejection)
               when rejection.reason() == Rejection.Reason.INVALID_ARGUMENT ->
-              "Expected all brokers to run this version of Skep before this search, but an older one cannot read it: upgrade them, then try again. It said: "
+              "Expected all brokers to run this version of Skep before this search, but an older one cannot read it: upgrade them, then try again. Cause: "
                   + rejection.message();
           case Reply.Answered(Rejection rejection) -> rejection.message();
           case Reply.Answered answered ->
-              "Expected what the history knows, but the answer is a "
+              "Expected a search result, but the response is a "
                   + answered.response().getClass().getSimpleName();
         },
         reply);

@@ -109,7 +109,7 @@ final class JobSecretsUseCase implements JobSecrets {
 
   /// Without its size, which would tell that of the values.
   private static String tooLarge(ActivatedJob job, int maxBytes) {
-    return "Expected job '%d' to fit into a message of %d bytes, but with its secrets it does not. Have its worker fetch only the variables that it needs, then resolve the incident"
+    return "Expected job '%d' to fit into a message of %d bytes, but with its secrets it does not. Configure its worker to fetch only the variables that it needs, then resolve the incident"
         .formatted(job.key(), maxBytes);
   }
 

@@ -96,7 +96,7 @@ final class SecretLookups {
   private static String problemOf(Throwable failure) {
     return failure instanceof SecretStoreException
         ? String.valueOf(failure.getMessage())
-        : "Expected to read the store of secrets, but there was a fault: "
+        : "Expected to read the secret store, but an error occurred: "
             + failure.getClass().getSimpleName();
   }
 
@@ -124,7 +124,7 @@ final class SecretLookups {
     metrics.secretStoreFailed();
     result.completeExceptionally(
         new SecretStoreException(
-            "Expected the store of secrets to answer within %d ms, but it has not"
+            "Expected the secret store to respond within %d ms, but it timed out"
                 .formatted(PATIENCE_MS)));
   }
 

@@ -87,7 +87,7 @@ final class SecretReadsUseCase implements SecretReads {
       return new Unresolved(
           reference,
           Code.ACCESS_DENIED,
-          "Expected a caller with credentials, but this API asks for none. Protect it, or set %s to true"
+          "Expected an authenticated caller, but authentication is disabled for this API. Enable it, or set %s to true"
               .formatted(SecretSettings.ANONYMOUS_KEY));
     if (grants.reach(REVEAL).has(reference)) return null;
     return new Unresolved(

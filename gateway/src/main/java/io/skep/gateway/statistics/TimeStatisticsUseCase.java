@@ -202,7 +202,7 @@ final class TimeStatisticsUseCase implements TimeStatistics {
             && rejection.reason() == Rejection.Reason.INVALID_ARGUMENT
         ? new QueryRejectedException(
             Rejection.Reason.INVALID_STATE,
-            "Expected brokers that count over time, but one is of a former version: finish the upgrade")
+            "Expected all brokers to support statistics over time, but one runs an older version: finish the upgrade")
         : failure;
   }
 

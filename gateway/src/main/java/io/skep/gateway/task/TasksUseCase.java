@@ -277,7 +277,7 @@ final class TasksUseCase implements Tasks {
             .formatted(
                 assignee,
                 isJob
-                    ? "Leave it to them, or set allowOverride"
+                    ? "Only the assignee can complete it, unless you set allowOverride"
                     : "Claim it first, or set allowOverride"));
   }
 

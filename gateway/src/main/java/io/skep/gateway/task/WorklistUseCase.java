@@ -153,7 +153,7 @@ final class WorklistUseCase implements Worklist {
       return CompletableFuture.failedStage(
           new QueryRejectedException(
               Rejection.Reason.INVALID_ARGUMENT,
-              "Expected an assignee, but there is none. Only a user who has signed in may leave it out"));
+              "Expected an assignee, but there is none. Only a signed-in user can omit it"));
     }
     var command = new AssignUserTask(taskKey, name, allowOverride, "");
     return open(scope, taskKey, TaskAction.CLAIM, TaskAction.UPDATE)

@@ -57,7 +57,7 @@ final class ImportRun {
         result(
             ImportStatus.FAILED,
             "$",
-            "Expected a cluster that takes imports, but it has failed to take another of this request: send it again");
+            "Expected to import this instance, but it was skipped after another instance of this request failed: send it again");
     results.addAll(Collections.nCopies(instances.size(), notSent));
     for (int i = 0; i < instances.size(); i++) {
       String tenantId = ImportId.of(instances.get(i)).tenantId();
@@ -69,7 +69,7 @@ final class ImportRun {
             result(
                 ImportStatus.REFUSED,
                 "$",
-                "Expected the value of the variable '%s', but the instance has its mask. Export it from a source that does not mask it"
+                "Expected the value of the variable '%s', but it is masked in the export. Export it from a source that does not mask it"
                     .formatted(masked)));
       else if (problem == null)
         unsent.add(new Item(i, new ImportInstance(instances.get(i), options)));

@@ -51,7 +51,7 @@ final class TransfersUseCase implements Transfers {
       if (!readable.has(processId))
         throw new ReadForbiddenException(
             List.of(CommandPermits.READ_INSTANCE),
-            "process instance with key '%d' and those it has called".formatted(key));
+            "process instance with key '%d' and its called instances".formatted(key));
     if (export.refusal() != null) throw rejected(export.refusal());
     return export.instance();
   }

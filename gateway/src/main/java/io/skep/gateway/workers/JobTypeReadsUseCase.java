@@ -46,7 +46,7 @@ final class JobTypeReadsUseCase implements JobTypeReads {
       return CompletableFuture.completedFuture(new Overview(List.of(), List.of(), true));
     if (!(reply instanceof Reply.Answered(JobTypesRead first)))
       throw new ReadingException(
-          "Expected the settings of job types, but partition 1 did not tell them", reply);
+          "Expected the job type settings, but partition 1 did not return them", reply);
     var settings = first.settings().stream().filter(each -> scope.sees(each.tenantId())).toList();
     var paused =
         first.pausedProcesses().stream().filter(each -> scope.sees(each.tenantId())).toList();

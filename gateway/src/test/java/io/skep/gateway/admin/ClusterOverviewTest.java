@@ -168,7 +168,7 @@ class ClusterOverviewTest {
     BackupsView later = ask(well(), well(), well()).resultNow().backups();
 
     // then
-    assertTrue(first.resultNow().backups().problem().contains("has not come yet"));
+    assertTrue(first.resultNow().backups().problem().contains("is still loading"));
     assertTrue(second.resultNow().isHealthy());
     assertEquals(1, listings.size());
     assertEquals(25, later.total());

@@ -248,7 +248,7 @@ class PartitionQueriesTest {
 
     // then
     String message = failure(found).getMessage();
-    assertTrue(message.endsWith("upgrade them, then try again. It said: no such field"), message);
+    assertTrue(message.endsWith("upgrade them, then try again. Cause: no such field"), message);
   }
 
   @Test

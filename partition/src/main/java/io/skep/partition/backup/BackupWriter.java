@@ -87,7 +87,7 @@ public final class BackupWriter implements LeaderDuty {
     if (store.isEmpty()) return;
     if (!store.get().isOpen()) {
       log.warn(
-          "Expected a store for partition %d of backup %d, but this broker has none: set zeebe.broker.data.backup.* on all brokers"
+          "Expected a backup store for partition %d of backup %d, but this broker has none: set zeebe.broker.data.backup.* on all brokers"
               .formatted(partitionId, backupId));
       return;
     }
@@ -138,13 +138,13 @@ public final class BackupWriter implements LeaderDuty {
     try {
       BackupStore.Source source = () -> partition.copy(index, parent -> copy(files, parent));
       if (store.get().store(backupId, partitionId, base, position, source))
-        log.info("Partition %d is in backup %d".formatted(partitionId, backupId));
+        log.info("Partition %d was saved to backup %d".formatted(partitionId, backupId));
       else
         log.info(
-            "Partition %d is no part of backup %d: it was added since, or this broker's store has no such backup"
+            "Partition %d is not part of backup %d: it was added after the backup started, or this broker's store has no such backup"
                 .formatted(partitionId, backupId));
     } catch (IOException | RuntimeException e) {
-      log.error("Expected partition %d to be in backup %d".formatted(partitionId, backupId), e);
+      log.error("Failed to save partition %d to backup %d".formatted(partitionId, backupId), e);
     } finally {
       files.values().forEach(BackupAddition.Held::close);
     }

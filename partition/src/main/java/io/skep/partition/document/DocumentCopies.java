@@ -80,8 +80,8 @@ public final class DocumentCopies implements BackupAddition {
           try {
             reply = replyTo(request);
           } catch (RuntimeException e) {
-            log.error("Expected to answer a " + request.getClass().getSimpleName(), e);
-            reply = refused(Reply.Reason.INTERNAL, "Expected an answer, but met a fault: " + e);
+            log.error("Failed to handle a " + request.getClass().getSimpleName(), e);
+            reply = refused(Reply.Reason.INTERNAL, "Expected to handle the request, but an error occurred: " + e);
           }
           listener.onReply(reply);
         });
@@ -105,7 +105,7 @@ public final class DocumentCopies implements BackupAddition {
 
   private Reply write(WriteContent piece) {
     if (!room.isEnoughToReplicate())
-      return refused(Reply.Reason.RESOURCE_EXHAUSTED, "its disk has no room");
+      return refused(Reply.Reason.RESOURCE_EXHAUSTED, "its disk is full");
     try {
       files.append(piece.name(), piece.offset(), piece.bytes());
       if (!piece.hash().isEmpty())
@@ -115,7 +115,7 @@ public final class DocumentCopies implements BackupAddition {
       return refused(Reply.Reason.INTERNAL, e.getMessage());
     } catch (IOException e) {
       diskFailed(e);
-      return refused(Reply.Reason.INTERNAL, "its disk fails: " + e);
+      return refused(Reply.Reason.INTERNAL, "its disk failed: " + e);
     }
   }
 
@@ -129,7 +129,7 @@ public final class DocumentCopies implements BackupAddition {
       unreadable(content, e);
       return e instanceof DamagedContentException
           ? new Reply.Answered(new Rejection(Rejection.Reason.NOT_FOUND, e.getMessage()))
-          : refused(Reply.Reason.INTERNAL, "its disk fails: " + e);
+          : refused(Reply.Reason.INTERNAL, "its disk failed: " + e);
     }
   }
 
@@ -166,7 +166,7 @@ public final class DocumentCopies implements BackupAddition {
     boolean isNew = diskFailure.isEmpty();
     diskFailure = cause.toString();
     if (!isNew) return;
-    log.error("Expected to read and write the files of documents, but the disk fails", cause);
+    log.error("Failed to read or write document files because of a disk error", cause);
     wakeKeeper();
   }
 
@@ -180,7 +180,7 @@ public final class DocumentCopies implements BackupAddition {
       return false;
     }
     diskFailure = "";
-    log.info("The disk of documents works again");
+    log.info("The disk that stores documents is working again");
     return true;
   }
 

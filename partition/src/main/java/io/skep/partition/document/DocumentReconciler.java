@@ -140,7 +140,7 @@ final class DocumentReconciler {
       restMs = RETRY_MS;
       return 0;
     } catch (RuntimeException e) {
-      log.error("Expected to look after the files of documents", e);
+      log.error("Failed to reconcile the document files", e);
       return LOOK_MS;
     }
   }

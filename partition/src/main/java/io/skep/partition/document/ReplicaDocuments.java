@@ -204,7 +204,7 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
       return new Reply.Answered(new Answer.Done(keeper.countMissing(listing, sources)));
     } catch (IOException e) {
       copies.diskFailed(e);
-      return new Reply.Refused(Reply.Reason.INTERNAL, "its disk fails: " + e, -1);
+      return new Reply.Refused(Reply.Reason.INTERNAL, "its disk failed: " + e, -1);
     }
   }
 
@@ -222,7 +222,7 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
       var reply = new CompletableFuture<Reply>();
       brokers.get().send(broker, Document.PARTITION, request, ANSWER_MS, reply::complete);
       if (!(reply.join() instanceof Reply.Answered(Answer.Done(long missing))))
-        return "broker %d to tell which documents it has".formatted(nodeId);
+        return "broker %d to report which documents it has".formatted(nodeId);
       if (missing > 0) return "broker %d to fetch documents: %d".formatted(nodeId, missing);
     }
     return null;
@@ -255,7 +255,7 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
       copies.files().copyInto(directory, document.content());
     } else {
       operatorLog.warn(
-          "Expected document '%s' to be in a backup, but no broker that is up has a good copy"
+          "Expected document '%s' to be in a backup, but no reachable broker has an intact copy"
               .formatted(document.id()));
     }
   }

@@ -173,7 +173,7 @@ public final class ChangeFeed implements LeaderDuty {
     listener.onReply(
         new Reply.Refused(
             Reply.Reason.RESOURCE_EXHAUSTED,
-            "Expected fewer than %d to wait for changes of partition %d, but there are as many"
+            "Expected fewer than %d requests to wait for changes on partition %d, but the limit is reached"
                 .formatted(MOST_WAITING, partitionId),
             -1));
   }

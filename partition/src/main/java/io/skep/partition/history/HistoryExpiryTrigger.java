@@ -116,7 +116,7 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
       if (failure != null) {
         if (!hasFailed)
           operatorLog.warn(
-              "Partition %d keeps old history for now: %s"
+              "Partition %d cannot delete expired history yet: %s"
                   .formatted(partitionId, failure.getMessage()));
         hasFailed = true;
         pause(LOOK_MS);

@@ -39,7 +39,7 @@ final class HistoryLogMessages {
   void failed(Throwable cause) {
     if (!isNew(String.valueOf(cause.getMessage()))) return;
     String message =
-        "Partition %d cannot keep its history, and tries again: %s"
+        "Partition %d cannot write its history and will retry: %s"
             .formatted(partitionId, cause.getMessage());
     // Anything else is a fault of the program.
     if (cause instanceof HistoryException) operatorLog.warn(message);
@@ -53,25 +53,25 @@ final class HistoryLogMessages {
     // The positions change as the log goes on.
     if (now - waitingSinceNanos >= QUIET_NANOS && isNew(problem.replaceAll("\\d{2,}", "")))
       operatorLog.warn(
-          "Partition %d answers no search on this broker, as its history is incomplete: %s"
+          "Partition %d cannot serve searches on this broker because its history is incomplete: %s"
               .formatted(partitionId, problem));
   }
 
   void fetching(int source, String reason) {
     operatorLog.info(
-        "Partition %d fetches its history from broker %d, as %s"
+        "Partition %d is fetching its history from broker %d because %s"
             .formatted(partitionId, source, reason));
   }
 
   void replaying(long checkpoint) {
     operatorLog.info(
-        "Partition %d is closed and opened, to give its history the log behind position %d again"
+        "Partition %d is being reopened to replay the log after position %d into its history"
             .formatted(partitionId, checkpoint));
   }
 
   void logCut(long position) {
     operatorLog.warn(
-        "Partition %d keeps its log no longer for its history: what that lacks up to position %d has to come from another replica"
+        "Partition %d no longer retains its log for its history: missing history up to position %d must be fetched from another replica"
             .formatted(partitionId, position));
   }
 
@@ -79,12 +79,12 @@ final class HistoryLogMessages {
     told = "";
     isWaiting = false;
     if (gaps.isEmpty()) {
-      operatorLog.info("Partition %d has its whole history".formatted(partitionId));
+      operatorLog.info("Partition %d has its complete history".formatted(partitionId));
       return;
     }
     HistoryGap gap = gaps.getLast();
     operatorLog.warn(
-        "Partition %d has its history, but for a gap that no replica can fill: from %s to %s"
+        "Partition %d has its history, except for a gap that no replica can fill: from %s to %s"
             .formatted(
                 partitionId,
                 gap.fromMs() == 0 ? "the beginning" : Instant.ofEpochMilli(gap.fromMs()),

@@ -133,7 +133,7 @@ final class HistoryPeers {
     private void watch() {
       if (done.isDone()) return;
       if (!isWanted.getAsBoolean()) fail("it is no longer needed");
-      else if (topology().broker(nodeId) == null) fail("that broker is away");
+      else if (topology().broker(nodeId) == null) fail("that broker is unreachable");
       else scheduler.schedule(LOOK_MS, this::watch);
     }
 
@@ -154,7 +154,7 @@ final class HistoryPeers {
             done.complete(Fetched.NOTHING);
         case Reply.Refused refused -> fail(refused.message());
         case Reply.Answered(Rejection rejection) -> fail(rejection.message());
-        case Reply.Answered(var other) -> fail("the answer is " + other);
+        case Reply.Answered(var other) -> fail("the response is " + other);
       }
     }
 
@@ -181,7 +181,7 @@ final class HistoryPeers {
     var reply = new CompletableFuture<Reply>();
     Broker broker = topology().broker(nodeId);
     if (broker == null)
-      reply.complete(new Reply.Refused(Reply.Reason.UNREACHABLE, "that broker is away", -1));
+      reply.complete(new Reply.Refused(Reply.Reason.UNREACHABLE, "that broker is unreachable", -1));
     else brokers.get().send(broker, partitionId, command, timeoutMs, reply::complete);
     return reply;
   }

@@ -68,7 +68,7 @@ public final class HistoryQueries {
       listener.onReply(
           rejected(
               Rejection.Reason.INVALID_STATE,
-              "Expected the broker to keep a history that can be searched, but it keeps none"));
+              "Expected to search the history, but history is disabled on this broker"));
       return;
     }
     if (!own.isReady() && own.state() != HistoryState.DISABLED) {

@@ -109,21 +109,21 @@ final class HistorySources {
       int self, HistoryStatus own, Peer peer, FormerHistory former) {
     return switch (peer) {
       case Peer.Away _ ->
-          "is away and may have it: start that broker, or remove it from the cluster";
+          "is unreachable and may have it: start that broker, or remove it from the cluster";
       case Peer.Former _ ->
-          former == FormerHistory.LIKELY ? "gives its history once it leads or is upgraded" : null;
+          former == FormerHistory.LIKELY ? "can provide its history once it is the leader or is upgraded" : null;
       case Peer.Answering(int nodeId, HistoryStatus status) ->
           switch (status.state()) {
             case DISABLED -> null;
             case READY -> "has not caught up with the log";
-            case OPENING, RECOVERING, REBUILDING -> "is getting its own history ready";
+            case OPENING, RECOVERING, REBUILDING -> "is preparing its own history";
             case FAILING -> "cannot write its own history";
             case INCOMPLETE -> {
               if (own.position() >= status.needed()) yield "can complete this history from its log";
               boolean isAhead =
                   status.position() > own.position()
                       || (status.position() == own.position() && nodeId < self);
-              yield isAhead ? "lacks it too and is to record the gap" : null;
+              yield isAhead ? "is also missing it and will record the gap" : null;
             }
           };
     };

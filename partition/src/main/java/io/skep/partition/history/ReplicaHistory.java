@@ -272,7 +272,7 @@ public final class ReplicaHistory {
   }
 
   private void replay() {
-    become(RECOVERING, "the log is run again from position " + checkpoint);
+    become(RECOVERING, "replaying the log from position " + checkpoint);
     notices.replaying(checkpoint);
     replay.run();
   }
@@ -307,13 +307,13 @@ public final class ReplicaHistory {
   }
 
   private String lack() {
-    return "it lacks positions %d to %d".formatted(storedPosition() + 1, needed());
+    return "it is missing positions %d to %d".formatted(storedPosition() + 1, needed());
   }
 
   /// @param isComplete whether the store can go on without the copy
   private void fetch(List<Integer> sources, boolean isComplete) {
     int source = sources.get(copies++ % sources.size());
-    become(RECOVERING, "a copy is on its way from broker " + source);
+    become(RECOVERING, "fetching a copy from broker " + source);
     notices.fetching(source, isComplete ? "it has gaps" : lack());
     // What comes from now on is more likely to be needed than what has come.
     if (backlog.isCut()) backlog.restart();
@@ -357,7 +357,7 @@ public final class ReplicaHistory {
       compareLater();
       return;
     }
-    become(RECOVERING, "another replica lacks less");
+    become(RECOVERING, "another replica has a more complete history");
     abandon();
     steps.then(
         feed.inspect(partitionId),
@@ -394,7 +394,7 @@ public final class ReplicaHistory {
       return;
     }
     if (backlog.isCut()) backlog.restart();
-    become(REBUILDING, "no replica has all of it; what runs is read from the state");
+    become(REBUILDING, "no replica has the complete history; running instances are rebuilt from the state");
     resume(from.position, from.survey);
     // A survey is told once.
     start = new Start(-1, null);

@@ -164,7 +164,7 @@ public final class HeldReplicas {
         if (partition.partitionId() == partitionId) open(followed, partition);
     } catch (RuntimeException e) {
       operatorLog.error(
-          "Expected to open partition %d again. It is tried again".formatted(partitionId), e);
+          "Failed to reopen partition %d. Retrying".formatted(partitionId), e);
       scheduler.schedule(RETRY_MS, () -> reopenSoon(partitionId, old));
     }
   }
@@ -177,7 +177,7 @@ public final class HeldReplicas {
       feed.delete(id);
       if (id == Document.PARTITION && documentCopies.isPresent()) documentCopies.get().deleteAll();
       layouts.delete(id);
-      operatorLog.info("Partition %d is deleted on this broker".formatted(id));
+      operatorLog.info("Partition %d was deleted from this broker".formatted(id));
     }
   }
 

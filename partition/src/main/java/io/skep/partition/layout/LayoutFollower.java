@@ -137,7 +137,7 @@ public final class LayoutFollower {
       report(ready, e.getMessage());
     } catch (RuntimeException e) {
       if (!isStopped && !e.toString().equals(reported.waitingFor()))
-        operatorLog.error("Expected to go on with the change of the cluster. It is tried again", e);
+        operatorLog.error("Failed to continue the cluster change. Retrying", e);
       report(ready, e.toString());
     }
     return RETRY_MS;

@@ -150,10 +150,10 @@ final class StepAttempt {
   private @Nullable String changeMembers(Set<Integer> alive) throws IOException {
     var wanted = new Replicas(step.partitionId(), step.members());
     List<Integer> nodeIds = wanted.nodeIds();
-    if (!nodeIds.contains(self)) return "another broker to take the lead";
+    if (!nodeIds.contains(self)) return "another broker to become the leader";
     if (members == null) {
       if (nodeIds.stream().filter(alive::contains).count() <= nodeIds.size() / 2)
-        return "most of the brokers %s to be up".formatted(nodeIds);
+        return "a majority of the brokers %s to be up".formatted(nodeIds);
       String documents = awaitDocuments(nodeIds, alive);
       if (documents != null) return documents;
       members = replica.log().changeMembers(wanted);
@@ -162,7 +162,7 @@ final class StepAttempt {
     if (!members.isCompletedExceptionally()) return null;
     Throwable failure = members.exceptionNow();
     members = null;
-    throw new IOException("another try, after: " + failure.getMessage(), failure);
+    throw new IOException("a retry, after: " + failure.getMessage(), failure);
   }
 
   /// A replica that leaves may have the only copies.
@@ -185,7 +185,7 @@ final class StepAttempt {
     if (shared.key() == 0) return null;
     sharedUpTo = shared.key();
     noteSent(step.partitionId());
-    return "partition %d to have all that is deployed".formatted(step.partitionId());
+    return "partition %d to receive all deployments".formatted(step.partitionId());
   }
 
   private @Nullable String tellCount(int count) throws IOException {
@@ -195,7 +195,7 @@ final class StepAttempt {
     }
     for (int id = 2; id <= count; id++)
       if (mailbox(id).firstUnacknowledged() <= requireNonNull(sent)[id])
-        return "partition %d to take the messages of partition 1".formatted(id);
+        return "partition %d to accept the messages of partition 1".formatted(id);
     return null;
   }
 

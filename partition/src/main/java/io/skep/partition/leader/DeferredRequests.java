@@ -46,7 +46,7 @@ public final class DeferredRequests implements LeaderDuty {
     public void abandon() {
       refuse(
           Reply.Reason.TIMEOUT,
-          "Expected the process instance to complete, but it was cancelled",
+          "Expected the process instance to complete, but it was canceled",
           -1);
     }
 
@@ -57,7 +57,7 @@ public final class DeferredRequests implements LeaderDuty {
     private void timeOut() {
       refuse(
           Reply.Reason.TIMEOUT,
-          "Expected process instance %d to end within the request's timeout, but it has not ended. It goes on: look it up by its key"
+          "Expected process instance %d to end within the request's timeout, but it has not ended. It is still running: look it up by its key"
               .formatted(instanceKey),
           -1);
     }
@@ -148,7 +148,7 @@ public final class DeferredRequests implements LeaderDuty {
   public void fail(Waiting request) {
     request.refuse(
         Reply.Reason.INTERRUPTED,
-        "Expected partition %d to keep its leader until the answer, but it did not"
+        "Expected partition %d to keep its leader until the response was sent, but the leader changed"
             .formatted(partitionId),
         leader.getAsInt());
   }

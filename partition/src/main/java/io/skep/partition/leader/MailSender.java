@@ -213,7 +213,7 @@ public final class MailSender implements LeaderDuty {
     if (delivery.complained) return;
     delivery.complained = true;
     operatorLog.error(
-        "Partition %d does not take messages of partition %d, which will be tried again and again: %s"
+        "Partition %d rejects messages from partition %d, which will keep retrying: %s"
             .formatted(parcel.partition, partitionId, rejection.message()),
         null);
   }

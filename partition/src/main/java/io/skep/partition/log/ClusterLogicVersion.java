@@ -53,7 +53,7 @@ public final class ClusterLogicVersion {
     if (needed == FIRST || version() >= needed) return null;
     return new Rejection(
         Rejection.Reason.INVALID_STATE,
-        "Expected all brokers to run this version of Skep before a %s, but some run an older one or have not been heard of: upgrade them, then try again"
+        "Expected all brokers to run this version of Skep before a %s, but some run an older one or have not reported their version: upgrade them, then try again"
             .formatted(SealedForm.nameOf(command.itself())));
   }
 

@@ -45,12 +45,12 @@ final class InFlight {
     long heldBytes = bytes.addAndGet(cost(pending));
     if (count.incrementAndGet() > most && pending.limited()) {
       release(pending);
-      return "Expected at most %d unanswered commands on partition %d, but there are as many: try again later"
+      return "Expected at most %d in-flight commands on partition %d, but the limit is reached: try again later"
           .formatted(most, partitionId);
     }
     if (heldBytes > mostBytes && !isOfBrokers(pending)) {
       release(pending);
-      return "Expected unanswered commands of at most %d bytes on partition %d, but with this one it would be %d: try again later"
+      return "Expected in-flight commands of at most %d bytes on partition %d, but with this one it would be %d: try again later"
           .formatted(mostBytes, partitionId, heldBytes);
     }
     return null;

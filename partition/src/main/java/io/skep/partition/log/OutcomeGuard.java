@@ -29,21 +29,21 @@ public final class OutcomeGuard {
     long index = here.firstDifference(stamped);
     if (index < 0) return;
     String what =
-        "Expected log entry %d of partition %d to do what it did when it was written, but here it does something else"
+        "Expected log entry %d of partition %d to have the same result as when it was written, but the result differs on this broker"
             .formatted(index, partitionId);
     if (!accepting) {
       throw new IllegalStateException(
           what
-              + ": an expression, a model or a calendar is taken otherwise. The log is whole. Start with the version of"
-              + " Skep, the JDK and the JVM options that ran before; or, if another replica leads, have this one"
-              + " fetch the partition from it; or, to go on with what the log does here, set "
+              + ": an expression, a model or a calendar is evaluated differently. The log is intact. Start with the version of"
+              + " Skep, the JDK and the JVM options that ran before; or, if another replica is the leader, let this replica"
+              + " fetch the partition from it; or, to accept the different result, set "
               + KEY
               + "=true for one start");
     }
     unstored = true;
     // What follows from the first may be thousands.
     if (Long.bitCount(++accepted) == 1)
-      log.warn("%s, which %s accepts: %d so far".formatted(what, KEY, accepted));
+      log.warn("%s. Accepted because %s is set (%d so far)".formatted(what, KEY, accepted));
   }
 
   /// Whether a checkpoint should hold what was accepted, so that the next start need not accept it

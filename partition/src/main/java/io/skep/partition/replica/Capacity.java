@@ -29,7 +29,7 @@ record Capacity(
   /// Why no command can be written to the disk, or `null` if there is enough space.
   @Nullable String diskShortage() {
     if (disk.isEnoughToProcess()) return null;
-    return "%s: partition %d takes no commands until there is"
+    return "%s: partition %d rejects commands until disk space is freed"
         .formatted(disk.shortage(), partitionId);
   }
 
@@ -43,7 +43,7 @@ record Capacity(
   /// Why a command of `footprint` bytes has to be retried later, or `null` if it fits now.
   @Nullable String shortage(Command command, long footprint) {
     if (footprint >= Footprint.ORDINARY_BYTES && large.isFull(footprint))
-      return "Expected room in memory for a large command, but partition %d has yet to evict what earlier ones have brought: try again later"
+      return "Expected enough memory for a large command, but partition %d has not yet evicted the data of earlier commands: try again later"
           .formatted(partitionId);
     String reason = tooMuch(command);
     return reason != null ? reason : heap.state().refusal(footprint);
@@ -53,7 +53,7 @@ record Capacity(
     int full = mail.fullFor();
     return switch (command.itself()) {
       case CreateProcessInstance create when create.result() != null && deferred.isFull() ->
-          "Expected at most %d requests on partition %d to wait for the result of an instance, but there are as many: try again later"
+          "Expected at most %d requests on partition %d to wait for the result of an instance, but the limit is reached: try again later"
               .formatted(DeferredRequests.FULL, partitionId);
       case CreateProcessInstance _,
           EvaluateConditional _,
@@ -62,17 +62,17 @@ record Capacity(
           ImportMessage _,
           BroadcastSignal _
           when full > 0 ->
-          "Expected fewer than %d messages to wait on partition %d for partition %d, but there are as many: try again later"
+          "Expected fewer than %d messages to wait on partition %d for partition %d, but the limit is reached: try again later"
               .formatted(MailSender.FULL, partitionId, full);
       case CreateProcessInstance _, EvaluateConditional _, ImportInstance _
           when !heap.instances().isEnough() ->
-          "%s: partition %d creates no instances until there is room"
+          "%s: partition %d creates no instances until memory is freed"
               .formatted(heap.instances().shortage(), partitionId);
       case PublishMessage _, ImportMessage _, BroadcastSignal _ when !heap.messages().isEnough() ->
-          "%s: partition %d takes no messages and signals until there is room"
+          "%s: partition %d rejects messages and signals until memory is freed"
               .formatted(heap.messages().shortage(), partitionId);
       case DeployResources _ when !heap.instances().isEnough() ->
-          "%s: partition %d takes no deployments until there is room"
+          "%s: partition %d rejects deployments until memory is freed"
               .formatted(heap.instances().shortage(), partitionId);
       case DeployResources _ when large.isFullOfUndeliveredFiles() ->
           "Expected all partitions to have received earlier deployments, but too many files still wait on partition %d: check that each partition has a leader, and try again"

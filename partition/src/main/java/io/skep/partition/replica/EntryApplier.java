@@ -154,7 +154,7 @@ final class EntryApplier {
   private void checkLogicVersion(LogCodec.Batch batch, long index) {
     if (batch.logicVersion() > Engine.LOGIC_VERSION) {
       throw new IllegalStateException(
-          "Expected log entry %d of partition %d to need logic version %d at most, but it needs %d: start a newer version of this program"
+          "Expected log entry %d of partition %d to need logic version %d at most, but it needs %d: start a newer version of Skep"
               .formatted(index, partitionId, Engine.LOGIC_VERSION, batch.logicVersion()));
     }
   }
@@ -188,7 +188,7 @@ final class EntryApplier {
     }
     if (outcome.fault() != null) {
       operatorLog.error(
-          "Partition %d undid a step of a %s that met a fault in the engine"
+          "Partition %d rolled back a step of a %s after an internal engine error"
               .formatted(partitionId, command.itself().getClass().getSimpleName()),
           outcome.fault());
     }

@@ -20,7 +20,7 @@ record HarmlessListener(
       listener.onReply(reply);
     } catch (RuntimeException fault) {
       operatorLog.error(
-          "Partition %d gave a reply that could not be passed on".formatted(partitionId), fault);
+          "Partition %d could not deliver a response".formatted(partitionId), fault);
     }
   }
 

@@ -138,7 +138,7 @@ final class Intake {
     listener.onReply(
         new Reply.Refused(
             Reply.Reason.NOT_LEADER,
-            "Expected partition %d to take new work, but it is being deleted: try again"
+            "Expected partition %d to accept new work, but it is being deleted: try again"
                 .formatted(partitionId),
             -1));
   }

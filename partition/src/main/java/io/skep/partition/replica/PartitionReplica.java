@@ -158,7 +158,7 @@ public final class PartitionReplica implements Replica {
     log.withheld.withdraw();
     history.status.become(PartitionRole.INACTIVE);
     operatorLog.error(
-        "Partition %d has stopped: its log cannot go on".formatted(partitionId), cause);
+        "Partition %d has stopped: its log failed".formatted(partitionId), cause);
   }
 
   /// What the broker itself has to do waits while there is no room.

@@ -81,7 +81,7 @@ final class ReplicaErasure {
       left.add(
           records.isOpen()
               ? "records that an exporter has not acknowledged"
-              : "records of exporters that are configured no more: delete the directory 'records'");
+              : "records of exporters that are no longer configured: delete the directory 'records'");
     if (isDeleting) left.add("the history: a batch operation that deletes instances has not ended");
     else left.addAll(history.keptDeleted(partitionId, deletedAt));
     return List.copyOf(left);

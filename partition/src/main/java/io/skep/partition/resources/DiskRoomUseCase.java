@@ -87,16 +87,16 @@ final class DiskRoomUseCase implements DiskWatch {
   }
 
   private void tell(boolean process, boolean replicate) {
-    if (!process && enoughToProcess) log.warn(shortage() + ": commands are refused until there is");
+    if (!process && enoughToProcess) log.warn(shortage() + ": commands are rejected until disk space is freed");
     if (!replicate && enoughToReplicate) {
       log.warn(
-          "Expected at least %d bytes free on the disk of '%s' for replication, but there are %d: nothing is taken from leaders until there are"
+          "Expected at least %d bytes free on the disk of '%s' for replication, but there are %d: replication to this broker is paused until disk space is freed"
               .formatted(settings.replicationBytes(), disk.directory(), freeBytes));
     }
     if (replicate && !enoughToReplicate) {
-      log.info(room() + ": what leaders send is taken again");
+      log.info(room() + ": replication to this broker has resumed");
     }
-    if (process && !enoughToProcess) log.info(room() + ": commands are taken again");
+    if (process && !enoughToProcess) log.info(room() + ": commands are accepted again");
   }
 
   private String room() {
@@ -114,7 +114,7 @@ final class DiskRoomUseCase implements DiskWatch {
     if (complained) return;
     complained = true;
     log.warn(
-        "Expected to learn how much is free on the disk of '%s', but: %s"
+        "Expected to read the free space on the disk of '%s', but: %s"
             .formatted(disk.directory(), e));
   }
 

@@ -48,7 +48,7 @@ public final class HeapRoom {
 
   /// Instances that wait for messages and signals could not end without, so these are taken for
   /// longer. But some are kept, and some create instances.
-  private final Limit messages = new Limit(10, 12 * MB, 36 * MB, "messages and signals are taken");
+  private final Limit messages = new Limit(10, 12 * MB, 36 * MB, "messages and signals are accepted");
 
   @Inject
   HeapRoom(HeapMemory heap, Scheduler scheduler, OperatorLog log, PartitionSettings partitions) {
@@ -201,7 +201,7 @@ public final class HeapRoom {
       if (enough && shortLooks == LOOKS) {
         enough = false;
         log.warn(
-            "%s: no %s until instances have ended or messages expired. Or set SKEP_MEMORY to more"
+            "%s: no %s until instances have ended or messages have expired. To allow more, increase SKEP_MEMORY"
                 .formatted(shortage(), done));
       } else if (!enough && used < mostBytes() - percent(MARGIN)) {
         enough = true;

@@ -113,7 +113,7 @@ public final class StateSize {
     long state = measuredBytes + deployedBytes;
     if (state + footprint + SPARE_BYTES <= heap.maxBytes()) return null;
     hasRefused = true;
-    return "Expected about %d MB of heap for a large command, but the state takes about %d of %d MB: try again later, or set SKEP_MEMORY to more"
+    return "Expected about %d MB of heap for a large command, but the state takes about %d of %d MB: try again later, or increase SKEP_MEMORY"
         .formatted(footprint / MB, state / MB, heap.maxBytes() / MB);
   }
 }

@@ -180,7 +180,7 @@ class HistoryQueriesTest {
   @Test
   void shouldSayThatThereIsNoHistory() {
     var rejection = assertInstanceOf(Rejection.class, partition().submit(JOB).answer());
-    assertTrue(rejection.message().contains("keeps none"), rejection.message());
+    assertTrue(rejection.message().contains("history is disabled"), rejection.message());
   }
 
   @Test

@@ -265,7 +265,7 @@ class ReplicaHistoryTest {
     world.time.pass(5_000);
 
     // then
-    assertTrue(world.errors.getLast().contains("keeps its log no longer"), world.errors::toString);
+    assertTrue(world.errors.getLast().contains("no longer retains its log"), world.errors::toString);
     world.sent.last().answer(status(READY, last));
     copy(last);
     assertEquals(READY, alone.history.state());
@@ -366,7 +366,7 @@ class ReplicaHistoryTest {
     assertEquals(Reason.UNREACHABLE, partition.submit(SEARCH).refusal());
     HistoryStatus status = partition.replica(0).report().history();
     assertEquals(INCOMPLETE, status.state());
-    assertTrue(status.problem().contains("broker 1, which is away"), status::problem);
+    assertTrue(status.problem().contains("broker 1, which is unreachable"), status::problem);
     assertFalse(partition.replica(0).isFitToLead(0));
     assertTrue(partition.replica(0).postponesCheckpoint());
 

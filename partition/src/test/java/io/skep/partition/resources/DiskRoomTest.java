@@ -48,7 +48,7 @@ class DiskRoomTest {
     assertEquals(1, heard[0]);
     assertEquals(
         List.of(
-            "Expected at least 100 bytes free on the disk of '/data', but there are 99: commands are refused until there is"),
+            "Expected at least 100 bytes free on the disk of '/data', but there are 99: commands are rejected until disk space is freed"),
         told.warnings);
 
     // when

@@ -45,7 +45,7 @@ class FullHeapTest {
     assertEquals(Reason.RESOURCE_EXHAUSTED, asker.refusal());
     String message = assertInstanceOf(Refused.class, asker.reply()).message();
     assertEquals(
-        "Expected at most 850 MB of a heap of 1000 MB to be in use, but there are 900: partition 1 creates no instances until there is room",
+        "Expected at most 850 MB of a heap of 1000 MB to be in use, but there are 900: partition 1 creates no instances until memory is freed",
         message);
   }
 
@@ -58,7 +58,7 @@ class FullHeapTest {
     // then
     Asker asker = partition.submit(partition.deployment(oneTask()));
     assertEquals(
-        "Expected at most 850 MB of a heap of 1000 MB to be in use, but there are 900: partition 1 takes no deployments until there is room",
+        "Expected at most 850 MB of a heap of 1000 MB to be in use, but there are 900: partition 1 rejects deployments until memory is freed",
         assertInstanceOf(Refused.class, asker.reply()).message());
   }
 
@@ -98,7 +98,7 @@ class FullHeapTest {
     Asker asker = partition.submit(paid());
     assertEquals(Reason.RESOURCE_EXHAUSTED, asker.refusal());
     assertEquals(
-        "Expected at most 900 MB of a heap of 1000 MB to be in use, but there are 950: partition 1 takes no messages and signals until there is room",
+        "Expected at most 900 MB of a heap of 1000 MB to be in use, but there are 950: partition 1 rejects messages and signals until memory is freed",
         assertInstanceOf(Refused.class, asker.reply()).message());
     ActivatedJob job = partition.jobs("work").getFirst();
     assertInstanceOf(Answer.Done.class, partition.run(complete(job)));

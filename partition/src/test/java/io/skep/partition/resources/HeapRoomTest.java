@@ -46,7 +46,7 @@ class HeapRoomTest {
     assertFalse(room.instances().isEnough());
     assertEquals(
         List.of(
-            "Expected at most 850 MB of a heap of 1000 MB to be in use, but there are 860: no instances are created until instances have ended or messages expired. Or set SKEP_MEMORY to more"),
+            "Expected at most 850 MB of a heap of 1000 MB to be in use, but there are 860: no instances are created until instances have ended or messages have expired. To allow more, increase SKEP_MEMORY"),
         told.warnings);
 
     // when

@@ -39,7 +39,7 @@ public interface Access {
   /// [#principalOf] gave it. A user who is gone or has another password is unknown. Is quick, does
   /// not wait, and calls the listener once, before it returns.
   default void identify(Principal principal, Listener listener) {
-    listener.unknown("Expected nobody to say who they are");
+    listener.unknown("Expected no credentials, because authentication is disabled");
   }
 
   /// The user whom a provider's claims describe. Of large claims only those are kept that the

@@ -15,12 +15,12 @@ public record DiskSettings(
   public DiskSettings {
     if (replicationBytes < 0 || replicationBytes >= processingBytes) {
       throw new IllegalArgumentException(
-          "Expected 0 or more bytes for replication and less than for processing, but they are %d and %d"
+          "Expected the free space for replication to be 0 or more bytes and less than the free space for processing, but they are %d and %d"
               .formatted(replicationBytes, processingBytes));
     }
     if (isWatched && !interval.isPositive()) {
       throw new IllegalArgumentException(
-          "Expected the disk to be looked at each so often, but the interval is %s"
+          "Expected a positive disk monitoring interval, but it is %s"
               .formatted(interval));
     }
   }

@@ -23,7 +23,7 @@ public interface PartitionLog extends AutoCloseable {
   default void append(AppendEntries entries, Reply.Listener leader) {
     leader.onReply(
         new Reply.Refused(
-            Reply.Reason.NOT_LEADER, "Expected a follower, but this member is alone", -1));
+            Reply.Reason.NOT_LEADER, "Expected a follower, but this is the only replica", -1));
   }
 
   /// Whether entries of this member are applied before they are written. Then [Replica#apply] may
@@ -78,7 +78,7 @@ public interface PartitionLog extends AutoCloseable {
   /// @return completes once a new one has caught up and the change is committed; else fails, and
   ///   may be repeated
   default CompletableFuture<Void> changeMembers(Replicas members) {
-    return CompletableFuture.failedFuture(new IOException("the log is opened for one member"));
+    return CompletableFuture.failedFuture(new IOException("the log was opened with a single replica"));
   }
 
   /// Copies what makes up the partition as it was after an entry: the newest snapshot from before,
@@ -88,7 +88,7 @@ public interface PartitionLog extends AutoCloseable {
   /// @param records what is kept of the partition's records, which gets a directory `records`
   /// @throws IOException if it cannot be; the message says why
   default PartitionCopy copy(long index, PartitionCopy.Addition records) throws IOException {
-    throw new IOException("the partition is kept in memory only, where nothing can be copied");
+    throw new IOException("the partition is kept in memory only and cannot be copied");
   }
 
   /// Hands the lead to another member if there is one that can take it, and stops taking part. What

@@ -206,7 +206,7 @@ class DirectoryIT {
     assertRefused(404, "'nobody'", grant("nobody", ResourceType.MESSAGE, "*", PermissionType.READ));
     assertRefused(404, "'nothing'", root.newGroupGetRequest("nothing"));
     assertRefused(409, "predefined", root.newDeleteRoleCommand("admin"));
-    assertRefused(409, "there is one", root.newCreateRoleCommand().roleId("rpa").name("R"));
+    assertRefused(409, "already exists", root.newCreateRoleCommand().roleId("rpa").name("R"));
   }
 
   @Test
@@ -249,7 +249,7 @@ class DirectoryIT {
             root.newMappingRulesSearchRequest().filter(f -> f.claimValue("sales")),
             rule -> rule.getName()));
     assertRefused(
-        409, "member already", root.newAssignClientToGroupCommand().clientId("shop").groupId(id));
+        409, "already a member", root.newAssignClientToGroupCommand().clientId("shop").groupId(id));
     root.newUnassignUserFromGroupCommand().username("eve").groupId(id).execute();
     root.newUnassignClientFromGroupCommand().clientId("shop").groupId(id).execute();
     root.newUnassignMappingRuleFromGroupCommand().mappingRuleId("sellers").groupId(id).execute();

@@ -134,7 +134,7 @@ class DiskFaultIT {
   private static void assertStopped(SkepProcess skep) {
     await("to be not well", skep, () -> skep.page("/health").statusCode() == 503);
     assertTrue(
-        skep.page("/health").body().contains("partitions that are not well: 1"),
+        skep.page("/health").body().contains("unhealthy partitions: 1"),
         skep.page("/health")::body);
     assertTrue(skep.log().contains("Partition 1 has stopped"), skep::log);
     assertTrue(skep.log().contains("Input/output error"), skep::log);

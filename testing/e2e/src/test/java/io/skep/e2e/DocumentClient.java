@@ -97,7 +97,7 @@ record DocumentClient(SkepProcess skep) {
     try {
       while (true) {
         var response = HTTP.send(request, HttpResponse.BodyHandlers.ofByteArray());
-        boolean isPassing = response.statusCode() == 503 && !text(response).contains("disk fails");
+        boolean isPassing = response.statusCode() == 503 && !text(response).contains("disk failed");
         if (!isPassing || System.nanoTime() > deadline) return response;
         SkepProcess.pause(100);
       }

@@ -169,7 +169,7 @@ class DocumentsIT {
       // then
       var health = broker.page("/health");
       assertEquals(503, health.statusCode());
-      assertTrue(health.body().contains("the disk fails"), health.body());
+      assertTrue(health.body().contains("disk failure"), health.body());
       assertTrue(
           broker.page("/metrics").body().matches("(?s).*documents_disk_failures_total [1-9].*"));
     } finally {

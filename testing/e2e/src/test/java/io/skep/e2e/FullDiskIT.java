@@ -65,7 +65,7 @@ class FullDiskIT {
           skep.page("/health")::body);
       assertEquals(200, skep.page("/ready").statusCode());
       assertTrue(skep.page("/metrics").body().contains("\ndisk_free_bytes{path="));
-      assertTrue(skep.log().contains("commands are refused until there is"), skep::log);
+      assertTrue(skep.log().contains("commands are rejected until disk space is freed"), skep::log);
       int before = load.createdCount();
 
       // when
@@ -74,7 +74,7 @@ class FullDiskIT {
       // then
       await("more instances", () -> load.createdCount() > before + 20);
       assertEquals(200, skep.page("/health").statusCode());
-      assertTrue(skep.log().contains("commands are taken again"), skep::log);
+      assertTrue(skep.log().contains("commands are accepted again"), skep::log);
       load.check();
     }
   }

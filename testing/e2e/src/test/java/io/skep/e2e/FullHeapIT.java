@@ -106,7 +106,7 @@ class FullHeapIT {
             .send()
             .whenComplete(
                 (_, e) -> {
-                  if (e != null && e.getMessage().contains("takes no messages")) refused.set(true);
+                  if (e != null && e.getMessage().contains("rejects messages")) refused.set(true);
                   inFlight.release();
                 });
       }

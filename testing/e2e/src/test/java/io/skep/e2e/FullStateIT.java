@@ -193,7 +193,7 @@ class FullStateIT {
             .whenComplete(
                 (_, e) -> {
                   if (e == null) acceptedMessages.add(number);
-                  else if (e.toString().contains("takes no messages")) refused.set(true);
+                  else if (e.toString().contains("rejects messages")) refused.set(true);
                   inFlight.release();
                 });
       }

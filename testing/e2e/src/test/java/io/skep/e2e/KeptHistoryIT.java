@@ -75,7 +75,7 @@ class KeptHistoryIT {
       before = everything(skep);
       assertEquals(202, skep.post("/actuator/backups", "{\"backupId\":7}").statusCode());
       lastKey = ended(client, "{}");
-      while (!skep.log().contains("Partition 1 is in backup 7")) SkepProcess.pause(50);
+      while (!skep.log().contains("Partition 1 was saved to backup 7")) SkepProcess.pause(50);
     }
 
     for (String name : List.of("first", "second")) {

@@ -83,7 +83,7 @@ class MemberSecretIT {
         assertFalse(gateway.log().contains("ALIVE"), gateway::log);
       }
       await(
-          () -> broker.log().contains("has not proved") && broker.log().contains("another secret"),
+          () -> broker.log().contains("has not proved") && broker.log().contains("a different secret"),
           broker);
     }
   }

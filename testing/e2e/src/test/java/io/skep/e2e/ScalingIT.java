@@ -66,7 +66,7 @@ class ScalingIT {
         cluster.await(
             "an answer from three replicas", () -> cluster.instance(ended).contains("TERMINATED"));
         cluster.scale("--remove 0,1 --replicas 1");
-        cluster.await("no replicas", () -> first.log().contains("Partition 2 is deleted"));
+        cluster.await("no replicas", () -> first.log().contains("Partition 2 was deleted"));
         first.terminate();
         cluster.brokers.get(1).terminate();
         SkepProcess last = cluster.brokers.get(2);
@@ -107,7 +107,7 @@ class ScalingIT {
         // then the new one makes a majority, and the lost one finds that it has no part
         cluster.brokers.getFirst().kill();
         SkepProcess lost = cluster.brokers.get(1).start();
-        cluster.await("no replicas", () -> lost.log().contains("Partition 2 is deleted"));
+        cluster.await("no replicas", () -> lost.log().contains("Partition 2 was deleted"));
         awaitWork(cluster, load);
         load.check();
       }

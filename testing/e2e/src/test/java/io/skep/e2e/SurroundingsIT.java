@@ -57,7 +57,7 @@ class SurroundingsIT {
         ZeebeClient client = skep.client()) {
 
       // then
-      assertFalse(skep.log().contains("something else"), skep::log);
+      assertFalse(skep.log().contains("the result differs"), skep::log);
       assertEquals(30, before.size());
       for (long key : before.keySet()) client.newCompleteCommand(key).send().join();
       Models.create(client, "dependent", "{\"n\":7}");

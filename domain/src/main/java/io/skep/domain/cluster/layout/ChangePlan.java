@@ -49,7 +49,7 @@ public final class ChangePlan {
     int bytes = from.begin(plan.steps, 0).toBytes().length;
     if (bytes > MAX_LAYOUT_BYTES)
       throw refusal(
-          "Expected a change that takes %d bytes at most to describe, but its %d steps take %d. Change less at once",
+          "Expected a change plan of at most %d bytes, but its %d steps take %d. Split it into smaller changes",
           MAX_LAYOUT_BYTES, plan.steps.size(), bytes);
     return List.copyOf(plan.steps);
   }
@@ -60,16 +60,16 @@ public final class ChangePlan {
           "Expected one broker or more, with ids of 0 or more, but they would be %s", brokers);
     if (replicationFactor < 1 || replicationFactor > brokers.size())
       throw refusal(
-          "Expected a replication factor of 1 to %d for the brokers %s, but it would be %d. Ask for more brokers, or another number of replicas",
+          "Expected a replication factor of 1 to %d for the brokers %s, but it would be %d. Add brokers, or choose another replication factor",
           brokers.size(), brokers, replicationFactor);
     int first = from.founding().partitions();
     if (partitionCount < first || partitionCount > Routing.MAX_PARTITIONS)
       throw refusal(
-          "Expected %d to %d partitions, but they would be %d. Those that the cluster began with hold its messages, and stay",
+          "Expected %d to %d partitions, but they would be %d. The cluster's initial partitions hold its messages and cannot be removed",
           first, Routing.MAX_PARTITIONS, partitionCount);
     if (isFixed())
       throw refusal(
-          "Expected partitions that are spread round robin, but they are FIXED. Restore a backup into a cluster of the size that you want");
+          "Expected partitions that are distributed round robin, but they are FIXED. Restore a backup into a cluster of the size that you want");
   }
 
   private boolean isFixed() {

@@ -100,7 +100,7 @@ class ChangePlanTest {
     assertTrue(refusal(THREE, request(List.of(), null, null)).contains("one broker or more"));
     assertTrue(refusal(THREE, request(List.of(0, 1), null, null)).contains("factor of 1 to 2"));
     assertTrue(refusal(THREE, request(null, 2, null)).contains("3 to 4095 partitions"));
-    assertTrue(refusal(THREE, request(null, 4000, null)).contains("Change less at once"));
+    assertTrue(refusal(THREE, request(null, 4000, null)).contains("Split it into smaller changes"));
     assertTrue(refusal(ClusterLayout.first(2, fixed), request(null, 2, null)).contains("FIXED"));
   }
 }

@@ -7,6 +7,7 @@ import io.skep.domain.access.Permit;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// Decides for all APIs whether a known caller may begin an [Operation].
@@ -54,10 +55,20 @@ public final class Gate {
                     roles,
                     call)
             : "Expected '%s' to have the role %s for %s, but it has %s"
-                .formatted(caller.name(), roles, call, caller.roles());
+                .formatted(caller.name(), roles, call, rolesOf(caller));
     var refusal = new Refusal(caller, operation, call, reason);
     access.refused(refusal);
     return refusal;
+  }
+
+  /// The caller's roles, spelled as in the users file.
+  private static String rolesOf(Caller caller) {
+    if (caller.roles().isEmpty()) return "no role";
+    String prefix = caller.roles().size() == 1 ? "the role " : "the roles ";
+    return caller.roles().stream()
+        .sorted()
+        .map(role -> role.name().toLowerCase(Locale.ROOT))
+        .collect(joining(" and ", prefix, ""));
   }
 
   /// Where there are only the four roles, nobody is told of permissions.

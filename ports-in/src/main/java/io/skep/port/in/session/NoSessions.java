@@ -50,6 +50,6 @@ public final class NoSessions implements Sessions {
 
   private static SignInException refusal(Reason reason) {
     return new SignInException(
-        reason, "Expected users or an identity provider, but this server asks nobody to sign in");
+        reason, "Expected users or an identity provider, but authentication is disabled on this server");
   }
 }

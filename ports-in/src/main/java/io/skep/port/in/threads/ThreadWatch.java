@@ -51,7 +51,7 @@ public final class ThreadWatch {
         count == 0,
         count == 0
             ? ""
-            : "%d of %d threads that serve connections have stood still for %d s or more"
+            : "%d of %d threads that serve connections have been blocked for %d s or more"
                 .formatted(count, threads.size(), MOST_LOOKS * INTERVAL_MS / 1_000));
   }
 

@@ -88,7 +88,7 @@ class GateTest {
     Caller caller = worker(Grants.NONE);
 
     assertEquals(
-        "Expected 'ada' to have the role operate for DeployResource, but it has [WORK]",
+        "Expected 'ada' to have the role operate for DeployResource, but it has the role work",
         ofRoles.refuse(caller, Operation.DEPLOY, "DeployResource").reason());
     assertEquals(
         "Expected 'ada' to have the permission CREATE on RESOURCE, or the role operate, for DeployResource, but it has neither",

@@ -42,7 +42,7 @@ public final class HistoryException extends RuntimeException {
   /// The search was ended by its [Cancellation].
   public static HistoryException cancelled() {
     return new HistoryException(
-        "Expected the search to end while its client waits, but it takes longer: narrow the filter",
+        "Expected the search to finish within the request timeout, but it takes longer: narrow the filter",
         null,
         true,
         Reply.Reason.TIMEOUT);

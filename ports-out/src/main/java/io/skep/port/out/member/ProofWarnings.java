@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 public final class ProofWarnings {
   public static final String NO_PROOF =
       "the peer has not proved that it knows the cluster's secret";
-  public static final String OTHER_SECRET = "the peer has another secret";
+  public static final String OTHER_SECRET = "the peer has a different secret";
   public static final String NO_SECRET_HERE =
-      "the peer asks for the cluster's secret, and none is set here";
+      "the peer requires the cluster's secret, and none is set here";
 
   /// All that a peer without proof is told.
   public static final String REFUSAL =
-      "Expected proof of the cluster's secret (skep.cluster.secret), but there was none that fits";
+      "Expected proof of the cluster's secret (skep.cluster.secret), but no valid proof was provided";
 
   static final int MAX_LINES = 20;
   private static final long PERIOD_NANOS = 60_000_000_000L;
@@ -51,11 +51,11 @@ public final class ProofWarnings {
   public void admitted(@Nullable SocketAddress peer, MemberSecrets secrets) {
     if (secrets.isSet())
       warn(
-          "%s takes part on the %s without proof of the cluster's secret. It will be refused once skep.cluster.authentication is required"
+          "%s is connected to the %s without proof of the cluster's secret. It will be refused once skep.cluster.authentication is required"
               .formatted(host(peer), api));
     else if (secrets.isMissing() && !isLoopback(peer))
       warn(
-          "%s takes part on the %s without proof that it is a member, and may do everything. Set skep.cluster.secret on all brokers and gateways"
+          "%s is connected to the %s without proof that it is a member, and has full access. Set skep.cluster.secret on all brokers and gateways"
               .formatted(host(peer), api));
   }
 

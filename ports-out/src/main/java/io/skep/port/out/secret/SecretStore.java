@@ -58,7 +58,7 @@ public interface SecretStore {
   default String whyMissing(String name) {
     return isConfigured()
         ? "Expected a secret '%s', but the store has none of that name".formatted(name)
-        : ("Expected a secret '%s', but no store of secrets is configured. Set"
+        : ("Expected a secret '%s', but no secret store is configured. Set"
                 + " camunda.secrets.stores.file.default.path to a directory with a file for each"
                 + " secret, or camunda.connector.secret-provider.environment.enabled to true")
             .formatted(name);

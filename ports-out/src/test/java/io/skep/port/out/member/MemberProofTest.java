@@ -99,6 +99,6 @@ class MemberProofTest {
         new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), MemberSecrets.MISSING);
     warnings.admitted(InetSocketAddress.createUnresolved("other", 1), MemberSecrets.MISSING);
     assertEquals(1, lines.size());
-    assertTrue(lines.getFirst().startsWith("other takes part"), lines::toString);
+    assertTrue(lines.getFirst().startsWith("other is connected"), lines::toString);
   }
 }

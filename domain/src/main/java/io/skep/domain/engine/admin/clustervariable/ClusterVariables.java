@@ -31,7 +31,7 @@ public final class ClusterVariables {
         if (turn.state().clusterVariables().find(name, tenantId) != null) {
           turn.reject(
               Reason.ALREADY_EXISTS,
-              "Expected to create cluster variable '%s'%s, but there is one with this name"
+              "Expected to create cluster variable '%s'%s, but a variable with this name already exists"
                   .formatted(name, of(tenantId)));
           return;
         }

@@ -94,7 +94,7 @@ public final class Directories {
     if (edit.exists(identity.type(), identity.id())) {
       turn.reject(
           Reason.ALREADY_EXISTS,
-          "Expected to create %s '%s', but there is one with this %s"
+          "Expected to create %s '%s', but one with this %s already exists"
               .formatted(identity.type().noun(), identity.id(), identity.type().idName()));
     } else if (!edit.refusesGrowth(1, Entries.bytes(identity))) {
       edit.done(edit.create(identity));
@@ -140,7 +140,7 @@ public final class Directories {
     if (table.has(member)) {
       turn.reject(
           Reason.ALREADY_EXISTS,
-          "Expected to add %s, but it is a member already".formatted(textOf(member, "to")));
+          "Expected to add %s, but it is already a member".formatted(textOf(member, "to")));
     } else if (!edit.refusesGrowth(1, Entries.bytes(member))) {
       edit.add(member);
       edit.done(edit.holderKey(member));
@@ -152,7 +152,7 @@ public final class Directories {
     if (!table.has(member)) {
       turn.reject(
           Reason.NOT_FOUND,
-          "Expected to remove %s, but it is no member".formatted(textOf(member, "from")));
+          "Expected to remove %s, but it is not a member".formatted(textOf(member, "from")));
       return;
     }
     edit.remove(member);
@@ -202,7 +202,7 @@ public final class Directories {
         && Predefined.has(IdentityType.ROLE, wanted.ownerId())) {
       turn.reject(
           Reason.INVALID_STATE,
-          "Expected to give permissions to role '%s', but it is predefined: create a role of your own"
+          "Expected to grant permissions to role '%s', but it is predefined: create a role of your own"
               .formatted(wanted.ownerId()));
       return true;
     }
@@ -210,7 +210,7 @@ public final class Directories {
     if (same == 0 || same == wanted.key()) return false;
     turn.reject(
         Reason.ALREADY_EXISTS,
-        "Expected an authorization that differs from all others, but the one with key '%d' says the same"
+        "Expected a unique authorization, but an identical one already exists with key '%d'"
             .formatted(same));
     return true;
   }

@@ -53,7 +53,7 @@ record DirectoryEdit(Turn turn) {
     }
     turn.reject(
         Reason.EXCEEDED_BATCH_RECORD_SIZE,
-        "Expected the directory to have %s, but it would have more: delete some entries, or give permissions to groups instead of each user"
+        "Expected the directory to have %s, but it would have more: delete some entries, or grant permissions to groups instead of each user"
             .formatted(excess));
     return true;
   }

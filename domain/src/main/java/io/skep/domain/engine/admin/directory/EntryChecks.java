@@ -72,8 +72,8 @@ public final class EntryChecks {
   private static @Nullable String ofResource(Authorization authorization) {
     boolean hasId = !authorization.resourceId().isEmpty();
     if (hasId == (authorization.property() != null)) {
-      return "Expected either a resourceId or a resourcePropertyName, but there is %s"
-          .formatted(hasId ? "each of them" : "neither");
+      return "Expected either a resourceId or a resourcePropertyName, but got %s"
+          .formatted(hasId ? "both" : "neither");
     }
     if (hasId) return required("resourceId", authorization.resourceId(), MAX_TEXT_LENGTH);
     return authorization.resourceType() == ResourceType.USER_TASK
@@ -98,7 +98,7 @@ public final class EntryChecks {
   /// A permission on something with the id `*` would be one on everything.
   private static @Nullable String ofId(String field, String id) {
     if (id.equals(Reach.WILDCARD))
-      return "Expected %s to name one, but it is '*', which stands for all".formatted(field);
+      return "Expected %s to be a specific id, but it is the wildcard '*'".formatted(field);
     return required(field, id, MAX_NAME_LENGTH);
   }
 

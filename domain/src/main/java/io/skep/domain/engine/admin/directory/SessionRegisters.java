@@ -33,7 +33,7 @@ record SessionRegisters(DirectoryEdit edit) {
       edit.turn()
           .reject(
               Reason.EXCEEDED_BATCH_RECORD_SIZE,
-              "Expected at most %d sign-outs within the idle time of sessions, but there are more"
+              "Expected at most %d sign-outs within the session idle timeout, but there are more"
                   .formatted(MAX_SIGN_OUTS));
     } else {
       signOuts.add(new SignOut(end.sessionId(), end.untilMs()));

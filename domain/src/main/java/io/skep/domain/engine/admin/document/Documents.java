@@ -72,7 +72,7 @@ public final class Documents {
 
   /// What a client is told whose id is taken.
   public static String exists(String id) {
-    return "Expected to create document '%s', but there is one with this id".formatted(id);
+    return "Expected to create document '%s', but a document with this id already exists".formatted(id);
   }
 
   private static void open(OpenUpload command, DocumentTable table, Turn turn) {
@@ -83,7 +83,7 @@ public final class Documents {
     String excess =
         table.uploadCount() < MAX_UPLOADS
             ? excess(0, 0, command.limits(), table)
-            : "Expected fewer than %d uploads of documents under way, but there are as many: try again later"
+            : "Expected fewer than %d document uploads in progress, but the limit is reached: try again later"
                 .formatted(MAX_UPLOADS);
     if (excess != null) {
       turn.reject(Reason.EXCEEDED_BATCH_RECORD_SIZE, excess);
@@ -101,7 +101,7 @@ public final class Documents {
   private static @Nullable String excess(
       long size, long metadataLength, DocumentLimits limits, DocumentTable table) {
     if (table.count() >= limits.maxCount()) {
-      return "Expected at most %d documents (%s), but there are as many: delete some, or raise the limit"
+      return "Expected at most %d documents (%s), but the limit is reached: delete some, or raise the limit"
           .formatted(limits.maxCount(), DocumentLimits.COUNT_KEY);
     }
     if (size > limits.maxBytes() - table.bytes()) return limits.sizeExceeded();
@@ -122,7 +122,7 @@ public final class Documents {
     if (upload == null) {
       turn.reject(
           Reason.INVALID_STATE,
-          "Expected the upload of document '%s' to end within %d minutes, but it was given up: upload it again"
+          "Expected the upload of document '%s' to end within %d minutes, but it timed out: upload it again"
               .formatted(document.id(), UPLOAD_MS / 60_000));
     } else if (!isOnMajority(upload, command.nodeIds(), turn)) {
       turn.reject(

@@ -51,7 +51,7 @@ public final class GlobalListeners {
     if (turn.state().globalListeners().get(listener.id()) != null) {
       turn.reject(
           Reason.ALREADY_EXISTS,
-          "Expected to create a global listener with id '%s', but there is one already"
+          "Expected to create a global listener with id '%s', but it already exists"
               .formatted(listener.id()));
       return;
     }

@@ -58,7 +58,7 @@ public final class Scaling {
     else
       turn.reject(
           Reason.INVALID_STATE,
-          "Expected the cluster's layout to have version %d, but it has %d: it has changed meanwhile"
+          "Expected the cluster's layout to have version %d, but it has %d: it was changed concurrently"
               .formatted(next.version() - 1, version));
   }
 
@@ -113,7 +113,7 @@ public final class Scaling {
     if (!isBatch && !command.kind().isForAnyPartition(command)) return false;
     turn.reject(
         Reason.INVALID_STATE,
-        "Expected partition %d to take new work, but it is being deleted: try again"
+        "Expected partition %d to accept new work, but it is being deleted: try again"
             .formatted(turn.state().partitionId()));
     return true;
   }

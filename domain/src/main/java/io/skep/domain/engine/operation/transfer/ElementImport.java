@@ -141,7 +141,7 @@ final class ElementImport {
       if (occurred.isAbsent()) return;
       if (it.element().type().isEvent() && !it.element().isLeftByEvents())
         turn.append(new ElementEvent.OccurrenceKept(it.key(), occurred.object()));
-      else occurred.fault("Expected an event that can occur, but this is none");
+      else occurred.fault("Expected an event that can occur, but this element is not one");
       return;
     }
     turn.append(new ElementEvent.ElementActivated(it.place));
@@ -250,7 +250,7 @@ final class ElementImport {
         it.lookups.element(
             by.get("elementId"),
             each -> each.node().scope() == it.element().index() && interrupts(each, it),
-            "an event that takes '%s' over in this state".formatted(it.element().id()));
+            "an event that can interrupt '%s' in this state".formatted(it.element().id()));
     JsonObject variables = by.get("variables").object();
     if (it.self().tokensAtJoins().length > 0 || it.given.has("endedBy"))
       by.fault("Expected an interrupted scope without tokens and endedBy, but it has them");

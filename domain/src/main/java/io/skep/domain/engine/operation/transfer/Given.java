@@ -60,7 +60,7 @@ final class Given {
     var root = new Given(findings, null, "$", 0);
     int most = limits.scaled(MAX_VALUES);
     if (root.read(instance.text(), new JsonReader(instance.text()), 1, most) < 0)
-      root.fault("Expected at most %d values beside variables, but there are more", most);
+      root.fault("Expected at most %d values other than variables, but there are more", most);
     return root;
   }
 
@@ -244,7 +244,7 @@ final class Given {
       if (part.isRead) part.refuseRest();
       else if (part.name != null && !part.isEmpty() && !part.name.equals("notes"))
         part.fault(
-            "Expected a member that the format has here, once, but '%s' is none: it is unknown, or does not go with this type and state",
+            "Expected only fields of the import format, but '%s' is unknown, repeated, or not allowed for this type and state",
             part.name);
     }
   }

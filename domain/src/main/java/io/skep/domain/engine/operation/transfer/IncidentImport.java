@@ -32,7 +32,7 @@ final class IncidentImport {
       boolean isHeldUp = deferredBy != 0 || it.incidents > 0;
       if (!in.hasRoom(1) || (!stops && !defers && repeatsNothing(it, isHeldUp))) {
         if (in.isExact)
-          given.fault("Expected an incident that holds something up, but it does not");
+          given.fault("Expected an incident that blocks the element, but it does not");
         given.workedOut("no incident: the element has all that it waits for");
         given.skip();
         continue;

@@ -112,7 +112,7 @@ final class Installation {
           most);
     else if (turn.expressionSteps() > MAX_EXPRESSION_STEPS)
       root.fault(
-          "Expected at most %d steps of expressions to work out what is left out, but it takes more",
+          "Expected at most %d expression steps to derive the omitted values, but it takes more",
           MAX_EXPRESSION_STEPS);
     else return true;
     return false;
@@ -130,7 +130,7 @@ final class Installation {
       return null;
     }
     if (!name.has("key") && !name.has("version"))
-      name.get("version").workedOut(process.version() + ", the newest that fits");
+      name.get("version").workedOut(process.version() + ", the latest matching version");
     long key = turn.nextKey();
     var place = new Place(key, key, 0, process, process.model().root());
     Stage stage = elements.stageOf(given, place.element());
@@ -188,7 +188,7 @@ final class Installation {
     var subject = new Subject(id.tenantId(), top.model().bpmnProcessId(), key.text(""));
     if (turn.state().startLocks().isHeld(subject))
       key.fault(
-          "Expected one running instance of '%s' that a message with this key has started, but there is one here already",
+          "Expected one running instance of '%s' that a message with this key has started, but one already exists in this cluster",
           subject.bpmnProcessId());
     else turn.append(new StartMigrated(top.key(), subject));
   }

@@ -54,7 +54,7 @@ final class JobImport {
     Listener work = workOf(kind, given, it);
     String type = type(given.get("type"), work, it);
     if (type != null && type.isBlank() && !in.isExact)
-      given.get("type").expected("a type that workers can ask for");
+      given.get("type").expected("a valid job type");
     Integer retries = number(given.get("retries"), work == null ? null : work.retries(), it);
     JsonObject headers = headers(given, kind, work, it);
     if (type == null || retries == null || headers == null) {
@@ -188,7 +188,7 @@ final class JobImport {
       return it.evaluated(given, TaskModels.withLinkedFiles(headers, it.self(), turn));
     }
     if (given.isAbsent()) {
-      given.workedOut("the task's people, dates and form, from the model");
+      given.workedOut("the task's assignment, dates and form, from the model");
       headers = it.evaluated(given, TaskModels.jobHeaders(it.self(), turn));
     }
     return headers == null ? null : withForm(headers, job.get("form"), given.isAbsent(), it);
@@ -239,7 +239,7 @@ final class JobImport {
   private static long lease(Given given) {
     String token = given.text("");
     if (token.matches("[0-9a-f]{16}")) return HexFormat.fromHexDigitsToLong(token);
-    if (!token.isEmpty()) given.expected("a token of Skep, which has 16 hexadecimal digits");
+    if (!token.isEmpty()) given.expected("a Skep lease token, which has 16 hexadecimal digits");
     return 0;
   }
 

@@ -127,7 +127,7 @@ final class MultiInstanceTransfer implements ContainerTransfer {
     else if (started > size && !readsAgain) given.get("started").expected("at most the size");
     else if (highest > started || completed + terminated + open > started)
       given.fault(
-          "Expected the children, the completed and the terminated among the %d items that have begun, but they are more",
+          "Expected the active, completed and terminated children to be among the %d started items, but there are more",
           started);
     else if (items == null && keepsItems && it.stage == Stage.ACTIVE)
       given.get("items").expected("the input collection");

@@ -220,7 +220,7 @@ final class PendingSteps {
   }
 
   static boolean isPossible(Given step, @Nullable String problem) {
-    if (problem != null) step.fault("Expected what a worker can have answered, but %s", problem);
+    if (problem != null) step.fault("Expected a valid job result, but %s", problem);
     return problem == null;
   }
 

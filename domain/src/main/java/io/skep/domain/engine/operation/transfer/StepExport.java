@@ -63,7 +63,7 @@ final class StepExport {
     for (Command step : left)
       if (bringsEvent(step))
         throw new NotExportable(
-            Reason.INVALID_STATE, "a message or signal is on its way into it: try again");
+            Reason.INVALID_STATE, "a message or signal is being delivered to it: try again");
     held.addAll(left);
     return write(held);
   }
@@ -92,7 +92,7 @@ final class StepExport {
       if (!isStep(step) && !(step instanceof ReopenSubscription))
         throw new NotExportable(
             Reason.INVALID_STATE,
-            "an incident holds back a step %s, which cannot travel: resolve it, and try again"
+            "an incident blocks a step %s, which cannot be exported: resolve it, and try again"
                 .formatted(SealedForm.nameOf(step)));
     List<JsonObject> written = write(steps);
     if (written.isEmpty()) out.json("stoppedSteps", new byte[] {'[', ']'});

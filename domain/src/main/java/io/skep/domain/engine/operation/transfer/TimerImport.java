@@ -57,7 +57,7 @@ final class TimerImport {
       long untilMs = dueAt.isAbsent() ? in.readAtMs : dueAt.time(0) - 1;
       known = event.interrupting() ? first : after(first, untilMs);
       if (given.isAbsent() && !event.interrupting() && known.dueAtMs() <= untilMs) {
-        given.workedOut("no timer: it has run out");
+        given.workedOut("no timer: it has no repetitions left");
         return null;
       }
       if (dueAt.isAbsent())

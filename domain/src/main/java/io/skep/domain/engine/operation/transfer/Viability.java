@@ -66,7 +66,7 @@ final class Viability {
     }
     Job job = jobOf(it);
     if (!isDoomed && job != null && job.state() == JobState.ERROR_THROWN && job.incidentKey() == 0)
-      it.given.get("job").get("incident").expected("the incident of an error that nobody catches");
+      it.given.get("job").get("incident").expected("the incident of an uncaught error");
     boolean endsAll = self.isTerminating() || self.isInterrupted();
     for (Imported inner : it.inner) check(inner, isDoomed, endsAll);
   }
@@ -110,7 +110,7 @@ final class Viability {
     expectOneListener(it, StepKind.CONTINUE_LISTENERS, isDoomed);
     ElementInstance self = it.self();
     if (it.element().isLeftByEvents() && self.endedBy() >= 0)
-      it.given.get("endedBy").expected("no event behind an element that is not active yet");
+      it.given.get("endedBy").expected("no ending event for an element that is not active yet");
     if (it.isProcess() && ((Container) it.element()).startEvent() < 0 && !self.isInterrupted())
       it.given.get("interruptedBy").expected("the start event, since there is no none start event");
   }
@@ -136,7 +136,7 @@ final class Viability {
               : kind == PartKind.INCIDENT && self.partKey(i) != it.stoppedBy;
       boolean isDeferring = self.deferredEvents().length > 0 && kind == PartKind.INCIDENT;
       if (!isOfListener || isDeferring)
-        it.given.fault("Expected only its listener's job behind its work, but it has a %s", kind);
+        it.given.fault("Expected a completing element to have only its listener's job, but it has a %s", kind);
     }
   }
 

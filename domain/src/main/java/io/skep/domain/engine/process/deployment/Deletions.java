@@ -30,7 +30,7 @@ final class Deletions {
     if (running > 0) {
       turn.reject(
           Reason.INVALID_STATE,
-          "Expected to delete the resource with key '%d', but %d of its instances still run"
+          "Expected to delete the resource with key '%d', but %d of its instances are still running"
               .formatted(resourceKey, running));
       return;
     }

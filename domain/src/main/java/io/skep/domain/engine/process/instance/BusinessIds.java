@@ -37,7 +37,7 @@ public final class BusinessIds {
       return refusal(
           Reason.INVALID_ARGUMENT,
           processInstanceKey,
-          "the id has %d characters, which may be %d at most"
+          "the id has %d characters, and the maximum is %d"
               .formatted(businessId.length(), InstanceDetails.MAX_BUSINESS_ID));
     ElementInstance root = turn.sender().visible(turn.state().elements().get(processInstanceKey));
     if (root == null || root.scopeKey() != 0)
@@ -50,11 +50,11 @@ public final class BusinessIds {
     if (turn.state().claims().uniqueness().isOn())
       return "business ids are unique in this cluster: give the id when the instance is created";
     if (root.callerKey() != 0)
-      return "a call activity has created it: only root instances can be given one";
+      return "it was created by a call activity: only root instances can be assigned one";
     String before = root.details().businessId();
     return before.isEmpty() || before.equals(businessId)
         ? null
-        : "it has one already, which cannot be changed";
+        : "it already has one, which cannot be changed";
   }
 
   private static Rejection refusal(Reason reason, long key, String problem) {

@@ -110,14 +110,14 @@ public final class Creations {
   /// Why an instance cannot have these, `null` if it can.
   public static String problemOf(InstanceDetails details, ProcessDefinition definition) {
     if (details.tags().size() > InstanceDetails.MAX_TAGS)
-      return "it has %d tags, which may be %d at most"
+      return "it has %d tags, and the maximum is %d"
           .formatted(details.tags().size(), InstanceDetails.MAX_TAGS);
     for (String tag : details.tags())
       if (!TAG.matcher(tag).matches())
-        return "'%s' is no tag: one begins with a letter, then come letters, digits and _-:. up to 100 characters in all"
+        return "'%s' is not a valid tag: a tag starts with a letter, contains only letters, digits and _-:. and has at most 100 characters"
             .formatted(tag);
     if (details.businessId().length() > MAX_BUSINESS_ID)
-      return "its business id has %d characters, which may be %d at most"
+      return "its business id has %d characters, and the maximum is %d"
           .formatted(details.businessId().length(), MAX_BUSINESS_ID);
     for (String id : details.lastElementIds())
       if (definition.model().find(id) == null)

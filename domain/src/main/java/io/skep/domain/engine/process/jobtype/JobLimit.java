@@ -52,7 +52,7 @@ public record JobLimit(
       return "Expected a key for maxActivePerKey and ratePerKey, but there is none: name a variable";
     return maxActive > 0 || rate > 0
         ? null
-        : "Expected maxActive, rate or key, but the limit has none: to have no limit, remove it";
+        : "Expected at least one of maxActive, rate and key, but none is set: to lift the limit, remove it";
   }
 
   private @Nullable String problemOfKey() {

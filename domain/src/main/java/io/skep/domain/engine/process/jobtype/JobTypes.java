@@ -73,7 +73,7 @@ public final class JobTypes {
     if (before == null && !setting.isNone() && table.all().size() >= MOST) {
       turn.reject(
           Reason.INVALID_STATE,
-          "Expected at most %d job types with settings, but there are as many: remove those of a type that is not used"
+          "Expected at most %d job types with settings, but the limit is reached: remove the settings of an unused job type"
               .formatted(MOST));
       return;
     }
@@ -97,7 +97,7 @@ public final class JobTypes {
       if (isPaused && table.pausedProcesses().size() >= MOST) {
         turn.reject(
             Reason.INVALID_STATE,
-            "Expected at most %d paused processes, but there are as many: resume one"
+            "Expected at most %d paused processes, but the limit is reached: resume one"
                 .formatted(MOST));
         return;
       }

@@ -39,7 +39,7 @@ public record GlobalListener(
   public @Nullable String problem() {
     if (id.isBlank()) return "id must not be empty";
     if (type.isBlank()) return "type must not be empty";
-    if (steps.isEmpty()) return "eventTypes must name one event at least";
+    if (steps.isEmpty()) return "eventTypes must contain at least one event";
     if (retries < 1) return "retries must be 1 or more, but is %d".formatted(retries);
     if (priority < 0 || priority > MAX_PRIORITY)
       return "priority must be from 0 to %d, but is %d".formatted(MAX_PRIORITY, priority);

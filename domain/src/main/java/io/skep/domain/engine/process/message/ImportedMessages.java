@@ -24,7 +24,7 @@ final class ImportedMessages {
         && turn.state().messages().hasId(content.address(), content.messageId())) {
       turn.reject(
           Reason.ALREADY_EXISTS,
-          "Expected to import a message with id '%s', but a message with that id is kept already"
+          "Expected to import a message with id '%s', but a message with that id is already buffered"
               .formatted(content.messageId()));
       return;
     }

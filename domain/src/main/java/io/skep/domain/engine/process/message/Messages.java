@@ -82,7 +82,7 @@ public final class Messages {
     if (businessId.length() <= InstanceDetails.MAX_BUSINESS_ID) return false;
     turn.reject(
         Reason.INVALID_ARGUMENT,
-        "Expected a business id of at most %d characters, but that of the message has %d"
+        "Expected a business id of at most %d characters, but the message's business id has %d"
             .formatted(InstanceDetails.MAX_BUSINESS_ID, businessId.length()));
     return true;
   }

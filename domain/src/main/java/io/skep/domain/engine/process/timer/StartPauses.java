@@ -27,15 +27,15 @@ final class StartPauses {
     if (!isDeployed && (id.isBlank() || id.length() > LONGEST_ID || id.contains("\0"))) {
       turn.reject(
           Reason.INVALID_ARGUMENT,
-          "Expected a process id of 1 to %d characters, but it is none".formatted(LONGEST_ID));
+          "Expected a process id of 1 to %d characters, but it is blank, too long or invalid".formatted(LONGEST_ID));
     } else if (table.isPaused(id, tenantId)) {
-      turn.reject(Reason.INVALID_STATE, refusal("pause", id, "they are paused already"));
+      turn.reject(Reason.INVALID_STATE, refusal("pause", id, "they are already paused"));
     } else if (!isDeployed && !command.evenIfNotDeployed()) {
       turn.reject(Reason.NOT_FOUND, refusal("pause", id, "no such process is deployed"));
     } else if (table.pausedCount() >= MOST) {
       turn.reject(
           Reason.INVALID_STATE,
-          refusal("pause", id, "those of %d processes are paused: resume some".formatted(MOST)));
+          refusal("pause", id, "the start timers of %d processes are already paused: resume some".formatted(MOST)));
     } else {
       turn.append(new StartPauseChanged(id, tenantId, true));
       for (StartTimer timer : table.of(id, tenantId))

@@ -144,7 +144,7 @@ public final class UserTasks {
     if (!command.allowOverride() && command.assignee().isEmpty()) {
       turn.reject(
           INVALID_STATE,
-          "Expected to claim user task with key '%d', but there is nobody to claim it for: an assignee is needed"
+          "Expected to claim user task with key '%d', but no assignee was provided"
               .formatted(command.userTaskKey()));
       return true;
     }

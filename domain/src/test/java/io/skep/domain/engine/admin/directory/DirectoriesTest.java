@@ -192,13 +192,13 @@ class DirectoriesTest {
     assertRefused(Reason.NOT_FOUND, "groupId 'sales'", new AddMember(ADA_IN_SALES, true));
     create(SALES);
     assertRefused(Reason.NOT_FOUND, "username 'ada'", new AddMember(ADA_IN_SALES, false));
-    assertRefused(Reason.NOT_FOUND, "no member", new RemoveMember(ADA_IN_SALES));
+    assertRefused(Reason.NOT_FOUND, "not a member", new RemoveMember(ADA_IN_SALES));
     assertRefused(
         Reason.INVALID_ARGUMENT,
         "it is a GROUP",
         new AddMember(new Member(GROUP, "sales", OwnerType.GROUP, "sales"), false));
     run(new AddMember(ADA_IN_SALES, true));
-    assertRefused(Reason.ALREADY_EXISTS, "member already", new AddMember(ADA_IN_SALES, true));
+    assertRefused(Reason.ALREADY_EXISTS, "already a member", new AddMember(ADA_IN_SALES, true));
     run(new RemoveMember(ADA_IN_SALES));
     assertEquals(List.of(), directory().membersOf(GROUP, "sales"));
   }
@@ -243,7 +243,7 @@ class DirectoriesTest {
   void shouldSayWhatIsWrongWithAnEntry() {
     Map.of(
             "a password", new CreateIdentity(ADA.withPasswordHash("")),
-            "stands for all", new CreateIdentity(new Group(0, "*", "All", "")),
+            "the wildcard", new CreateIdentity(new Group(0, "*", "All", "")),
             "name to be given", new CreateIdentity(new Group(0, "g", " ", "")),
             "but it has 257", new CreateIdentity(new Role(0, "r".repeat(257), "R", "")),
             "up to 31", new CreateIdentity(new Tenant(0, "a b", "T", "")),
