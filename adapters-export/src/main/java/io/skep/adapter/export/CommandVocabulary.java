@@ -69,35 +69,32 @@ final class CommandVocabulary {
     return new Vocabulary(kind.valueType(), kind.intent(), to -> value(command, kind, to));
   }
 
+  /// Writes the components, unless the protocol prescribes another form for the command.
   private static void value(Command command, CommandKind kind, JsonLine to) {
-    switch (command) {
-      case ModifyProcessInstance modify -> InstructionRecordMapper.modification(modify, to);
-      case MigrateProcessInstance migrate -> InstructionRecordMapper.migration(migrate, to);
-      case CreateProcessInstance create when !create.isPlain() -> {
-        write(create.storedShape(), kind, to);
-        List<String> lastIds =
-            create.details() == null ? List.of() : create.details().lastElementIds();
-        InstructionRecordMapper.creation(create.elementIds(), lastIds, to);
-      }
-      case DirectoryCommand change -> DirectoryRecordMapper.value(change, to);
-      case UpdateUserTask update -> UserTaskRecordMapper.update(update, to);
-      case CompleteJob complete -> JobRecordMapper.completion(complete, to);
-      case ChangeJob change -> JobRecordMapper.change(change, to);
-      case SetRetryPolicy set -> JobTypeRecordMapper.command(set, to);
-      case SetVariables set ->
-          EventVocabulary.document(set, to.number("scopeKey", set.elementInstanceKey()));
-      case DeployResources(var files, String tenantId) ->
-          DeploymentRecordMapper.files(files, to.text("tenantId", tenantId));
-      case DistributeDeployment(long key, var processes) ->
-          DeploymentRecordMapper.files(
-              processes.stream().map(DeployedProcess::resource).toList(),
-              to.number("deploymentKey", key));
-      case DistributeResources(long key, var resources) ->
-          DeploymentRecordMapper.files(
-              resources.stream().map(DeployedResource::resource).toList(),
-              to.number("deploymentKey", key));
-      default -> write(command, kind, to);
-    }
+    if (command instanceof ModifyProcessInstance c) InstructionRecordMapper.modification(c, to);
+    else if (command instanceof MigrateProcessInstance c) InstructionRecordMapper.migration(c, to);
+    else if (command instanceof CreateProcessInstance c && !c.isPlain()) {
+      write(c.storedShape(), kind, to);
+      List<String> lastIds = c.details() == null ? List.of() : c.details().lastElementIds();
+      InstructionRecordMapper.creation(c.elementIds(), lastIds, to);
+    } else if (command instanceof DirectoryCommand c) DirectoryRecordMapper.value(c, to);
+    else if (command instanceof UpdateUserTask c) UserTaskRecordMapper.update(c, to);
+    else if (command instanceof CompleteJob c) JobRecordMapper.completion(c, to);
+    else if (command instanceof ChangeJob c) JobRecordMapper.change(c, to);
+    else if (command instanceof SetRetryPolicy c) JobTypeRecordMapper.command(c, to);
+    else if (command instanceof SetVariables c)
+      EventVocabulary.document(c, to.number("scopeKey", c.elementInstanceKey()));
+    else if (command instanceof DeployResources(var files, String tenantId))
+      DeploymentRecordMapper.files(files, to.text("tenantId", tenantId));
+    else if (command instanceof DistributeDeployment(long key, var processes))
+      DeploymentRecordMapper.files(
+          processes.stream().map(DeployedProcess::resource).toList(),
+          to.number("deploymentKey", key));
+    else if (command instanceof DistributeResources(long key, var resources))
+      DeploymentRecordMapper.files(
+          resources.stream().map(DeployedResource::resource).toList(),
+          to.number("deploymentKey", key));
+    else write(command, kind, to);
   }
 
   /// A record within a record is only ours: its components are the command's own.

@@ -17,6 +17,9 @@ import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateAuthorizatio
 import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateIdentity;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.DeleteAuthorization;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.DeleteIdentity;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.EndSession;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.InitializeDirectory;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.OfferSessionKey;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.RemoveMember;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.UpdateAuthorization;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.UpdateIdentity;
@@ -58,7 +61,7 @@ final class DirectoryRecordMapper {
       case CreateAuthorization(Authorization authorization, _) -> authorization(authorization, to);
       case UpdateAuthorization(Authorization authorization, _) -> authorization(authorization, to);
       case DeleteAuthorization(long key) -> to.number("authorizationKey", key);
-      default -> {}
+      case OfferSessionKey _, EndSession _, InitializeDirectory _ -> {}
     }
   }
 

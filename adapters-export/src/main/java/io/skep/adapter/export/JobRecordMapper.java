@@ -7,8 +7,7 @@ import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.job.JobChanges;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
-import io.skep.domain.engine.process.job.JobCommand.FailJob;
-import io.skep.domain.engine.process.job.JobCommand.ThrowError;
+import io.skep.domain.engine.process.job.JobCommand.JobOutcome;
 import io.skep.domain.engine.process.job.JobDecisionCommand.ChangeJob;
 import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.job.JobKind;
@@ -198,14 +197,6 @@ final class JobRecordMapper {
 
   /// What the worker has given.
   private void variables(JsonLine to) {
-    var variables =
-        switch (cause) {
-          case CompleteJob command -> command.variables();
-
-          case FailJob command -> command.variables();
-          case ThrowError command -> command.variables();
-          case null, default -> null;
-        };
-    if (variables != null) to.json("variables", variables);
+    if (cause instanceof JobOutcome outcome) to.json("variables", outcome.variables());
   }
 }

@@ -133,10 +133,9 @@ final class ServerSession implements FrameChannel.End, JobsAvailable {
   /// answer would be handed out and never arrive.
   private PartitionRequest fit(PartitionRequest command) {
     int most = settings.maxFrameBytes() - FrameWriter.ANSWER_BYTES;
-    return switch (command) {
-      case HandOutJobs jobs when jobs.maxBytes() > most -> jobs.withMaxBytes(most);
-      default -> command;
-    };
+    return command instanceof HandOutJobs jobs && jobs.maxBytes() > most
+        ? jobs.withMaxBytes(most)
+        : command;
   }
 
   /// There are jobs for the peer.

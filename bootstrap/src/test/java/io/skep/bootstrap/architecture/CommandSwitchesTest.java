@@ -25,30 +25,11 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// A switch over commands with a `default` handles a new command without a compile error. Declare
 /// the property in the command's `CommandKind`, or list all cases.
 class CommandSwitchesTest {
-  /// The switches that still have one, once per switch. Do not add to this list.
-  private static final List<String> EXCEPTIONS =
-      Stream.of(
-              // The default is the generic encoding or mapping, which is right for a new command.
-              "CommandCodec DeploymentCodec ElementCodec IncidentCodec InstanceCodec JobCodec",
-              "MessageCodec OutboxCodec SignalCodec TimerCodec VariableCodec CommandVocabulary",
-              // The default is the ordinary path, and the cases are special treatment.
-              "Engine Capacity ServerSession JobRequests UndeliveredFiles",
-              // Only a few commands can occur.
-              "JobRun UndeliveredOutcomes JobRecordMapper DirectoryRecordMapper DryRun",
-              // They are about steps, which clients cannot send.
-              "StepFaults StepOwners StepOwners MigratedSteps StepExport StepExport",
-              // GuardedCommandsTest fails for a command with variables that has no case.
-              "GuardedCommands")
-          .flatMap(names -> Stream.of(names.split(" ")))
-          .sorted()
-          .toList();
-
   private static final Set<ClassDesc> COMMANDS = new HashSet<>();
 
   static {
@@ -69,7 +50,7 @@ class CommandSwitchesTest {
     for (JavaClass type : ArchitectureTest.PROJECT)
       found.addAll(Collections.nCopies(defaultsIn(type.getName()), type.getSimpleName()));
 
-    assertEquals(EXCEPTIONS, found.stream().sorted().toList());
+    assertEquals(List.of(), found);
   }
 
   @Test

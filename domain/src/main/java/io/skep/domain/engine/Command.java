@@ -93,6 +93,22 @@ public sealed interface Command extends PartitionRequest
         AuditCommand,
         ScaleCommand {
 
+  /// What a command adds to its partition. A leader refuses it while there is no room for that.
+  enum Adds {
+    NOTHING,
+    INSTANCES,
+    MESSAGES,
+    FILES
+  }
+
+  /// A command that [Engine] runs itself, because it takes several turns or changes the time.
+  sealed interface OfEngine
+      permits TimerCommand.TriggerDue,
+          ElementCommand.ContinueFollowUps,
+          OutboxCommand.ReceiveMessages,
+          BatchCommand.ContinueBatches,
+          ClockCommand.ResetTime {}
+
   /// As bytes, in the state and between members.
   SealedForm<Command> FORM = SealedForm.of(Command.class);
 

@@ -42,6 +42,8 @@ public final class CommandRules<C extends Command> {
   private ToLongBiFunction<C, Turn> activeElement = (_, _) -> 0;
   private ToLongFunction<C> heapBytes = _ -> 0;
   private BiPredicate<C, Turn> sizeLimit = (_, _) -> false;
+  private Command.Adds adds = Command.Adds.NOTHING;
+  private BiFunction<C, VariableFilter, Command> filtered = (command, _) -> command;
 
   private CommandRules(
       @Nullable ToLongFunction<C> key, @Nullable Function<CommandRules<C>, CommandKind> toKind) {
@@ -92,6 +94,15 @@ public final class CommandRules<C extends Command> {
   /// An estimate of the heap that it takes until it is answered, in bytes.
   public long heapBytes(C command) {
     return heapBytes.applyAsLong(command);
+  }
+
+  /// What it adds to its partition.
+  public Command.Adds adds() {
+    return adds;
+  }
+
+  Command filtered(C command, VariableFilter filter) {
+    return filtered.apply(command, filter);
   }
 
   /// Rejects the command if its variables do not fit into their instance, and returns whether.
@@ -239,13 +250,20 @@ public final class CommandRules<C extends Command> {
 
   /// Last rule: how much memory it takes.
   public final class SizeStage {
+    /// It carries variables, and `copy` returns it with all of them filtered.
+    public SizeStage variables(BiFunction<C, VariableFilter, Command> copy) {
+      filtered = copy;
+      return this;
+    }
+
     /// Only the number of such commands is limited.
     public CommandKind sizeNotCounted() {
       return requireNonNull(toKind).apply(CommandRules.this);
     }
 
     /// It takes so many bytes of heap; see [io.skep.domain.limit.Footprint].
-    public CommandKind size(ToLongFunction<C> bytes) {
+    public CommandKind size(Command.Adds added, ToLongFunction<C> bytes) {
+      adds = added;
       heapBytes = bytes;
       return sizeNotCounted();
     }
@@ -256,7 +274,7 @@ public final class CommandRules<C extends Command> {
     ///   [io.skep.domain.engine.process.element.limits.InstanceSizeLimit]
     public CommandKind size(ToLongFunction<C> bytes, BiPredicate<C, Turn> refuses) {
       sizeLimit = refuses;
-      return size(bytes);
+      return size(Command.Adds.NOTHING, bytes);
     }
   }
 }

@@ -263,14 +263,15 @@ public final class Engine {
     CommandContext context = CommandContext.of(command);
     turn.sender().use(context, 0);
     turn.refer(context.operationReference());
-    switch (AttributedCommand.withoutName(command)) {
-      case TriggerDue _ -> triggerDue(seed);
-      case ContinueFollowUps proposed -> continueFollowUps(proposed, seed, false);
-      case ReceiveMessages delivery -> receiveMessages(delivery, seed);
-      case ContinueBatches _ -> continueBatches(seed);
-      case ClockCommand.ResetTime reset -> resetTime(reset, timeMs, seed, request);
-      default -> runOfClient(CommandContext.unwrap(command), seed, request);
-    }
+    if (AttributedCommand.withoutName(command) instanceof Command.OfEngine own) {
+      switch (own) {
+        case TriggerDue _ -> triggerDue(seed);
+        case ContinueFollowUps proposed -> continueFollowUps(proposed, seed, false);
+        case ReceiveMessages delivery -> receiveMessages(delivery, seed);
+        case ContinueBatches _ -> continueBatches(seed);
+        case ClockCommand.ResetTime reset -> resetTime(reset, timeMs, seed, request);
+      }
+    } else runOfClient(CommandContext.unwrap(command), seed, request);
     return outcome;
   }
 

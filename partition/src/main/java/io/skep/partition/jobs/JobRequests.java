@@ -75,15 +75,10 @@ public final class JobRequests implements LeaderDuty {
   public void stream(
       Command command, byte[] encoded, JobsAvailable session, Reply.Listener listener) {
     var pending = new Pending(command, encoded, session, listener, false, clock.nanoTime());
-    switch (command) {
-      case EndJobStream(long streamId, String queue) -> {
-        jobStreams.end(queue, session, streamId);
-        pending.answer(new Answer.Done(0));
-      }
-      default -> {
-        if (!jobStreams.await(pending)) sequencer.refuseNotLeader(pending);
-      }
-    }
+    if (command instanceof EndJobStream(long streamId, String queue)) {
+      jobStreams.end(queue, session, streamId);
+      pending.answer(new Answer.Done(0));
+    } else if (!jobStreams.await(pending)) sequencer.refuseNotLeader(pending);
     countStreams();
   }
 

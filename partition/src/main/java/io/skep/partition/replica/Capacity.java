@@ -1,14 +1,8 @@
 package io.skep.partition.replica;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.operation.transfer.ImportCommand.ImportInstance;
-import io.skep.domain.engine.process.condition.ConditionCommand.EvaluateConditional;
-import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
-import io.skep.domain.engine.process.message.MessageCommand.ImportMessage;
-import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
-import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.limit.Footprint;
 import io.skep.partition.leader.DeferredRequests;
 import io.skep.partition.leader.MailSender;
@@ -50,34 +44,33 @@ record Capacity(
   }
 
   private @Nullable String tooMuch(Command command) {
+    Command own = command.itself();
+    if (own instanceof CreateProcessInstance create && create.result() != null && deferred.isFull())
+      return "Expected at most %d requests on partition %d to wait for the result of an instance, but there are as many: try again later"
+          .formatted(DeferredRequests.FULL, partitionId);
     int full = mail.fullFor();
-    return switch (command.itself()) {
-      case CreateProcessInstance create when create.result() != null && deferred.isFull() ->
-          "Expected at most %d requests on partition %d to wait for the result of an instance, but there are as many: try again later"
-              .formatted(DeferredRequests.FULL, partitionId);
-      case CreateProcessInstance _,
-          EvaluateConditional _,
-          ImportInstance _,
-          PublishMessage _,
-          ImportMessage _,
-          BroadcastSignal _
-          when full > 0 ->
-          "Expected fewer than %d messages to wait on partition %d for partition %d, but there are as many: try again later"
-              .formatted(MailSender.FULL, partitionId, full);
-      case CreateProcessInstance _, EvaluateConditional _, ImportInstance _
-          when !heap.instances().isEnough() ->
-          "%s: partition %d creates no instances until there is room"
-              .formatted(heap.instances().shortage(), partitionId);
-      case PublishMessage _, ImportMessage _, BroadcastSignal _ when !heap.messages().isEnough() ->
-          "%s: partition %d takes no messages and signals until there is room"
-              .formatted(heap.messages().shortage(), partitionId);
-      case DeployResources _ when !heap.instances().isEnough() ->
-          "%s: partition %d takes no deployments until there is room"
-              .formatted(heap.instances().shortage(), partitionId);
-      case DeployResources _ when large.isFullOfUndeliveredFiles() ->
-          "Expected all partitions to have received earlier deployments, but too many files still wait on partition %d: check that each partition has a leader, and try again"
-              .formatted(partitionId);
-      default -> null;
+    return switch (own.rules().adds()) {
+      case NOTHING -> null;
+      case INSTANCES ->
+          full > 0 ? mailIsFull(full) : lack(heap.instances(), "creates no instances");
+      case MESSAGES ->
+          full > 0 ? mailIsFull(full) : lack(heap.messages(), "takes no messages and signals");
+      case FILES ->
+          heap.instances().isEnough() && large.isFullOfUndeliveredFiles()
+              ? "Expected all partitions to have received earlier deployments, but too many files still wait on partition %d: check that each partition has a leader, and try again"
+                  .formatted(partitionId)
+              : lack(heap.instances(), "takes no deployments");
     };
+  }
+
+  private String mailIsFull(int receiver) {
+    return "Expected fewer than %d messages to wait on partition %d for partition %d, but there are as many: try again later"
+        .formatted(MailSender.FULL, partitionId, receiver);
+  }
+
+  private @Nullable String lack(HeapRoom.Limit room, String consequence) {
+    if (room.isEnough()) return null;
+    return "%s: partition %d %s until there is room"
+        .formatted(room.shortage(), partitionId, consequence);
   }
 }

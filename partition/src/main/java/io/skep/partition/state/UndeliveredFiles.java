@@ -34,13 +34,11 @@ final class UndeliveredFiles {
   }
 
   private static long bytesOf(Command message, State state) {
-    return switch (message) {
-      case DistributeDeployment(long key, var processes) when isAnswered(key, state) ->
-          processes.stream().mapToLong(each -> Footprint.ofFile(each.resource())).sum();
-      case DistributeResources(long key, var resources) when isAnswered(key, state) ->
-          resources.stream().mapToLong(each -> Footprint.ofFile(each.resource())).sum();
-      default -> 0;
-    };
+    if (message instanceof DistributeDeployment(long key, var processes) && isAnswered(key, state))
+      return processes.stream().mapToLong(each -> Footprint.ofFile(each.resource())).sum();
+    if (message instanceof DistributeResources(long key, var resources) && isAnswered(key, state))
+      return resources.stream().mapToLong(each -> Footprint.ofFile(each.resource())).sum();
+    return 0;
   }
 
   private static boolean isAnswered(long deploymentKey, State state) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.VariableFilter;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.json.JsonReader;
 import io.skep.port.in.query.QueryRejectedException;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param personal the variables that are masked for some callers, not necessarily for this one
 /// @param overwrite what happens to this caller's other values for these variables
-public record MaskGuard(MaskedVariables personal, Overwrite overwrite) {
+public record MaskGuard(MaskedVariables personal, Overwrite overwrite) implements VariableFilter {
   /// No variable is personal.
   public static final MaskGuard NONE = new MaskGuard(MaskedVariables.NONE, Overwrite.ALLOW);
 
@@ -33,6 +34,7 @@ public record MaskGuard(MaskedVariables personal, Overwrite overwrite) {
   }
 
   /// For callers who see the values, and for variables that replace none, as in a new instance.
+  @Override
   public MaskGuard allowingOverwrite() {
     return overwrite == Overwrite.ALLOW ? this : new MaskGuard(personal, Overwrite.ALLOW);
   }
@@ -41,6 +43,7 @@ public record MaskGuard(MaskedVariables personal, Overwrite overwrite) {
   ///
   /// @throws QueryRejectedException `FORBIDDEN` as [Overwrite#REJECT] says; `INVALID_ARGUMENT` if
   ///   the mask is inside an object or a list that would replace a personal variable
+  @Override
   public JsonObject filter(JsonObject variables) {
     // Most commands end here, without the cost of matching each name.
     if (overwrite == Overwrite.ALLOW && !hasMaskText(variables.text())) return variables;

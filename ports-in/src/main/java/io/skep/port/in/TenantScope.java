@@ -63,7 +63,7 @@ public record TenantScope(
   ///
   /// @throws io.skep.port.in.query.QueryRejectedException as [MaskGuard#filter] does
   public Command withoutMasks(Command command) {
-    return guard.personal().isEmpty() ? command : new GuardedCommands(guard).of(command);
+    return guard.personal().isEmpty() ? command : guard.apply(command);
   }
 
   /// The same tenants, permissions and masks, with another guard.

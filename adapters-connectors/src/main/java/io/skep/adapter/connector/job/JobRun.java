@@ -13,6 +13,7 @@ import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.job.JobCommand.FailJob;
+import io.skep.domain.engine.process.job.JobCommand.JobOutcome;
 import io.skep.domain.engine.process.job.JobCommand.ThrowError;
 import io.skep.domain.engine.process.job.JobCommand.UpdateJobTimeout;
 import io.skep.domain.json.JsonObject;
@@ -94,7 +95,7 @@ final class JobRun {
   }
 
   /// @param isGivenBack whether the job is left to another try that does not count as a retry
-  private record Decision(JobCommand command, boolean isGivenBack) {}
+  private record Decision(JobOutcome command, boolean isGivenBack) {}
 
   private Decision decide(Outcomes outcomes, Room room) {
     if (earlier != null) return new Decision(earlier.command(), false);
@@ -130,7 +131,7 @@ final class JobRun {
         new FailJob(job.key(), job.retries(), backoffMs, message, JsonObject.empty()), true);
   }
 
-  private JobCommand work(Outcomes outcomes, Room room) {
+  private JobOutcome work(Outcomes outcomes, Room room) {
     job.secretValues().forEach(redaction::add);
     long wantedMs = outcomes.checkHeaders().toMillis();
     if (wantedMs > HOLD_MS) {
@@ -187,7 +188,7 @@ final class JobRun {
   }
 
   private ConnectorMetrics.Outcome tell(Decision decision, Outcomes outcomes) {
-    JobCommand command = decision.command();
+    JobOutcome command = decision.command();
     Reply reply = deliver(command);
     if (reply instanceof Reply.Answered(Rejection rejection)
         && rejection.reason() != Rejection.Reason.NOT_FOUND
@@ -209,7 +210,7 @@ final class JobRun {
     return switch (command) {
       case CompleteJob _ -> ConnectorMetrics.Outcome.COMPLETED;
       case ThrowError _ -> ConnectorMetrics.Outcome.BPMN_ERROR;
-      default -> ConnectorMetrics.Outcome.FAILED;
+      case FailJob _ -> ConnectorMetrics.Outcome.FAILED;
     };
   }
 
@@ -224,7 +225,7 @@ final class JobRun {
 
   /// Keeps the outcome from the first setback on: the job may time out and be activated again while
   /// this is still trying.
-  private Reply deliver(JobCommand outcome) {
+  private Reply deliver(JobOutcome outcome) {
     return send(
         outcome,
         () -> {

@@ -10,9 +10,9 @@ import io.skep.adapter.connector.core.Redaction;
 import io.skep.adapter.connector.core.ResultMapping;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.domain.engine.process.job.ActivatedJob;
-import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.job.JobCommand.FailJob;
+import io.skep.domain.engine.process.job.JobCommand.JobOutcome;
 import io.skep.domain.engine.process.job.JobCommand.ThrowError;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.LimitExceededException;
@@ -69,7 +69,7 @@ final class Outcomes {
   /// Runs the connector, and tells what comes of it.
   ///
   /// @throws ConnectorException if the error expression fails, or its outcome is too large
-  JobCommand of(Supplier<JsonNode> connector) {
+  JobOutcome of(Supplier<JsonNode> connector) {
     var mapping =
         new ResultMapping(headers.text("resultVariable"), headers.text("resultExpression"));
     JsonNode result;
@@ -86,7 +86,7 @@ final class Outcomes {
         seen.setAll(variables), false, () -> new CompleteJob(job.key(), checked(variables)));
   }
 
-  private JobCommand decide(ObjectNode seen, boolean hasFailed, Supplier<JobCommand> otherwise) {
+  private JobOutcome decide(ObjectNode seen, boolean hasFailed, Supplier<JobOutcome> otherwise) {
     String expression = headers.text("errorExpression");
     if (expression.isBlank()) return otherwise.get();
     ObjectNode scope = ResultMapping.scopeOf(seen);
@@ -118,7 +118,7 @@ final class Outcomes {
     return decision.has(former) && !decision.has(name) ? former : name;
   }
 
-  private JobCommand bpmnError(Input decision) {
+  private JobOutcome bpmnError(Input decision) {
     return new ThrowError(
         job.key(),
         shown(decision.required(either(decision, "errorCode", "code"))),
@@ -128,7 +128,7 @@ final class Outcomes {
 
   /// An expression that retries every error must not repeat a change that the server has made. One
   /// that asks for a retry after a result without an error is polling, and is obeyed.
-  private JobCommand jobError(Input decision, boolean hasFailed) {
+  private JobOutcome jobError(Input decision, boolean hasFailed) {
     String text = decision.text(either(decision, "errorMessage", "message"));
     String message = shown(hasFailed ? progress.explain(text) : text);
     JsonNode retries = decision.value("retries");

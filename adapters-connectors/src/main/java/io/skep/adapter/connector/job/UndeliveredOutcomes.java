@@ -1,8 +1,8 @@
 package io.skep.adapter.connector.job;
 
-import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.job.JobCommand.FailJob;
+import io.skep.domain.engine.process.job.JobCommand.JobOutcome;
 import io.skep.domain.engine.process.job.JobCommand.ThrowError;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,7 +20,7 @@ final class UndeliveredOutcomes {
   private long bytes;
 
   /// @param retries of the job when its call was made
-  record Outcome(JobCommand command, CallProgress progress, int retries) {}
+  record Outcome(JobOutcome command, CallProgress progress, int retries) {}
 
   UndeliveredOutcomes(long maxBytes) {
     this.maxBytes = maxBytes;
@@ -48,12 +48,11 @@ final class UndeliveredOutcomes {
 
   private static long bytesOf(Outcome outcome) {
     return OVERHEAD_BYTES
+        + outcome.command().variables().text().length
         + switch (outcome.command()) {
-          case CompleteJob complete -> complete.variables().text().length;
-          case FailJob fail -> fail.variables().text().length + 2L * fail.errorMessage().length();
-          case ThrowError error ->
-              error.variables().text().length + 2L * error.errorMessage().length();
-          default -> 0L;
+          case CompleteJob _ -> 0L;
+          case FailJob fail -> 2L * fail.errorMessage().length();
+          case ThrowError error -> 2L * error.errorMessage().length();
         };
   }
 }

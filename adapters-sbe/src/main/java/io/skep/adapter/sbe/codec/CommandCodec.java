@@ -1,17 +1,28 @@
 package io.skep.adapter.sbe.codec;
 
 import io.skep.adapter.sbe.codec.Message.Origin;
+import io.skep.adapter.sbe.schema.ContinueFollowUpsDecoder;
+import io.skep.adapter.sbe.schema.ContinueFollowUpsEncoder;
+import io.skep.adapter.sbe.schema.Flag;
+import io.skep.adapter.sbe.schema.MessageHeaderEncoder;
+import io.skep.adapter.sbe.schema.ResolveIncidentDecoder;
+import io.skep.adapter.sbe.schema.ResolveIncidentEncoder;
+import io.skep.adapter.sbe.schema.SetVariablesDecoder;
+import io.skep.adapter.sbe.schema.SetVariablesEncoder;
+import io.skep.adapter.sbe.schema.TriggerDueDecoder;
+import io.skep.adapter.sbe.schema.TriggerDueEncoder;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand;
 import io.skep.domain.engine.process.deployment.DeploymentCommand;
-import io.skep.domain.engine.process.element.ElementCommand;
-import io.skep.domain.engine.process.incident.IncidentCommand;
+import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
+import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.process.instance.InstanceCommand;
 import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.message.MessageCommand;
 import io.skep.domain.engine.process.signal.SignalCommand;
-import io.skep.domain.engine.process.timer.TimerCommand;
-import io.skep.domain.engine.process.variable.VariableCommand;
+import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
+import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
+import io.skep.domain.json.JsonObject;
 import io.skep.domain.protocol.PartitionRequest;
 import org.agrona.MutableDirectBuffer;
 
@@ -44,20 +55,36 @@ public final class CommandCodec {
     return Message.read(bytes, 0, bytes.length, origin, CommandCodec::decode);
   }
 
+  /// The concepts with SBE messages are fixed. Any other command is written by its name.
   static int encode(Command command, MutableDirectBuffer to, int at) {
-    return switch (command) {
-      case DeploymentCommand deployment -> DeploymentCodec.encode(deployment, to, at);
-      case InstanceCommand instance -> InstanceCodec.encode(instance, to, at);
-      case JobCommand job -> JobCodec.encode(job, to, at);
-      case VariableCommand variable -> VariableCodec.encode(variable, to, at);
-      case IncidentCommand incident -> IncidentCodec.encode(incident, to, at);
-      case MessageCommand message -> MessageCodec.encode(message, to, at);
-      case SignalCommand signal -> SignalCodec.encode(signal, to, at);
-      case TimerCommand timer -> TimerCodec.encode(timer, to, at);
-      case OutboxCommand outbox -> OutboxCodec.encode(outbox, to, at);
-      case ElementCommand element -> ElementCodec.encode(element, to, at);
-      default -> NamedCodec.encode(command, to, at);
-    };
+    if (command instanceof JobCommand c) return JobCodec.encode(c, to, at);
+    if (command instanceof InstanceCommand c) return InstanceCodec.encode(c, to, at);
+    if (command instanceof MessageCommand c) return MessageCodec.encode(c, to, at);
+    if (command instanceof OutboxCommand c) return OutboxCodec.encode(c, to, at);
+    if (command instanceof SignalCommand c) return SignalCodec.encode(c, to, at);
+    if (command instanceof DeploymentCommand c) return DeploymentCodec.encode(c, to, at);
+    if (command instanceof SetVariables(long key, JsonObject variables, boolean local)) {
+      return new SetVariablesEncoder()
+          .wrapAndApplyHeader(to, at, new MessageHeaderEncoder())
+          .elementInstanceKey(key)
+          .onlyHere(local ? Flag.YES : Flag.NO)
+          .putVariables(variables.text(), 0, variables.text().length)
+          .limit();
+    }
+    if (command instanceof ResolveIncident(long key)) {
+      return new ResolveIncidentEncoder()
+          .wrapAndApplyHeader(to, at, new MessageHeaderEncoder())
+          .incidentKey(key)
+          .limit();
+    }
+    if (command instanceof TriggerDue)
+      return new TriggerDueEncoder().wrapAndApplyHeader(to, at, new MessageHeaderEncoder()).limit();
+    if (command instanceof ContinueFollowUps) {
+      return new ContinueFollowUpsEncoder()
+          .wrapAndApplyHeader(to, at, new MessageHeaderEncoder())
+          .limit();
+    }
+    return NamedCodec.encode(command, to, at);
   }
 
   static Command decode(Message message) {
@@ -65,14 +92,34 @@ public final class CommandCodec {
       case 10 -> DeploymentCodec.decode(message);
       case 11 -> InstanceCodec.decode(message);
       case 12 -> JobCodec.decode(message);
-      case 13 -> VariableCodec.decode(message);
-      case 14 -> IncidentCodec.decode(message);
-      case 15 -> TimerCodec.decode(message);
       case 16 -> OutboxCodec.decode(message);
-      case 17 -> ElementCodec.decode(message);
       case 18 -> MessageCodec.decode(message);
       case 19 -> SignalCodec.decode(message);
       case 20 -> NamedCodec.decodeCommand(message);
+      default -> decodeSingle(message);
+    };
+  }
+
+  /// Reads a command that is the only one of its concept with an SBE message.
+  private static Command decodeSingle(Message message) {
+    return switch (message.templateId()) {
+      case SetVariablesDecoder.TEMPLATE_ID -> {
+        var from = message.as(new SetVariablesDecoder());
+        yield new SetVariables(
+            from.elementInstanceKey(),
+            message.json(from::wrapVariables),
+            Message.isYes(from.onlyHere()));
+      }
+      case ResolveIncidentDecoder.TEMPLATE_ID ->
+          new ResolveIncident(message.as(new ResolveIncidentDecoder()).incidentKey());
+      case TriggerDueDecoder.TEMPLATE_ID -> {
+        message.as(new TriggerDueDecoder());
+        yield new TriggerDue();
+      }
+      case ContinueFollowUpsDecoder.TEMPLATE_ID -> {
+        message.as(new ContinueFollowUpsDecoder());
+        yield new ContinueFollowUps();
+      }
       default -> throw message.unknown("a command");
     };
   }

@@ -15,6 +15,9 @@ import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeDeletion;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeDeployment;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeResources;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.EndDistribution;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.NoteDelivery;
 import io.skep.domain.engine.process.deployment.Resource;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +62,8 @@ final class DeploymentCodec {
               .wrapAndApplyHeader(to, at, new MessageHeaderEncoder())
               .resourceKey(resourceKey)
               .limit();
-      default -> NamedCodec.encode(command, to, at);
+      case DistributeResources _, NoteDelivery _, EndDistribution _ ->
+          NamedCodec.encode(command, to, at);
     };
   }
 

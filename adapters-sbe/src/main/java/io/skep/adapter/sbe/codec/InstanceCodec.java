@@ -9,9 +9,11 @@ import io.skep.adapter.sbe.schema.CreateProcessInstanceEncoder;
 import io.skep.adapter.sbe.schema.Flag;
 import io.skep.adapter.sbe.schema.MessageHeaderEncoder;
 import io.skep.domain.engine.process.instance.InstanceCommand;
+import io.skep.domain.engine.process.instance.InstanceCommand.AssignBusinessId;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.instance.InstanceCommand.ResultRequest;
+import io.skep.domain.engine.process.instance.SuspensionCommand;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.MutableDirectBuffer;
@@ -43,7 +45,7 @@ final class InstanceCodec {
               .wrapAndApplyHeader(to, at, new MessageHeaderEncoder())
               .processInstanceKey(processInstanceKey)
               .limit();
-      default -> NamedCodec.encode(command, to, at);
+      case AssignBusinessId _, SuspensionCommand _ -> NamedCodec.encode(command, to, at);
     };
   }
 

@@ -28,6 +28,7 @@ import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.job.JobCommand.EndJobStream;
 import io.skep.domain.engine.process.job.JobCommand.FailJob;
 import io.skep.domain.engine.process.job.JobCommand.HandOutJobs;
+import io.skep.domain.engine.process.job.JobCommand.ReleaseJob;
 import io.skep.domain.engine.process.job.JobCommand.StreamJobs;
 import io.skep.domain.engine.process.job.JobCommand.ThrowError;
 import io.skep.domain.engine.process.job.JobCommand.UpdateJobRetries;
@@ -115,7 +116,7 @@ final class JobCodec {
               .jobKey(jobKey)
               .timeoutMs(timeoutMs)
               .limit();
-      default -> NamedCodec.encode(command, to, at);
+      case ReleaseJob _ -> NamedCodec.encode(command, to, at);
     };
   }
 

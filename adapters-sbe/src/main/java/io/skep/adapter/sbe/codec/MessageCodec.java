@@ -22,9 +22,15 @@ import io.skep.domain.engine.process.message.MessageCommand.AcceptMessage;
 import io.skep.domain.engine.process.message.MessageCommand.CloseSubscription;
 import io.skep.domain.engine.process.message.MessageCommand.ConfirmSubscription;
 import io.skep.domain.engine.process.message.MessageCommand.CorrelateMessage;
+import io.skep.domain.engine.process.message.MessageCommand.ExpireMessage;
+import io.skep.domain.engine.process.message.MessageCommand.ImportMessage;
+import io.skep.domain.engine.process.message.MessageCommand.MigrateSubscription;
 import io.skep.domain.engine.process.message.MessageCommand.OpenSubscription;
+import io.skep.domain.engine.process.message.MessageCommand.PauseSubscription;
 import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.process.message.MessageCommand.RejectMessage;
+import io.skep.domain.engine.process.message.MessageCommand.ReopenSubscription;
+import io.skep.domain.engine.process.message.MessageCommand.StartNext;
 import io.skep.domain.engine.process.message.Waiting;
 import io.skep.domain.json.JsonObject;
 import org.agrona.MutableDirectBuffer;
@@ -69,7 +75,16 @@ final class MessageCodec {
               .messageKey(messageKey)
               .putVariables(variables.text(), 0, variables.text().length)
               .limit();
-      default -> NamedCodec.encode(command, to, at);
+      case PublishMessage _,
+          OpenSubscription _,
+          CorrelateMessage _,
+          ImportMessage _,
+          ExpireMessage _,
+          StartNext _,
+          PauseSubscription _,
+          ReopenSubscription _,
+          MigrateSubscription _ ->
+          NamedCodec.encode(command, to, at);
     };
   }
 

@@ -9,6 +9,8 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.AcknowledgeMessages;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
+import io.skep.domain.engine.kernel.outbox.OutboxCommand.RefuseMessage;
+import io.skep.domain.engine.kernel.outbox.OutboxCommand.TakeMessage;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.MutableDirectBuffer;
@@ -38,7 +40,7 @@ final class OutboxCodec {
               .upToNumber(upToNumber)
               .toPartition(toPartition)
               .limit();
-      default -> NamedCodec.encode(command, to, at);
+      case TakeMessage _, RefuseMessage _ -> NamedCodec.encode(command, to, at);
     };
   }
 

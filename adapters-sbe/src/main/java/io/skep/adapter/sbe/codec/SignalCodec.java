@@ -8,6 +8,8 @@ import io.skep.adapter.sbe.schema.MessageHeaderEncoder;
 import io.skep.domain.engine.process.signal.SignalCommand;
 import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.process.signal.SignalCommand.DistributeSignal;
+import io.skep.domain.engine.process.signal.SignalCommand.ListSignalTakers;
+import io.skep.domain.engine.process.signal.SignalCommand.ReachListeners;
 import io.skep.domain.json.JsonObject;
 import org.agrona.MutableDirectBuffer;
 
@@ -38,7 +40,8 @@ final class SignalCodec {
               .putVariables(variables.text(), 0, variables.text().length)
               .tenantId(tenantId)
               .limit();
-      default -> NamedCodec.encode(command, to, at);
+      case DistributeSignal _, ListSignalTakers _, ReachListeners _ ->
+          NamedCodec.encode(command, to, at);
     };
   }
 

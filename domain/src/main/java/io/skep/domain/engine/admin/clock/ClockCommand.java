@@ -31,7 +31,7 @@ public sealed interface ClockCommand extends Command {
   /// Sets the partition's time back to that of its log entry, which the leader takes from its
   /// broker's clock. Stored dates and deadlines stay as they are, except for cycles of start timers
   /// and for job limits. Answered with [io.skep.domain.engine.Answer.TimeReset].
-  record ResetTime() implements ClockCommand {
+  record ResetTime() implements ClockCommand, OfEngine {
     private static final CommandKind KIND =
         CommandKind.ofMembers().endingWork().needing(Feature.TIME_RESET);
 

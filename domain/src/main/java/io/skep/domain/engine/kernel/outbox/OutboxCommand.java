@@ -11,7 +11,7 @@ public sealed interface OutboxCommand extends Command {
   ///
   /// @param firstNumber the number of the first of them, 1 or more
   record ReceiveMessages(int fromPartition, long firstNumber, List<Command> messages)
-      implements OutboxCommand {
+      implements OutboxCommand, OfEngine {
     private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override

@@ -32,6 +32,8 @@ public sealed interface BatchCommand extends Command {
             // The other partitions get their parts under the key that the first has made.
             .audited(c -> c.batchKey() == 0 ? Act.on(Subject.BATCH, Verb.CREATE, 0) : null)
             .runsWhileSuspended()
+            .variables(
+                (c, f) -> new CreateBatch(c.partitionId, c.batchKey, c.work.filtered(f), c.items))
             .sizeNotCounted()
             .byKey()
             .byPeople();
@@ -69,7 +71,7 @@ public sealed interface BatchCommand extends Command {
   }
 
   /// Deals with the next items. Each is a turn of its own.
-  record ContinueBatches() implements BatchCommand {
+  record ContinueBatches() implements BatchCommand, OfEngine {
     private static final CommandKind KIND = CommandKind.ofMembers();
 
     @Override

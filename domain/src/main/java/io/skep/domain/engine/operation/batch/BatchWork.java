@@ -1,6 +1,7 @@
 package io.skep.domain.engine.operation.batch;
 
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.VariableFilter;
 import io.skep.domain.engine.operation.modification.ModificationCommand.Mapping;
 import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
@@ -63,6 +64,12 @@ public record BatchWork(
   public BatchWork referenced(long reference) {
     return new BatchWork(
         type, targetDefinitionKey, mappings, moves, reference, jobChanges, timerChange);
+  }
+
+  BatchWork filtered(VariableFilter filter) {
+    List<Move> kept = moves.stream().map(move -> move.filtered(filter)).toList();
+    return new BatchWork(
+        type, targetDefinitionKey, mappings, kept, operationReference, jobChanges, timerChange);
   }
 
   /// What a migration or a modification asks of one instance.

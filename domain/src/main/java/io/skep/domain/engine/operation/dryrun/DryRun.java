@@ -3,15 +3,14 @@ package io.skep.domain.engine.operation.dryrun;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
-import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.operation.modification.ModificationCommand;
 import java.util.List;
 
 /// A command that reports what a migration or a modification would do. The engine runs it and takes
 /// the turn back, so the answer is an [io.skep.domain.engine.Answer.ChangeTried], or the rejection
 /// that the command itself would get. State, keys and records stay as they are.
 ///
-/// @param change a [MigrateProcessInstance] or a [ModifyProcessInstance]
+/// @param change a [ModificationCommand]
 public record DryRun(Command change) implements Command {
   private static final CommandKind KIND =
       CommandKind.toKey(null, null, DryRun::processInstanceKey)
@@ -20,6 +19,7 @@ public record DryRun(Command change) implements Command {
               c -> c.isPossible() ? c.change().rules().permits(c.change()) : List.of(), null)
           .notAudited()
           .runsWhileSuspended()
+          .variables((c, f) -> new DryRun(f.apply(c.change)))
           .sizeNotCounted()
           .needing(Feature.DRY_RUNS);
 
@@ -30,15 +30,11 @@ public record DryRun(Command change) implements Command {
 
   /// The instance that would be changed; 0 if the change is of another kind.
   public long processInstanceKey() {
-    return switch (change) {
-      case MigrateProcessInstance migrate -> migrate.processInstanceKey();
-      case ModifyProcessInstance modify -> modify.processInstanceKey();
-      case null, default -> 0;
-    };
+    return change instanceof ModificationCommand c ? c.processInstanceKey() : 0;
   }
 
   /// Whether the change is of a kind that can be tried. Not every turn can be taken back.
   public boolean isPossible() {
-    return change instanceof MigrateProcessInstance || change instanceof ModifyProcessInstance;
+    return change instanceof ModificationCommand;
   }
 }

@@ -4,11 +4,17 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.process.element.ElementCommand;
+import io.skep.domain.engine.process.condition.ConditionCommand.CheckCondition;
 import io.skep.domain.engine.process.element.ElementCommand.ActivateElement;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
+import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
+import io.skep.domain.engine.process.element.ElementCommand.ContinueListeners;
+import io.skep.domain.engine.process.element.ElementCommand.ContinueLoop;
 import io.skep.domain.engine.process.element.ElementCommand.EnterElement;
 import io.skep.domain.engine.process.element.ElementCommand.EnterEvent;
+import io.skep.domain.engine.process.element.ElementCommand.ResumeElement;
+import io.skep.domain.engine.process.element.ElementCommand.TerminateElement;
+import io.skep.domain.engine.process.element.ElementCommand.TerminateEmptied;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.ElementEvent.Cause;
 import io.skep.domain.engine.process.element.ElementEvent.FollowUpsLeft;
@@ -19,6 +25,7 @@ import io.skep.domain.engine.process.element.ElementEvent.StepsStopped;
 import io.skep.domain.engine.process.element.ElementEvent.TokenDropped;
 import io.skep.domain.engine.process.element.ElementEvent.TokenMade;
 import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.ElementStep;
 import io.skep.domain.engine.process.element.HeldSteps;
 import io.skep.domain.engine.process.element.adhoc.AdHocActivation;
 import io.skep.domain.engine.process.element.adhoc.AdHocCommand.Activity;
@@ -34,6 +41,7 @@ import io.skep.domain.engine.process.element.model.ElementType;
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.job.JobResult;
 import io.skep.domain.engine.process.message.MessageCommand.OpenSubscription;
+import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -146,20 +154,27 @@ final class MigratedSteps {
     if (step instanceof OpenSubscription(var waiting) && waiting.processInstanceKey() == root.key())
       return new OpenSubscription(waiting.of(counterparts.target().bpmnProcessId()));
     // The key of a condition's element would load other instances from the disk.
-    if (!(step instanceof ElementCommand || step instanceof ContinueAdHoc)) return step;
+    if (!(step instanceof ElementStep own) || step instanceof CheckCondition) return step;
     long key = StepOwners.elementOf(step, turn);
     Element to = targets.get(key);
     if (to == null) return step;
     ElementInstance self = turn.state().elements().get(key);
-    return switch (step) {
+    return switch (own) {
       case CompleteElement complete -> withResultsRenamed(complete, self.element(), to);
-      case ActivateElement _, EnterEvent _, EnterElement _, ContinueAdHoc _ when !self.isActive() ->
-          null;
+      case ElementStep.Entering _, ContinueAdHoc _ when !self.isActive() -> null;
       case ActivateElement activate -> activation(activate, self, to);
       case EnterEvent enter -> occurrence(enter, self, to);
       case EnterElement enter -> insertion(enter, self, to);
       case ContinueAdHoc(_, JobResult choice) -> choice(choice, self, to);
-      default -> step;
+      case TerminateElement _,
+          TerminateEmptied _,
+          ResumeElement _,
+          ContinueListeners _,
+          ContinueLoop _,
+          ContinueFollowUps _,
+          ContinueTask _,
+          CheckCondition _ ->
+          step;
     };
   }
 

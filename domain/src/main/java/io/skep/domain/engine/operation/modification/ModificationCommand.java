@@ -3,6 +3,7 @@ package io.skep.domain.engine.operation.modification;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.VariableFilter;
 import io.skep.domain.engine.process.audit.Act;
 import io.skep.domain.engine.process.audit.Subject;
 import io.skep.domain.engine.process.audit.Verb;
@@ -14,6 +15,7 @@ import java.util.List;
 /// Commands that modify a process instance: they activate and terminate elements regardless of
 /// sequence flows.
 public sealed interface ModificationCommand extends Command {
+  long processInstanceKey();
 
   /// Begins elements of an instance and ends others, all or nothing.
   ///
@@ -41,6 +43,14 @@ public sealed interface ModificationCommand extends Command {
             .permissionOnInstance(CommandPermits.MODIFY_INSTANCE)
             .audited(Subject.PROCESS_INSTANCE, Verb.MODIFY)
             .refusedWhileSuspended()
+            .variables(
+                (c, f) ->
+                    new ModifyProcessInstance(
+                        c.processInstanceKey,
+                        c.activations.stream().map(each -> each.filtered(f)).toList(),
+                        c.terminations,
+                        c.terminatedElementIds,
+                        c.moves.stream().map(each -> each.filtered(f)).toList()))
             .size(Footprint::ofModification, Modifications::refusesForSize)
             .byPeople();
 
@@ -85,7 +95,11 @@ public sealed interface ModificationCommand extends Command {
   ///
   /// @param ancestorKey the instance around the element in which to make what lies between; 0 and
   ///   less for the one there is
-  record Activation(String elementId, long ancestorKey, List<ScopeVariables> variables) {}
+  record Activation(String elementId, long ancestorKey, List<ScopeVariables> variables) {
+    Activation filtered(VariableFilter filter) {
+      return new Activation(elementId, ancestorKey, ScopeVariables.filtered(variables, filter));
+    }
+  }
 
   /// Ends instances of one element, and begins another element for each.
   ///
@@ -98,11 +112,23 @@ public sealed interface ModificationCommand extends Command {
       String targetId,
       Ancestry ancestry,
       long ancestorKey,
-      List<ScopeVariables> variables) {}
+      List<ScopeVariables> variables) {
+    /// The move with its variables filtered.
+    public Move filtered(VariableFilter filter) {
+      List<ScopeVariables> kept = ScopeVariables.filtered(variables, filter);
+      return new Move(sourceId, sourceKey, targetId, ancestry, ancestorKey, kept);
+    }
+  }
 
   /// Variables that an activation sets in one scope.
   ///
   /// @param scopeId the element or one around it whose instance gets them; empty for the process
   ///   instance
-  record ScopeVariables(String scopeId, JsonObject variables) {}
+  record ScopeVariables(String scopeId, JsonObject variables) {
+    static List<ScopeVariables> filtered(List<ScopeVariables> all, VariableFilter filter) {
+      return all.stream()
+          .map(s -> new ScopeVariables(s.scopeId, filter.filter(s.variables)))
+          .toList();
+    }
+  }
 }

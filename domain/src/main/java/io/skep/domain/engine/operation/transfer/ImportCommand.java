@@ -35,7 +35,7 @@ public sealed interface ImportCommand extends Command {
                 Imports::checkPermissions)
             .audited(_ -> Act.on(Subject.PROCESS_INSTANCE, Verb.CREATE, 0).described("import"))
             .runsWhileSuspended()
-            .size(c -> Footprint.ofImport(c.instance().text()))
+            .size(Adds.INSTANCES, c -> Footprint.ofImport(c.instance().text()))
             .byPeople()
             .needing(Feature.IMPORTS);
 

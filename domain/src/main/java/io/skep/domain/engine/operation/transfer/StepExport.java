@@ -5,7 +5,6 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.process.condition.ConditionCommand.CheckCondition;
-import io.skep.domain.engine.process.element.ElementCommand;
 import io.skep.domain.engine.process.element.ElementCommand.ActivateElement;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
@@ -17,6 +16,8 @@ import io.skep.domain.engine.process.element.ElementCommand.ResumeElement;
 import io.skep.domain.engine.process.element.ElementCommand.TerminateElement;
 import io.skep.domain.engine.process.element.ElementCommand.TerminateEmptied;
 import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.ElementStep;
+import io.skep.domain.engine.process.element.EventDelivery;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.adhoc.AdHocCommand.ContinueAdHoc;
 import io.skep.domain.engine.process.job.JobResult;
@@ -61,19 +62,18 @@ final class StepExport {
   List<JsonObject> pending() {
     List<Command> left = state.backlog().commands();
     for (Command step : left)
-      if (bringsEvent(step))
+      if (step instanceof EventDelivery delivery && bringsEvent(delivery))
         throw new NotExportable(
             Reason.INVALID_STATE, "a message or signal is on its way into it: try again");
     held.addAll(left);
     return write(held);
   }
 
-  private boolean bringsEvent(Command step) {
+  private boolean bringsEvent(EventDelivery step) {
     return switch (step) {
       case CorrelateMessage message -> elements.containsKey(message.subscriptionKey());
       case CorrelateAwaited message -> elements.containsKey(message.subscriptionKey());
       case ReachListeners to -> signals.stream().anyMatch(key -> reaches(to, key));
-      default -> false;
     };
   }
 
@@ -89,7 +89,7 @@ final class StepExport {
     List<Command> steps = process.stoppedSteps().commands();
     // An import opens each subscription anew.
     for (Command step : steps)
-      if (!isStep(step) && !(step instanceof ReopenSubscription))
+      if (!(step instanceof ElementStep || step instanceof ReopenSubscription))
         throw new NotExportable(
             Reason.INVALID_STATE,
             "an incident holds back a step %s, which cannot travel: resolve it, and try again"
@@ -99,25 +99,17 @@ final class StepExport {
     else out.list("stoppedSteps", written);
   }
 
-  private static boolean isStep(Command step) {
-    return step instanceof ElementCommand
-        || step instanceof CheckCondition
-        || step instanceof ContinueTask
-        || step instanceof ContinueAdHoc;
-  }
-
   private List<JsonObject> write(List<Command> steps) {
     var written = new ArrayList<JsonObject>();
     for (Command step : steps) {
-      Members members = write(step);
+      Members members = step instanceof ElementStep own ? write(own) : null;
       if (members != null) written.add(members.build());
     }
     return written;
   }
 
-  private @Nullable Members write(Command command) {
+  private @Nullable Members write(ElementStep command) {
     return switch (command) {
-      case ElementCommand step -> write(step);
       case CheckCondition(long key) ->
           at(
               key,
@@ -127,12 +119,6 @@ final class StepExport {
       case ContinueTask(long key, JobResult result) -> at(key, self -> taskResult(result, self));
       case ContinueAdHoc(long key, JobResult result) ->
           inActive(key, self -> adHocResult(result, self));
-      default -> null;
-    };
-  }
-
-  private @Nullable Members write(ElementCommand command) {
-    return switch (command) {
       case ActivateElement(long key, int element, int flow) when flow < 0 ->
           inActive(key, self -> entry(StepKind.BEGIN_SCOPE, element, self));
       case ActivateElement(long key, _, int flow) ->

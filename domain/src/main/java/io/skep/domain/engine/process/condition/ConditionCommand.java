@@ -3,6 +3,7 @@ package io.skep.domain.engine.process.condition;
 import io.skep.domain.cluster.Destination.Any;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.process.element.ElementStep;
 import io.skep.domain.engine.process.permission.CommandPermits;
 import io.skep.domain.engine.process.permission.PermissionGate;
 import io.skep.domain.json.JsonObject;
@@ -24,7 +25,13 @@ public sealed interface ConditionCommand extends Command {
             .permission(List.of(CommandPermits.CREATE_INSTANCE), PermissionGate::conditionalStarts)
             .notAudited()
             .runsWhileSuspended()
-            .size(c -> Footprint.of(c.variables()));
+            .variables(
+                (c, f) ->
+                    new EvaluateConditional(
+                        f.allowingOverwrite().filter(c.variables),
+                        c.processDefinitionKey,
+                        c.tenantId))
+            .size(Adds.INSTANCES, c -> Footprint.of(c.variables()));
 
     @Override
     public CommandKind kind() {
@@ -34,7 +41,7 @@ public sealed interface ConditionCommand extends Command {
 
   /// Looks at a condition that something has changed for while its process instance was suspended.
   /// Never comes from outside.
-  record CheckCondition(long conditionKey) implements ConditionCommand {
+  record CheckCondition(long conditionKey) implements ConditionCommand, ElementStep {
     private static final CommandKind KIND = CommandKind.step();
 
     @Override

@@ -33,7 +33,14 @@ public sealed interface DecisionCommand extends Command {
                     Act.on(Subject.DECISION, Verb.EVALUATE, c.decisionKey())
                         .described(c.decisionId()))
             .runsWhileSuspended()
-            .size(c -> Footprint.of(c.variables()))
+            .variables(
+                (c, f) ->
+                    new EvaluateDecision(
+                        c.decisionId,
+                        c.decisionKey,
+                        f.allowingOverwrite().filter(c.variables),
+                        c.tenantId))
+            .size(Adds.NOTHING, c -> Footprint.of(c.variables()))
             .byPeople();
 
     @Override

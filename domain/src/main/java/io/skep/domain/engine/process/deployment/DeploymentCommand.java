@@ -24,7 +24,7 @@ public sealed interface DeploymentCommand extends Command {
             .permissionOnAll(CommandPermits.DEPLOY)
             .audited(_ -> Act.on(Subject.RESOURCE, Verb.CREATE, 0))
             .runsWhileSuspended()
-            .size(c -> Footprint.ofFiles(c.resources()))
+            .size(Adds.FILES, c -> Footprint.ofFiles(c.resources()))
             .endingWork()
             .byPeople();
 

@@ -5,14 +5,14 @@ import io.skep.domain.engine.CommandKind;
 import io.skep.domain.json.JsonObject;
 
 /// Steps that a turn gives itself. But for [ContinueFollowUps] they never come from outside.
-public sealed interface ElementCommand extends Command {
+public sealed interface ElementCommand extends Command, ElementStep {
 
   /// Enters an element.
   ///
   /// @param scopeKey the container instance it lives in
   /// @param element index in the process model
   /// @param flow index of the flow it is entered by, or [#START]
-  record ActivateElement(long scopeKey, int element, int flow) implements ElementCommand {
+  record ActivateElement(long scopeKey, int element, int flow) implements ElementCommand, Entering {
     private static final CommandKind KIND =
         CommandKind.step("PROCESS_INSTANCE", "ACTIVATE_ELEMENT").naming("scopeKey", "flowScopeKey");
 
@@ -30,7 +30,8 @@ public sealed interface ElementCommand extends Command {
   ///
   /// @param scopeKey the container instance it lives in
   /// @param variables what came with the event
-  record EnterEvent(long scopeKey, int element, JsonObject variables) implements ElementCommand {
+  record EnterEvent(long scopeKey, int element, JsonObject variables)
+      implements ElementCommand, Entering {
     private static final CommandKind KIND =
         CommandKind.step("PROCESS_INSTANCE", "ACTIVATE_ELEMENT").naming("scopeKey", "flowScopeKey");
 
@@ -46,7 +47,7 @@ public sealed interface ElementCommand extends Command {
   /// @param steps 0 or [#AFTER_TERMINATIONS]. In logic versions 1 to 3 how many other steps each
   ///   branch makes before
   record EnterElement(long scopeKey, int element, JsonObject variables, int steps)
-      implements ElementCommand {
+      implements ElementCommand, Entering {
     private static final CommandKind KIND =
         CommandKind.step("PROCESS_INSTANCE", "ACTIVATE_ELEMENT").naming("scopeKey", "flowScopeKey");
 
@@ -130,7 +131,7 @@ public sealed interface ElementCommand extends Command {
   }
 
   /// Goes on with the follow-ups that an earlier turn left behind because they were too many.
-  record ContinueFollowUps() implements ElementCommand {
+  record ContinueFollowUps() implements ElementCommand, OfEngine {
     private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override

@@ -34,7 +34,9 @@ public sealed interface EvaluationCommand extends Command {
                 (gate, c) -> gate.element(CommandPermits.READ_INSTANCE, c.scopeKey()))
             .notAudited()
             .runsWhileSuspended()
-            .size(c -> Footprint.of(c.variables()) + Footprint.ofExpression(c.expression()));
+            .size(
+                Adds.NOTHING,
+                c -> Footprint.of(c.variables()) + Footprint.ofExpression(c.expression()));
     private static final CommandKind SCOPED = KIND.needing(Feature.SECRETS);
 
     /// Without a scope.

@@ -55,7 +55,20 @@ public sealed interface InstanceCommand extends Command
           .audited(
               c -> Act.on(Subject.PROCESS_INSTANCE, Verb.CREATE, 0).described(c.bpmnProcessId()))
           .runsWhileSuspended()
-          .size(c -> Footprint.of(c.variables()) + Footprint.ofActivations(c.elementIds()))
+          .variables(
+              (c, f) ->
+                  new CreateProcessInstance(
+                      c.bpmnProcessId,
+                      c.version,
+                      c.processDefinitionKey,
+                      f.allowingOverwrite().filter(c.variables),
+                      c.result,
+                      c.tenantId,
+                      c.elementIds,
+                      c.details))
+          .size(
+              Adds.INSTANCES,
+              c -> Footprint.of(c.variables()) + Footprint.ofActivations(c.elementIds()))
           .byPeople();
     }
 

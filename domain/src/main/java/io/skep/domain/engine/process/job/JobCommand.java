@@ -298,12 +298,17 @@ public sealed interface JobCommand extends Command {
     }
   }
 
+  /// Reports how a worker's attempt at a job has ended.
+  sealed interface JobOutcome extends JobCommand {
+    JsonObject variables();
+  }
+
   /// @param result what the worker has decided beside its variables, `null` if nothing
   /// @param leaseToken of the worker's activation, or [Leases#ANY]; empty for none
   /// @param businessId to be given to the process instance; empty for none
   record CompleteJob(
       long jobKey, JsonObject variables, JobResult result, String leaseToken, String businessId)
-      implements JobCommand, Reshaped {
+      implements JobOutcome, Reshaped {
     private static final CommandKind KIND =
         CommandKind.toKey("JOB", "COMPLETE", CompleteJob::jobKey)
             .permission(
@@ -312,6 +317,14 @@ public sealed interface JobCommand extends Command {
                 (c, state) -> AuditActions.ofTaskJob(state.jobs().get(c.jobKey())),
                 c -> Act.on(Subject.JOB, Verb.COMPLETE, c.jobKey()))
             .refusedWhileSuspended(PartKind.JOB)
+            .variables(
+                (c, f) ->
+                    new CompleteJob(
+                        c.jobKey,
+                        f.filter(c.variables),
+                        c.result == null ? null : c.result.filtered(f),
+                        c.leaseToken,
+                        c.businessId))
             .size(
                 c -> Footprint.of(c.variables()) + Footprint.ofResult(c.result()),
                 InstanceSizeLimit::refusesCompletion)
@@ -365,12 +378,21 @@ public sealed interface JobCommand extends Command {
       String errorMessage,
       JsonObject variables,
       String leaseToken)
-      implements JobCommand {
+      implements JobOutcome {
     private static final CommandKind KIND =
         CommandKind.toKey("JOB", "FAIL", FailJob::jobKey)
             .permissionOnPart(CommandPermits.UPDATE_INSTANCE, PartKind.JOB)
             .auditedIfForbidden(c -> Act.on(Subject.JOB, Verb.UPDATE, c.jobKey()))
             .refusedWhileSuspended(PartKind.JOB)
+            .variables(
+                (c, f) ->
+                    new FailJob(
+                        c.jobKey,
+                        c.retries,
+                        c.backoffMs,
+                        c.errorMessage,
+                        f.filter(c.variables),
+                        c.leaseToken))
             .size(
                 c -> Footprint.of(c.variables()) + Footprint.of(c.errorMessage()),
                 (c, turn) -> InstanceSizeLimit.refusesJob(c.jobKey(), c.variables(), true, turn))
@@ -394,12 +416,16 @@ public sealed interface JobCommand extends Command {
   /// @param leaseToken as in [CompleteJob]
   record ThrowError(
       long jobKey, String errorCode, String errorMessage, JsonObject variables, String leaseToken)
-      implements JobCommand {
+      implements JobOutcome {
     private static final CommandKind KIND =
         CommandKind.toKey("JOB", "THROW_ERROR", ThrowError::jobKey)
             .permissionOnPart(CommandPermits.UPDATE_INSTANCE, PartKind.JOB)
             .auditedIfForbidden(c -> Act.on(Subject.JOB, Verb.UPDATE, c.jobKey()))
             .refusedWhileSuspended(PartKind.JOB)
+            .variables(
+                (c, f) ->
+                    new ThrowError(
+                        c.jobKey, c.errorCode, c.errorMessage, f.filter(c.variables), c.leaseToken))
             .size(
                 c -> Footprint.of(c.variables()) + Footprint.of(c.errorMessage()),
                 (c, turn) -> InstanceSizeLimit.refusesJob(c.jobKey(), c.variables(), false, turn));

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.job;
 
+import io.skep.domain.engine.VariableFilter;
 import io.skep.domain.engine.process.element.adhoc.AdHocCommand.Activity;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
@@ -29,5 +30,10 @@ public record JobResult(
   /// Of somebody who chooses what is next in an ad-hoc sub-process.
   public JobResult(List<Activity> activities, boolean done, boolean endsRest) {
     this(false, "", JsonObject.empty(), activities, done, endsRest);
+  }
+
+  JobResult filtered(VariableFilter filter) {
+    List<Activity> kept = Activity.filtered(activities, filter);
+    return new JobResult(denied, deniedReason, corrections, kept, done, endsRest);
   }
 }

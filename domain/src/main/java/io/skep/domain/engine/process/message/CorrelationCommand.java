@@ -4,6 +4,7 @@ import io.skep.domain.cluster.Destination.OfCorrelationKey;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.process.element.EventDelivery;
 import io.skep.domain.engine.process.permission.CommandPermits;
 import io.skep.domain.engine.process.permission.PermissionGate;
 import io.skep.domain.engine.process.trace.TraceContext;
@@ -31,7 +32,11 @@ public sealed interface CorrelationCommand extends Command {
             .permission(CommandPermits.START_OR_CONTINUE, PermissionGate::correlation)
             .notAudited()
             .runsWhileSuspended()
-            .size(c -> Footprint.of(c.variables()));
+            .variables(
+                (c, f) ->
+                    new CorrelateAtOnce(
+                        c.name, c.correlationKey, f.filter(c.variables), c.tenantId, c.businessId))
+            .size(Adds.NOTHING, c -> Footprint.of(c.variables()));
     private static final CommandKind WITH_BUSINESS_ID = KIND.needing(Feature.BUSINESS_IDS);
 
     /// A message without a business id.
@@ -52,7 +57,7 @@ public sealed interface CorrelationCommand extends Command {
   /// @param trace the sender's span, `null` if that is not known
   record CorrelateAwaited(
       long subscriptionKey, long messageKey, JsonObject variables, long request, TraceContext trace)
-      implements CorrelationCommand {
+      implements CorrelationCommand, EventDelivery {
     private static final CommandKind KIND =
         CommandKind.ofMembers("PROCESS_MESSAGE_SUBSCRIPTION", "CORRELATE");
 

@@ -4,6 +4,7 @@ import io.skep.domain.cluster.Destination.OfCorrelationKey;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.process.element.EventDelivery;
 import io.skep.domain.engine.process.permission.CommandPermits;
 import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
@@ -39,7 +40,17 @@ public sealed interface MessageCommand extends Command {
             .permission(CommandPermits.PUBLISH, PublishMessage::name)
             .notAudited()
             .runsWhileSuspended()
-            .size(c -> Footprint.of(c.variables()));
+            .variables(
+                (c, f) ->
+                    new PublishMessage(
+                        c.name,
+                        c.correlationKey,
+                        c.timeToLiveMs,
+                        c.messageId,
+                        f.filter(c.variables),
+                        c.tenantId,
+                        c.businessId))
+            .size(Adds.MESSAGES, c -> Footprint.of(c.variables()));
     private static final CommandKind WITH_BUSINESS_ID = KIND.needing(Feature.BUSINESS_IDS);
 
     /// A message without a business id.
@@ -84,7 +95,18 @@ public sealed interface MessageCommand extends Command {
             .permission(CommandPermits.PUBLISH, ImportMessage::name)
             .notAudited()
             .runsWhileSuspended()
-            .size(c -> Footprint.of(c.variables()))
+            .variables(
+                (c, f) ->
+                    new ImportMessage(
+                        c.name,
+                        c.correlationKey,
+                        c.deadlineMs,
+                        c.messageId,
+                        f.filter(c.variables),
+                        c.tenantId,
+                        c.businessId,
+                        c.takers))
+            .size(Adds.MESSAGES, c -> Footprint.of(c.variables()))
             .needing(Feature.IMPORTED_MESSAGES);
 
     @Override
@@ -205,7 +227,7 @@ public sealed interface MessageCommand extends Command {
   /// @param trace the span that has published the message, `null` if that is not known
   record CorrelateMessage(
       long subscriptionKey, long messageKey, JsonObject variables, TraceContext trace)
-      implements MessageCommand {
+      implements MessageCommand, EventDelivery {
     /// A message without a trace.
     public CorrelateMessage(long subscriptionKey, long messageKey, JsonObject variables) {
       this(subscriptionKey, messageKey, variables, null);

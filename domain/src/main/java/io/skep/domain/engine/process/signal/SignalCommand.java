@@ -5,6 +5,7 @@ import io.skep.domain.cluster.Destination.Fixed;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.process.element.EventDelivery;
 import io.skep.domain.engine.process.permission.CommandPermits;
 import io.skep.domain.engine.process.permission.OnlyProcesses;
 import io.skep.domain.engine.process.permission.PermissionGate;
@@ -22,7 +23,8 @@ public sealed interface SignalCommand extends Command {
             .permission(CommandPermits.START_OR_CONTINUE, PermissionGate::signalStarts)
             .notAudited()
             .runsWhileSuspended()
-            .size(c -> Footprint.of(c.variables()))
+            .variables((c, f) -> new BroadcastSignal(c.name, f.filter(c.variables), c.tenantId))
+            .size(Adds.MESSAGES, c -> Footprint.of(c.variables()))
             .naming("name", "signalName");
 
     @Override
@@ -85,7 +87,7 @@ public sealed interface SignalCommand extends Command {
       long afterKey,
       long upToKey,
       OnlyProcesses processes)
-      implements SignalCommand {
+      implements SignalCommand, EventDelivery {
     /// For all who listen.
     public ReachListeners(
         String name, JsonObject variables, String tenantId, long afterKey, long upToKey) {

@@ -19,7 +19,7 @@ import java.util.function.Function;
 public sealed interface TimerCommand extends Command {
 
   /// Does everything that is due at the time of the turn: timers, job time-outs, back-offs.
-  record TriggerDue() implements TimerCommand {
+  record TriggerDue() implements TimerCommand, OfEngine {
     private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override

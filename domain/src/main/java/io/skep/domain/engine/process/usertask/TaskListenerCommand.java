@@ -2,13 +2,15 @@ package io.skep.domain.engine.process.usertask;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.process.element.ElementStep;
 import io.skep.domain.engine.process.job.JobResult;
 
 /// Follow-up commands for the listeners of user tasks.
 public sealed interface TaskListenerCommand extends Command {
 
   /// Somebody who listens to a task has said what to do.
-  record ContinueTask(long elementInstanceKey, JobResult result) implements TaskListenerCommand {
+  record ContinueTask(long elementInstanceKey, JobResult result)
+      implements TaskListenerCommand, ElementStep {
     private static final CommandKind KIND = CommandKind.step();
 
     @Override

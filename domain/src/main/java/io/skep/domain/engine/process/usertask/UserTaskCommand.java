@@ -63,7 +63,7 @@ public sealed interface UserTaskCommand extends Command {
             .permission(TaskAction.UPDATE.permits(), PermissionGate::task)
             .audited(c -> AuditActions.updating(Subject.USER_TASK, c.userTaskKey(), c.changes()))
             .refusedWhileSuspended(SuspensionGate::elementOfTask)
-            .size(c -> Footprint.of(c.changes()))
+            .size(Adds.NOTHING, c -> Footprint.of(c.changes()))
             .byPeople();
 
     @Override
@@ -79,6 +79,8 @@ public sealed interface UserTaskCommand extends Command {
             .permission(TaskAction.COMPLETE.permits(), PermissionGate::task)
             .audited(Subject.USER_TASK, Verb.COMPLETE)
             .refusedWhileSuspended(SuspensionGate::elementOfTask)
+            .variables(
+                (c, f) -> new CompleteUserTask(c.userTaskKey, f.filter(c.variables), c.action))
             .size(c -> Footprint.of(c.variables()), InstanceSizeLimit::refusesTask)
             .endingWork()
             .byPeople();
@@ -99,6 +101,7 @@ public sealed interface UserTaskCommand extends Command {
             .permission(TaskAction.COMPLETE.permits(), PermissionGate::task)
             .notAudited()
             .refusedWhileSuspended(SuspensionGate::elementOfTask)
+            .variables((c, f) -> new SaveTaskDraft(c.userTaskKey, f.filter(c.variables)))
             .sizeNotCounted()
             .needing(Feature.TASK_DRAFTS_AND_JOB_ASSIGNEES);
 

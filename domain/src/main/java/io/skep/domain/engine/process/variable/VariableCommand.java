@@ -24,6 +24,8 @@ public sealed interface VariableCommand extends Command {
                 c -> AuditActions.updating(Subject.VARIABLE, c.elementInstanceKey(), c.variables()))
             .refusedWhileSuspended(
                 (c, turn) -> SuspensionGate.ifUserTask(c.elementInstanceKey(), turn))
+            .variables(
+                (c, f) -> new SetVariables(c.elementInstanceKey, f.filter(c.variables), c.local))
             .size(
                 c -> Footprint.of(c.variables()),
                 (c, turn) ->

@@ -2,8 +2,10 @@ package io.skep.domain.engine.process.element.adhoc;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.VariableFilter;
 import io.skep.domain.engine.process.audit.Subject;
 import io.skep.domain.engine.process.audit.Verb;
+import io.skep.domain.engine.process.element.ElementStep;
 import io.skep.domain.engine.process.element.limits.InstanceSizeLimit;
 import io.skep.domain.engine.process.job.JobResult;
 import io.skep.domain.engine.process.permission.CommandPermits;
@@ -28,6 +30,10 @@ public sealed interface AdHocCommand extends Command {
             .permissionOnInstance(CommandPermits.UPDATE_INSTANCE)
             .audited(Subject.PROCESS_INSTANCE, Verb.MODIFY)
             .refusedWhileSuspended()
+            .variables(
+                (c, f) ->
+                    new ActivateActivities(
+                        c.elementInstanceKey, Activity.filtered(c.activities, f), c.endsRest))
             .size(c -> Footprint.ofActivities(c.activities()), InstanceSizeLimit::refusesActivities)
             .naming("elementInstanceKey", "adHocSubProcessInstanceKey")
             .naming("activities", "activateElements")
@@ -41,7 +47,8 @@ public sealed interface AdHocCommand extends Command {
   }
 
   /// Somebody has chosen what is next in an ad-hoc sub-process.
-  record ContinueAdHoc(long elementInstanceKey, JobResult result) implements AdHocCommand {
+  record ContinueAdHoc(long elementInstanceKey, JobResult result)
+      implements AdHocCommand, ElementStep {
     private static final CommandKind KIND = CommandKind.step();
 
     @Override
@@ -53,5 +60,10 @@ public sealed interface AdHocCommand extends Command {
   /// An activity to activate.
   ///
   /// @param variables that only this activity and what follows it know
-  record Activity(String elementId, JsonObject variables) {}
+  record Activity(String elementId, JsonObject variables) {
+    /// The activities with their variables filtered.
+    public static List<Activity> filtered(List<Activity> all, VariableFilter filter) {
+      return all.stream().map(a -> new Activity(a.elementId, filter.filter(a.variables))).toList();
+    }
+  }
 }

@@ -4,6 +4,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementEvent.StepsStopped;
 import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.EventDelivery;
 import io.skep.domain.engine.process.element.Part;
 import io.skep.domain.engine.process.incident.IncidentType;
 import io.skep.domain.engine.process.incident.Incidents;
@@ -21,7 +22,11 @@ public final class StepFaults {
 
   /// Stops the instance of a step that has been taken back.
   public static void stop(Command step, RuntimeException bug, Turn turn) {
-    switch (step) {
+    if (!(step instanceof EventDelivery delivery)) {
+      stop(StepOwners.elementOf(step, turn), step, bug, turn);
+      return;
+    }
+    switch (delivery) {
       // Its partition waits for an answer, and can give the message to another instance.
       case CorrelateMessage message -> {
         ProcessSubscriptions.refuse(message, turn);
@@ -35,7 +40,6 @@ public final class StepFaults {
         Part listener = turn.state().signalSubscriptions().get(reach.upToKey());
         if (listener != null) stop(listener.elementInstanceKey(), step, bug, turn);
       }
-      default -> stop(StepOwners.elementOf(step, turn), step, bug, turn);
     }
   }
 
