@@ -439,6 +439,13 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>cli</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-annotations</artifactId>
         <version>${jackson.annotations.version}</version>

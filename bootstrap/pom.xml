@@ -124,6 +124,11 @@
       <type>test-jar</type>
     </dependency>
     <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>cli</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
       <scope>test</scope>

@@ -28,7 +28,7 @@ public final class ResponseValidation implements AfterEachCallback, AfterAllCall
   }
 
   /// Queues a response for validation. Any thread may call it.
-  static void submit(String method, String route, Response response) {
+  public static void submit(String method, String route, Response response) {
     VALIDATOR.execute(
         () -> {
           String call = "%s %s -> %d, ".formatted(method, route, response.status());

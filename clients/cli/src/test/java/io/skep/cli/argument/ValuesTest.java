@@ -4,30 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.api.Json;
-import io.skep.cli.FakeApi;
-import io.skep.cli.FakeApi.Result;
+import io.skep.cli.Shell;
+import io.skep.cli.Shell.Result;
+import io.skep.cli.StubServer;
 import io.skep.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Variables as people type and save them.
 class ValuesTest {
-  private final FakeApi api = new FakeApi();
-
-  ValuesTest() throws IOException {}
-
-  @AfterEach
-  void stop() {
-    api.close();
-  }
+  @AutoClose private final StubServer server = new StubServer();
+  private final Shell shell = new Shell(server);
 
   @ParameterizedTest
   @CsvSource(
@@ -46,22 +39,13 @@ class ValuesTest {
           """)
   void shouldRefuseABrokenValueWithItsPlace(String value, String words) {
     // when
-    Result result = api.type("set", "5", "-s", "order=" + value);
+    Result result = shell.run(List.of("set", "5", "-s", "order=" + value));
 
     // then
     assertEquals(Terminal.MISUSED, result.code());
     assertTrue(result.err().contains(words), result.err());
     assertTrue(result.err().contains("--set-text order="), result.err());
-    assertEquals(List.of(), api.requests);
-  }
-
-  @Test
-  void shouldSetATextThatLooksLikeJsonOnPurpose() throws IOException {
-    api.type("set", "5", "--set-text", "note=[urgent] call", "--set-text", "zip=8001", "-s", "e=");
-
-    assertEquals(
-        "{\"e\":\"\",\"note\":\"[urgent] call\",\"zip\":\"8001\"}",
-        api.requests.getFirst().json().path("variables").toString());
+    assertEquals(List.of(), server.requests);
   }
 
   @ParameterizedTest
@@ -80,29 +64,11 @@ class ValuesTest {
     Path file = Files.writeString(folder.resolve("order.json"), lines.replace("~", "\r\n"));
 
     // when
-    Result result = api.type("start", "order", "-v", "@" + file);
+    Result result = shell.run(List.of("start", "order", "-v", "@" + file));
 
     // then
     assertEquals(Terminal.MISUSED, result.code());
     assertTrue(result.err().contains("'" + file + "', but " + words), result.err());
     assertFalse(result.err().contains("secret"), result.err());
-  }
-
-  @Test
-  void shouldShowControlCharactersInErrorsAndJson() throws IOException {
-    // given
-    String text = "\\u001b[2J\\u009b2J\\u202e\\udb40\\udc01";
-    api.refuses("POST /v2/process-instances", 400, text);
-    api.answers("POST /v2/jobs/search", "{\"a\":\"%s\"}".formatted(text));
-
-    // when
-    String error = api.type("start", "order").err();
-    String json = api.type("jobs", "--json").out();
-
-    // then
-    assertEquals(text + "\n", error);
-    assertTrue(json.matches("[ -~\n]*"), json);
-    assertEquals(
-        Json.MAPPER.readTree("{\"a\":\"%s\"}".formatted(text)), Json.MAPPER.readTree(json));
   }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.skep.cli.FakeApi.Result;
+import io.skep.cli.Shell.Result;
 import io.skep.cli.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;

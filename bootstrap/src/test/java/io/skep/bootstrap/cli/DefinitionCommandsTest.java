@@ -1,0 +1,146 @@
+package io.skep.bootstrap.cli;
+
+import static io.skep.bootstrap.cli.CliFixture.assertContains;
+import static io.skep.bootstrap.cli.CliFixture.masked;
+import static io.skep.bootstrap.cli.CliFixture.parse;
+import static io.skep.bootstrap.cli.Models.process;
+import static io.skep.bootstrap.cli.Models.task;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.skep.cli.Shell.Result;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Commands that deploy, list and evaluate definitions.
+@Tag("slow")
+class DefinitionCommandsTest {
+  @RegisterExtension final CliFixture skep = new CliFixture();
+
+  @TempDir Path folder;
+
+  @Test
+  void shouldDeployTheModelsOfAFolder() throws IOException {
+    skep.deploy(process("order", task("pay")));
+    Files.writeString(folder.resolve("order.bpmn"), Models.ORDER);
+    Files.writeString(folder.resolve("notes.txt"), "not this");
+
+    String deployed = skep.ok("deploy '" + folder + "'");
+
+    assertEquals(
+        """
+        DEPLOYED  VERSION  KEY
+        order     2        ################
+        """,
+        masked(deployed));
+    assertContains(skep.single("processes", "processDefinitionKey"), deployed);
+    assertEquals(
+        """
+        PROCESS  VERSION  NAME  FILE        KEY
+        order    2              order.bpmn  ################
+        """,
+        masked(skep.ok("processes")));
+    assertEquals(List.of("1", "2"), skep.list("processes --all-versions", "version"));
+    assertEquals(List.of("model.bpmn", "order.bpmn"), skep.list("resources", "resourceName"));
+  }
+
+  @Test
+  void shouldListFilesWithTimeAndAuthor() throws IOException {
+    skep.deploy(Models.ORDER);
+    deployForm();
+
+    assertEquals(
+        """
+        KIND  ID     VERSION  STATE   FILE        DEPLOYED             BY    KEY
+        FORM  entry  1        ACTIVE  entry.form  ####-##-## ##:##:##  demo  ################
+        """,
+        masked(skep.ok("resources --kind form")));
+  }
+
+  @Test
+  void shouldDownloadIntoTheFolderAndOverwriteNothing() throws IOException {
+    String content = deployForm();
+    Path target = Files.createDirectory(folder.resolve("downloads"));
+    String line =
+        "resources --download "
+            + skep.single("resources", "resourceKey")
+            + " --to '"
+            + target
+            + "'";
+    skep.proxy.once(
+        "GET /v2/deployed-files/*", skep.patched("{'resourceName':'../forms/entry.form'}"));
+
+    skep.ok(line);
+
+    assertEquals(content, Files.readString(target.resolve("entry.form")));
+    assertContains("Expected a new file", skep.fails(line));
+  }
+
+  private String deployForm() throws IOException {
+    String content = "{ \"id\": \"entry\", \"components\": [] }";
+    skep.ok("deploy '" + Files.writeString(folder.resolve("entry.form"), content) + "'");
+    return content;
+  }
+
+  @Test
+  void shouldShowTheRulesOfAnEvaluation() {
+    skep.deploy(Models.RATE);
+    String report = "rate, version 1: 5\n  input Amount = 20\n  rule 3: Rate = 5\n";
+
+    assertEquals(report, skep.ok("evaluate rate -s amount=20"));
+
+    assertEquals(
+        report, skep.ok("decisions " + skep.single("decisions", "decisionEvaluationInstanceKey")));
+    assertEquals(
+        """
+        KEY                 DECISION  VERSION  TIME                 INSTANCE  RULES  RESULT
+        ################-1  rate      1        ####-##-## ##:##:##            3      5
+        """,
+        masked(skep.ok("decisions rate")));
+  }
+
+  @Test
+  void shouldFailIfADecisionFails() {
+    skep.deploy(Models.RATE);
+
+    Result result = skep.run("evaluate rate -s amount=0");
+
+    String failure =
+        parse(skep.run("evaluate rate -s amount=0 --json").out()).get("failureMessage").asText();
+    assertContains("rate", failure);
+    assertEquals(new Result(1, "", failure + "\n"), result);
+  }
+
+  @Test
+  void shouldKeepWarningsApartFromTheResultOfAnExpression() {
+    assertEquals("3\n", skep.ok("evaluate =a+1 -s a=2"));
+    assertEquals(
+        new Result(0, "null\n", "Warning: [NO_VARIABLE_FOUND] No variable found with name 'a'\n"),
+        skep.run("evaluate =a"));
+  }
+
+  @Test
+  void shouldDeployAConvertedModel() throws IOException {
+    String external =
+        "<serviceTask id='pay' xmlns:camunda='http://camunda.org/schema/1.0/bpmn' camunda:type='external' camunda:topic='payment'/>";
+    String model = process("order", external).replaceAll("<message .*|xmlns:zeebe='[^']*'", "");
+    Path source = Files.writeString(folder.resolve("order.bpmn"), model);
+    Path converted = folder.resolve("converted");
+
+    skep.ok("convert '" + source + "' --out '" + converted + "'");
+
+    skep.ok("deploy '" + converted + "'");
+    assertEquals("payment", skep.single("jobs --instance " + skep.start("order"), "type"));
+  }
+
+  @Test
+  void shouldWriteACompletionScriptWithoutARequest() {
+    assertContains("_picocli_skep_deploy", skep.ok("completion"));
+    assertEquals(List.of(), skep.proxy.requests);
+  }
+}

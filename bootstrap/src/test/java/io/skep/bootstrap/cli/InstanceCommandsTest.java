@@ -1,0 +1,269 @@
+package io.skep.bootstrap.cli;
+
+import static io.skep.bootstrap.cli.CliFixture.assertContains;
+import static io.skep.bootstrap.cli.CliFixture.eventually;
+import static io.skep.bootstrap.cli.CliFixture.masked;
+import static io.skep.bootstrap.cli.CliFixture.rows;
+import static io.skep.bootstrap.cli.Models.element;
+import static io.skep.bootstrap.cli.Models.process;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.cli.Shell.Result;
+import io.skep.cli.StubServer.Handler;
+import io.skep.cli.StubServer.Request;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Commands that start, list and control process instances.
+@Tag("slow")
+class InstanceCommandsTest {
+  @RegisterExtension final CliFixture skep = new CliFixture();
+
+  @TempDir Path folder;
+
+  @BeforeEach
+  void deploy() {
+    skep.deploy(Models.ORDER);
+  }
+
+  @Test
+  void shouldStartWithVariablesOfAllKinds() {
+    String started = skep.ok("start order -v {\"a\":{\"b\":1}} -s n=20 -s 't=20 a'");
+
+    String key = skep.single("instances", "processInstanceKey");
+    assertEquals("Started " + key + " of order, version 1\n", started);
+    assertEquals(List.of("a={\"b\":1}", "n=20", "t=\"20 a\""), skep.variables(key));
+  }
+
+  @Test
+  void shouldWaitForTheResultOfAnInstance() {
+    skep.deploy(process("empty"));
+
+    assertEquals(
+        "Ended ################ of empty, version 1\n{\n  \"a\" : 1\n}\n",
+        masked(skep.ok("start empty --wait -s a=1")));
+  }
+
+  @Test
+  void shouldSendVariablesOfAFileWithAllTheirDigits() throws IOException {
+    Path file = Files.writeString(folder.resolve("a.json"), "{\"a\": 12345678901234567890.10}");
+
+    skep.ok("start order -v '@" + file + "'");
+
+    assertContains(
+        "{\"a\":12345678901234567890.10}",
+        skep.proxy.sent("POST /v2/process-instances").getFirst().body());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+  void shouldReadVariablesAfterAByteOrderMark(String encoding) throws IOException {
+    Path file =
+        Files.writeString(folder.resolve("a.json"), "\uFEFF{\"a\":1}", Charset.forName(encoding));
+
+    assertEquals(List.of("a=1"), skep.variables(skep.start("order -v '@" + file + "'")));
+  }
+
+  @Test
+  void shouldSetATextThatLooksLikeJson() {
+    String key = skep.start("order");
+
+    assertEquals(
+        "Set\n",
+        skep.ok("set " + key + " --set-text 'note=[urgent] call' --set-text zip=8001 -s e="));
+
+    assertEquals(List.of("e=\"\"", "note=\"[urgent] call\"", "zip=\"8001\""), skep.variables(key));
+  }
+
+  @Test
+  void shouldStartWithABusinessIdAndTags() {
+    String key = skep.start("order -b A-1 --tag web --tag new");
+
+    assertEquals(
+        List.of("Business id: A-1", "Tags: web, new"),
+        rows(skep.ok("instance " + key)).subList(1, 3));
+  }
+
+  @Test
+  void shouldListInstancesByAFilter() {
+    String wanted = skep.start("order -b A-1");
+    skep.start("order -b B-1");
+    skep.ok("complete " + skep.jobOf(skep.start("order -b A-2")));
+    String line = "instances -b A-* --element pay --started-after ";
+
+    assertEquals(wanted, skep.single(line + "2020-01-31", "processInstanceKey"));
+    assertEquals(
+        """
+        KEY               PROCESS  VERSION  STATE   INCIDENT  STARTED              ENDED  BUSINESS ID
+        ################  order    1        ACTIVE            ####-##-## ##:##:##         A-1
+        """,
+        masked(skep.ok(line + "2020-01-31")));
+    assertEquals("There are no such instances\n", skep.ok(line + "2100-01-31"));
+    assertEquals("2 of 3; --limit shows more", rows(skep.ok("instances --limit 2")).getLast());
+  }
+
+  @Test
+  void shouldCancelTheOtherInstancesIfOneHasEnded() {
+    String ended = skep.start("order");
+    String active = skep.start("order");
+    skep.ok("cancel " + ended);
+
+    Result result = skep.run("cancel " + ended + " " + active);
+
+    assertEquals(1, result.code());
+    assertEquals("Cancelled " + active + "\n", result.out());
+    assertContains("there is none with " + ended + ".", result.err());
+    assertEquals(List.of("TERMINATED", "TERMINATED"), skep.list("instances --state all", "state"));
+  }
+
+  @Test
+  void shouldSayWhyTheServerRefusedWithoutTheRejectionPrefix() {
+    skep.deploy(
+        process(
+            "parent", element("callActivity", "call", "<zeebe:calledElement processId='order'/>")));
+    String parent = skep.start("parent");
+    String child = skep.single("instances order", "processInstanceKey");
+
+    assertEquals(
+        """
+        Expected to cancel a process instance with key '################', but it is created by a parent process instance. Cancel the root process instance '################' instead.
+        """,
+        masked(skep.fails("cancel " + child)));
+    assertContains("Called by instance " + parent, skep.ok("instance " + child));
+    assertContains("the instance that it has called", skep.ok("instance " + parent));
+  }
+
+  @Test
+  void shouldSuspendAndResumeAnInstance() {
+    String key = skep.start("order");
+
+    assertEquals("Suspended " + key + "\n", skep.ok("suspend " + key));
+    assertContains("Nothing moves it before 'skep resume " + key + "'", skep.ok("instance " + key));
+
+    assertEquals("Resumed " + key + "\n", skep.ok("resume " + key));
+    assertEquals("ACTIVE", skep.single("instances --state all", "state"));
+  }
+
+  @Test
+  void shouldDeleteTheHistoryOfAnInstance() {
+    String key = skep.start("order");
+    skep.ok("cancel " + key);
+
+    assertEquals("Deleted " + key + "\n", skep.ok("delete " + key));
+
+    eventually(() -> assertEquals(List.of(), skep.list("instances --state all", "state")));
+  }
+
+  @Test
+  void shouldRestartAnEndedInstanceAtAnElement() {
+    String ended = skep.start("order -s a=1");
+    skep.ok("cancel " + ended);
+
+    String out = skep.ok("restart " + ended + " --at ship -s b=2");
+
+    String restarted = skep.single("instances", "processInstanceKey");
+    assertEquals(ended + "  " + restarted + "  restarted", out.lines().toList().getLast());
+    assertEquals(List.of("ship"), skep.activeElements(restarted));
+    assertEquals(List.of("a=1", "b=2"), skep.variables(restarted));
+  }
+
+  @Test
+  void shouldEraseEndedInstancesOnly() {
+    String running = skep.start("order");
+    skep.ok("cancel " + skep.start("order"));
+    String kept = "Still running, and not erased: 1 instance. Cancel them, and erase again";
+
+    assertEquals(
+        List.of("Would erase 1 instance", kept), rows(skep.ok("erase --process order --dry-run")));
+    List<String> erased = rows(skep.ok("erase --process order --yes"));
+
+    assertEquals(
+        List.of("Erased 1 instance and 0 documents, by operation ################", kept),
+        erased.subList(0, 2));
+    assertEquals(running, skep.single("instances --state all", "processInstanceKey"));
+    assertContains("No backup has them", skep.ok("erase --status"));
+  }
+
+  @Test
+  void shouldImportAnExportWithAProgressBarAndRetryAFailedInstance() throws IOException {
+    String source = skep.start("order -s a=1");
+    Path file = folder.resolve("export.jsonl");
+    skep.ok("export --models none -o '" + file + "'");
+    skep.ok("cancel " + source);
+    // An id with a control character, and a job whose type comes from the model.
+    Files.writeString(
+        file,
+        Files.readString(file)
+            .replace("\"id\":\"" + source, "\"id\":\"a\\u001b")
+            .replace("\"type\":\"pay\",", ""));
+    skep.shell.reply = "";
+    skep.shell.variables.put("XDG_STATE_HOME", folder.toString());
+    String route = "POST /v2/process-instances/import";
+    // The first attempt changes nothing, and reports a failure.
+    Handler failure =
+        skep.patched(
+            "{'results':[{'status':'FAILED','faults':[{'path':'$','message':'No leader'}]}]}");
+    skep.proxy.once(
+        route,
+        real ->
+            failure.handle(
+                new Request(
+                    "POST",
+                    real.target() + "/dry-run",
+                    real.authorization(),
+                    real.contentType(),
+                    real.body())));
+
+    Result result = skep.run("import '" + file + "' --verbose");
+
+    assertEquals(0, result.code(), result::toString);
+    assertEquals(2, skep.proxy.sent(route).size());
+    assertTrue(result.err().matches("\rReading (?s).* \r"), result::err);
+    assertEquals(List.of("a=1"), skep.variables(skep.single("instances", "processInstanceKey")));
+    assertContains(
+        file
+            + ", line 2: Instance a\\u001b of order: moved as "
+            + skep.single("instances", "processInstanceKey")
+            + "\n",
+        result.out());
+    assertTrue(
+        result.out().matches("(?s).*\n  worked out  \\S*job.type: 'pay', from the model\n.*"),
+        result::out);
+  }
+
+  @Test
+  void shouldImportAnExportedInstance() {
+    String source = skep.start("order -s a=1");
+    Path file = folder.resolve("export.jsonl");
+    skep.ok("export -o '" + file + "'");
+    skep.ok("cancel " + source);
+    skep.shell.variables.put("XDG_STATE_HOME", folder.toString());
+
+    skep.ok("import '" + file + "'");
+
+    String imported = skep.single("instances", "processInstanceKey");
+    assertContains("Imported from", skep.ok("instance " + imported));
+    assertEquals(List.of("pay"), skep.activeElements(imported));
+  }
+
+  @Test
+  void shouldPassImportOptionsToTheSource() throws IOException {
+    Path records = Files.writeString(folder.resolve("records.jsonl"), "");
+    Path model = folder.resolve("missing.bpmn");
+
+    Result result = skep.run("import --from records --model '" + model + "' '" + records + "'");
+
+    assertContains(model.toString(), result.err());
+  }
+}
