@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. docs/operate/monitoring.md says what to do for each.
+# Alert rules for Prometheus. docs/reference/alerts.md says what to do for each.
 # A cluster is the targets with the same job, namespace and cluster, of which the last two may be missing. Skep's metrics have
 # Zeebe's names, so skep_member tells whose they are.
 groups:

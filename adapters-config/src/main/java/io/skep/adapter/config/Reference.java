@@ -148,7 +148,7 @@ final class Reference {
         keys("REST API", "Of a gateway, and of a broker with one.\n", RestKeys.ALL),
         keys(
             "Documents",
-            "Of brokers and gateways: see [Documents](rest.md#documents).\n",
+            "Of brokers and gateways: see [Documents](../develop/documents.md#documents).\n",
             DocumentKeys.ALL),
         keys(
             "Secrets",
@@ -173,7 +173,7 @@ final class Reference {
             AuditKeys.ALL),
         keys(
             "Members",
-            "Of brokers and gateways: see [Security](../secure/security.md#members-prove-themselves).\n",
+            "Of brokers and gateways: see [Security](../secure/security.md#authentication-between-nodes).\n",
             MemberKeys.ALL),
         keys("Endpoints of the Monitoring API", "Of brokers and gateways.\n", ExposureKeys.ALL),
         keys(

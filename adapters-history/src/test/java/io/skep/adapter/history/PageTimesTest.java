@@ -48,7 +48,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Measures the figures of `docs/operate/history.md`: `-Dinstances=1000000`. With `-Dhistory=FILE` the
+/// Measures the figures of `docs/reference/history-storage.md`: `-Dinstances=1000000`. With `-Dhistory=FILE` the
 /// database stays, and the next run searches it again.
 class PageTimesTest {
   private static final int INSTANCES = Integer.getInteger("instances", 1_000);

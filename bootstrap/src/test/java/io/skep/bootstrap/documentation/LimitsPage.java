@@ -47,7 +47,7 @@ final class LimitsPage {
 
       Requests within the limits share the heap. A request counts with what is made of it: copies of its text, rows of
       variables, nodes of a tree. When there is no room, the answer is 503 or RESOURCE_EXHAUSTED, and nothing was run: send
-      the request again. One large request is always admitted, and small ones have a reserve. [Sizing](../operate/sizing.md#what-waits-and-how-much-of-it)
+      the request again. One large request is always admitted, and small ones have a reserve. [Sizing](resource-usage.md#queue-limits)
       has the shares.
 
       Each partition works on a large request of its own, and keeps the last ones for its replicas. So below

@@ -39,7 +39,7 @@ class FailoverIT {
   /// `-Drounds=` for figures that mean more.
   private static final int ROUNDS = Integer.getInteger("rounds", 1);
 
-  /// What a busy machine may take. Quiet ones take a third of it, see docs/operate/cluster.md.
+  /// What a busy machine may take. Quiet ones take a third of it, see docs/reference/cluster-behavior.md.
   private static final long MOST_MS = 4_000;
 
   private static final Set<Status.Code> OUTAGE =

@@ -59,7 +59,7 @@ class RollingUpgradeIT {
     }
   }
 
-  /// As `docs/internals/formats.md` says. The broker gets its partitions from leaders of both versions.
+  /// As `docs/operate/upgrading.md` says. The broker gets its partitions from leaders of both versions.
   private static void stepBackAndForth(
       SkepProcess broker, Path former, Cluster cluster, ZeebeClient client, Load load)
       throws IOException {

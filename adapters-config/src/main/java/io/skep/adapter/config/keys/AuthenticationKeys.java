@@ -38,7 +38,7 @@ public final class AuthenticationKeys {
           "camunda.security.authorizations.enabled",
           bool(),
           "`true` with a protected API",
-          "If `false`, whoever is known may do everything, [but for callers who have Skep's roles](../secure/security.md#authorizations-off)");
+          "If `false`, whoever is known may do everything, [but for callers who have Skep's roles](authentication.md#disabling-authorizations)");
   public static final Key<Boolean> TENANT_API =
       Key.of(
           "camunda.security.multi-tenancy.api-enabled",
@@ -74,14 +74,14 @@ public final class AuthenticationKeys {
       Key.optional(
           OIDC + "audiences",
           texts(),
-          "any; `zeebe-api` for [tokens with Skep's roles](../secure/security.md#authorizations-off)",
+          "any; `zeebe-api` for [tokens with Skep's roles](authentication.md#disabling-authorizations)",
           "A token has to be made out for one of these");
   public static final Key<String> NAME_CLAIM =
       Key.optional(
           OIDC + "username-claim",
           text(),
           "`sub`",
-          "[Where](../secure/security.md#tokens) a token names its user");
+          "[Where](../secure/security.md#openid-connect-tokens) a token names its user");
   public static final Key<String> CLIENT_CLAIM =
       Key.optional(
           OIDC + "client-id-claim",

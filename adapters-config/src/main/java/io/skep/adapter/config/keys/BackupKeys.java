@@ -26,7 +26,7 @@ public final class BackupKeys {
               PREFIX + "store",
               ValueType.choice("NONE", "FILESYSTEM", "S3"),
               "NONE",
-              "Where [backups](../operate/run.md#back-up-and-restore) are kept: in a directory, or in a bucket of a"
+              "Where [backups](../operate/backups.md#backup-and-restore) are kept: in a directory, or in a bucket of a"
                   + " service that speaks S3. The same on all brokers")
           .alias(CAMUNDA + "store", "");
 
@@ -95,7 +95,7 @@ public final class BackupKeys {
               PREFIX + "schedule",
               BackupSchedules.type(),
               "none",
-              "When [backups](../operate/run.md#backups-by-the-clock) are taken without being asked for")
+              "When [backups](../operate/backups.md#scheduled-backups) are taken without being asked for")
           .alias(CAMUNDA + "schedule", "");
   static final Key<Duration> WINDOW =
       Key.optional(

@@ -147,7 +147,7 @@ public final class GatewayKeys {
                 "multiTenancy.enabled",
                 bool(),
                 "false",
-                "Whether tenants are kept apart, see [Security](../secure/security.md#tenants). The same on every gateway")
+                "Whether tenants are kept apart, see [Security](../secure/tenants.md#multi-tenancy). The same on every gateway")
             .alias("camunda.security.multi-tenancy.checks-enabled", "");
   }
 

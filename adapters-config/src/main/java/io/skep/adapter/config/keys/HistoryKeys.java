@@ -64,7 +64,7 @@ public final class HistoryKeys {
           postgresUrl(),
           "none: they are deleted",
           "A PostgreSQL database that takes process instances when their time here is over, see"
-              + " [History](../operate/history.md#more-than-a-machine-holds); the same for all brokers");
+              + " [History](../operate/history.md#archiving-to-postgresql); the same for all brokers");
 
   static final Key<String> POSTGRES_USER =
       Key.optional(

@@ -29,7 +29,7 @@ public final class PersonalDataKeys {
           "ALLOW",
           "What happens when a caller sends a value for a variable that is masked for that caller:"
               + " it is stored, it is left out, or the request is refused. See"
-              + " [Personal data](../secure/personal-data.md#protect-masked-values)");
+              + " [Personal data](../secure/personal-data.md#protect-masked-values-from-being-overwritten)");
 
   public static final List<Key<?>> ALL = List.of(VARIABLES, UNMASKED_EXPORTERS, OVERWRITE);
 

@@ -52,7 +52,7 @@ public final class RestKeys {
           RestSettings.HOSTS_KEY,
           ValueType.names(),
           "any name, but straight to loopback only the machine's own",
-          "The [names](../secure/proxy.md#names-that-browsers-may-use) by which browsers may reach the REST API and the console, besides the machine's own");
+          "The [names](../secure/proxy.md#allowed-host-names) by which browsers may reach the REST API and the console, besides the machine's own");
   static final Key<Duration> IDLE_TIMEOUT =
       Key.of(
           "server.tomcat.keep-alive-timeout",
@@ -65,7 +65,7 @@ public final class RestKeys {
           "skep.gateway.formHosts",
           Origins.type(),
           "none",
-          "The hosts from which [forms](../operate/console.md#forms) in the console may show images and frames. Such a host learns who opens a form, and what the form puts into the address");
+          "The hosts from which [forms](console-pages.md#forms) in the console may show images and frames. Such a host learns who opens a form, and what the form puts into the address");
 
   static final Key<Boolean> MCP_ENABLED =
       Key.of(

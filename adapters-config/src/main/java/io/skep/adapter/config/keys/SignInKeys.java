@@ -50,7 +50,7 @@ public final class SignInKeys {
       optional(
           "authorization-uri",
           DISCOVERED,
-          "Where browsers sign in. This and the next three [do not count](../secure/sign-in.md#addresses) beside `issuer-uri`");
+          "Where browsers sign in. This and the next three [do not count](../secure/sign-in.md#provider-endpoints-and-redirect-uri) beside `issuer-uri`");
   static final Key<String> TOKEN_URI =
       optional("token-uri", DISCOVERED, "Where gateways get tokens");
   static final Key<String> USER_INFO_URI =
