@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. docs/operate/monitoring.md describes how to respond to each alert.
+# Alert rules for Prometheus. docs/reference/alerts.md describes how to respond to each alert.
 # A cluster consists of the targets with the same job, namespace and cluster labels; the last two are optional. Skep's metrics
 # use Zeebe's names, so the rules use skep_member to select Skep's targets.
 groups:

@@ -150,7 +150,7 @@ final class Reference {
         keys("REST API", "For standalone and embedded gateways.\n", RestKeys.ALL),
         keys(
             "Documents",
-            "For brokers and gateways. See [Documents](rest.md#documents).\n",
+            "For brokers and gateways. See [Documents](../develop/documents.md#documents).\n",
             DocumentKeys.ALL),
         keys(
             "Secrets",
@@ -175,7 +175,7 @@ final class Reference {
             AuditKeys.ALL),
         keys(
             "Authentication between nodes",
-            "For brokers and gateways. See [Security](../secure/security.md#members-prove-themselves).\n",
+            "For brokers and gateways. See [Security](../secure/security.md#authentication-between-nodes).\n",
             MemberKeys.ALL),
         keys("Endpoints of the Monitoring API", "For brokers and gateways.\n", ExposureKeys.ALL),
         keys(

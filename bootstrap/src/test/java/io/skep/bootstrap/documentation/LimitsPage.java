@@ -49,7 +49,7 @@ final class LimitsPage {
       Requests that are within the limits share the heap. A request's memory includes everything derived from it: copies
       of its text, variable rows and parse trees. When the heap has no room, Skep responds with 503 or RESOURCE_EXHAUSTED
       without processing the request, so you can retry it. One large request is always admitted, and some memory is
-      reserved for small requests. [Sizing](../operate/sizing.md#what-waits-and-how-much-of-it) lists the shares.
+      reserved for small requests. [Sizing](resource-usage.md#queue-limits) lists the shares.
 
       Each partition can process one large request at a time, and keeps the most recent ones for its replicas. Below
       `SKEP_MEMORY=512m`, a broker with several partitions or replicas therefore accepts only smaller commands. It rejects

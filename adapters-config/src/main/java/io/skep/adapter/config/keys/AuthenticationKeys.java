@@ -38,7 +38,7 @@ public final class AuthenticationKeys {
           "camunda.security.authorizations.enabled",
           bool(),
           "`true` if the API is protected",
-          "If `false`, every authenticated caller has all permissions, [except callers that have Skep's roles](../secure/security.md#authorizations-off)");
+          "If `false`, every authenticated caller has all permissions, [except callers that have Skep's roles](authentication.md#disabling-authorizations)");
   public static final Key<Boolean> TENANT_API =
       Key.of(
           "camunda.security.multi-tenancy.api-enabled",
@@ -74,14 +74,14 @@ public final class AuthenticationKeys {
       Key.optional(
           OIDC + "audiences",
           texts(),
-          "any; `zeebe-api` for [tokens with Skep's roles](../secure/security.md#authorizations-off)",
+          "any; `zeebe-api` for [tokens with Skep's roles](authentication.md#disabling-authorizations)",
           "Accepted audiences. A token must have one of them");
   public static final Key<String> NAME_CLAIM =
       Key.optional(
           OIDC + "username-claim",
           text(),
           "`sub`",
-          "[Claim](../secure/security.md#tokens) that contains the username");
+          "[Claim](../secure/security.md#openid-connect-tokens) that contains the username");
   public static final Key<String> CLIENT_CLAIM =
       Key.optional(
           OIDC + "client-id-claim",

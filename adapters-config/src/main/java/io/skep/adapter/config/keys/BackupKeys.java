@@ -26,7 +26,7 @@ public final class BackupKeys {
               PREFIX + "store",
               ValueType.choice("NONE", "FILESYSTEM", "S3"),
               "NONE",
-              "Where [backups](../operate/run.md#back-up-and-restore) are stored: in a directory"
+              "Where [backups](../operate/backups.md#backup-and-restore) are stored: in a directory"
                   + " or in an S3-compatible bucket. Must be the same on all brokers")
           .alias(CAMUNDA + "store", "");
 
@@ -95,7 +95,7 @@ public final class BackupKeys {
               PREFIX + "schedule",
               BackupSchedules.type(),
               "none",
-              "Schedule for automatic [backups](../operate/run.md#backups-by-the-clock)")
+              "Schedule for automatic [backups](../operate/backups.md#scheduled-backups)")
           .alias(CAMUNDA + "schedule", "");
   static final Key<Duration> WINDOW =
       Key.optional(

@@ -147,7 +147,7 @@ public final class GatewayKeys {
                 "multiTenancy.enabled",
                 bool(),
                 "false",
-                "Whether [multi-tenancy](../secure/security.md#tenants) is enabled. Must be the same on all gateways")
+                "Whether [multi-tenancy](../secure/tenants.md#multi-tenancy) is enabled. Must be the same on all gateways")
             .alias("camunda.security.multi-tenancy.checks-enabled", "");
   }
 

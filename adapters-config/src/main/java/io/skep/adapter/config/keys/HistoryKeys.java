@@ -65,7 +65,7 @@ public final class HistoryKeys {
           "none: expired instances are deleted",
           "PostgreSQL database to which process instances are archived when their retention"
               + " on the broker ends. Must be the same on all brokers. See"
-              + " [History](../operate/history.md#more-than-a-machine-holds)");
+              + " [History](../operate/history.md#archiving-to-postgresql)");
 
   static final Key<String> POSTGRES_USER =
       Key.optional(

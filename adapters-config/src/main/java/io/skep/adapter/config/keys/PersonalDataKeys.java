@@ -29,7 +29,7 @@ public final class PersonalDataKeys {
           "ALLOW",
           "What happens when a caller sets a variable that is masked for that caller: the"
               + " value is stored, the value is ignored, or the request is rejected. See [Personal"
-              + " data](../secure/personal-data.md#protect-masked-values)");
+              + " data](../secure/personal-data.md#protect-masked-values-from-being-overwritten)");
 
   public static final List<Key<?>> ALL = List.of(VARIABLES, UNMASKED_EXPORTERS, OVERWRITE);
 

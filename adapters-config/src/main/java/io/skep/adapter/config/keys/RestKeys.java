@@ -52,7 +52,7 @@ public final class RestKeys {
           RestSettings.HOSTS_KEY,
           ValueType.names(),
           "any name; on direct connections to loopback, only the machine's own names",
-          "[Host names](../secure/proxy.md#names-that-browsers-may-use) that browsers can use for the REST API and the console, in addition to the machine's own names");
+          "[Host names](../secure/proxy.md#allowed-host-names) that browsers can use for the REST API and the console, in addition to the machine's own names");
   static final Key<Duration> IDLE_TIMEOUT =
       Key.of(
           "server.tomcat.keep-alive-timeout",
@@ -65,7 +65,7 @@ public final class RestKeys {
           "skep.gateway.formHosts",
           Origins.type(),
           "none",
-          "Hosts from which [forms](../operate/console.md#forms) in the console can load images and frames. Such a host can see who opens a form, and any data that the form puts into the URL");
+          "Hosts from which [forms](console-pages.md#forms) in the console can load images and frames. Such a host can see who opens a form, and any data that the form puts into the URL");
 
   static final Key<Boolean> MCP_ENABLED =
       Key.of(

@@ -50,7 +50,7 @@ public final class SignInKeys {
       optional(
           "authorization-uri",
           DISCOVERED,
-          "Authorization endpoint, where browsers sign in. This key and the next three [are ignored](../secure/sign-in.md#addresses) if `issuer-uri` is set");
+          "Authorization endpoint, where browsers sign in. This key and the next three [are ignored](../secure/sign-in.md#provider-endpoints-and-redirect-uri) if `issuer-uri` is set");
   static final Key<String> TOKEN_URI =
       optional("token-uri", DISCOVERED, "Token endpoint, where gateways get tokens");
   static final Key<String> USER_INFO_URI =
