@@ -18,6 +18,7 @@
   </licenses>
 
   <modules>
+    <module>testing/harness</module>
     <module>domain</module>
     <module>ports-out</module>
     <module>ports-in</module>
@@ -71,6 +72,7 @@
     <agrona.version>2.6.1</agrona.version>
     <archunit.version>1.5.1</archunit.version>
     <errorprone.annotations.version>2.50.0</errorprone.annotations.version>
+    <awaitility.version>4.3.0</awaitility.version>
     <awssdk.version>2.59.7</awssdk.version>
     <camunda.client.version>8.9.0</camunda.client.version>
     <dagger.version>2.60.1</dagger.version>
@@ -514,6 +516,13 @@
         <groupId>io.skep</groupId>
         <artifactId>load-generator</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>harness</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

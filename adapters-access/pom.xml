@@ -39,6 +39,11 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>harness</artifactId>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 
   <build>

@@ -48,6 +48,11 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>harness</artifactId>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 
   <build>

@@ -70,5 +70,10 @@
       <artifactId>grpc-protobuf</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>harness</artifactId>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 </project>

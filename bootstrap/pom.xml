@@ -147,6 +147,11 @@
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>harness</artifactId>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 
   <build>

@@ -35,6 +35,11 @@
       <artifactId>zeebe-client-java</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>harness</artifactId>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 
   <build>

@@ -64,6 +64,10 @@ public final class EmbeddedBroker implements AutoCloseable {
     return new EmbeddedBroker(broker, process);
   }
 
+  BrokerComponent component() {
+    return broker;
+  }
+
   /// Where clients find the gateway, by gRPC. Begins to listen, like the next two.
   public int gatewayPort() {
     return process.gatewayPort();

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.bootstrap.BrokerWithCallers.Api;
 import io.skep.domain.access.Grants;
+import io.skep.harness.Await;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Role;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -85,12 +87,16 @@ class AuditLogReadsTest {
                 .json(),
             "batchOperationKey");
     assertEquals(404, red.post("batch-operations/" + emptyBatch + "/suspension", "{}").status());
-    while (admin
-                .search("audit-logs", "{'operationType':'SUSPEND','result':'SUCCESS'}")
-                .items()
-                .size()
-            < 4
-        || admin.search("audit-logs", "{'actorId':'eve'}").items().isEmpty()) Thread.sleep(20);
+    Await.within(Duration.ofMinutes(5))
+        .until(
+            "the last entries",
+            () ->
+                admin
+                            .search("audit-logs", "{'operationType':'SUSPEND','result':'SUCCESS'}")
+                            .items()
+                            .size()
+                        >= 4
+                    && !admin.search("audit-logs", "{'actorId':'eve'}").items().isEmpty());
     all = admin.search("audit-logs", "{}").items();
   }
 

@@ -8,13 +8,10 @@ import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.skep.adapter.config.BrokerConfig;
-import io.skep.adapter.config.Configuration;
-import io.skep.adapter.config.Inputs;
-import io.skep.adapter.config.Role;
 import io.skep.adapter.rest.http.Dispatcher;
 import io.skep.cli.Terminal;
 import io.skep.domain.access.MaskedVariables;
+import io.skep.harness.ClusterSpec;
 import io.skep.http.BodyLimit;
 import io.skep.http.BrowserGuard;
 import io.skep.http.HttpServer;
@@ -55,7 +52,7 @@ final class BrokerWithCallers implements AutoCloseable {
 
   private final Map<Caller, MaskGuard> masks = new ConcurrentHashMap<>();
   private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-  private final EmbeddedProcess process;
+  private final InJvmCluster cluster;
   private final HttpServer server;
 
   record Answer(String call, int status, String body) {
@@ -78,16 +75,14 @@ final class BrokerWithCallers implements AutoCloseable {
 
   /// @param more settings, as `key=value`
   BrokerWithCallers(Path directory, String... more) throws IOException {
-    List<String> settings = settings();
-    for (String each : more)
-      settings.removeIf(given -> given.startsWith(each.split("=", 2)[0] + "="));
-    settings.addAll(List.of(more));
-    var inputs = new Inputs(settings, Map.of(), Map.of(), null, directory, directory);
-    BrokerComponent broker =
-        DaggerBrokerComponent.factory()
-            .create(BrokerConfig.ofEmbedded(Configuration.load(Role.BROKER, inputs)));
-    process = new EmbeddedProcess(broker);
-    process.start();
+    var spec = ClusterSpec.in(directory).inMemory();
+    if (POSTGRES != null)
+      spec =
+          spec.with(
+              "skep.broker.history.keepInstances=0",
+              "skep.broker.history.postgres.url=" + POSTGRES);
+    cluster = new InJvmCluster(spec.with(more)).start();
+    BrokerComponent broker = cluster.component(0);
     var dispatcher =
         new Dispatcher(
             broker.rest().get()::routes,
@@ -99,21 +94,6 @@ final class BrokerWithCallers implements AutoCloseable {
             100, 1 << 14, 1 << 14, new BodyLimit(1 << 20, "", 400), 1 << 24, PATIENCE, PATIENCE);
     server = new HttpServer(loop, new AdaptiveRecvByteBufAllocator(), dispatcher, limits, "", null);
     server.start("127.0.0.1", 0);
-  }
-
-  private static List<String> settings() {
-    var all = new ArrayList<String>();
-    all.add("zeebe.broker.network.host=127.0.0.1");
-    all.add("zeebe.broker.cluster.partitionsCount=3");
-    all.add("zeebe.broker.gateway.cluster.requestTimeout=" + PATIENCE.toSeconds() + "s");
-    all.add("skep.broker.data.inMemory=true");
-    for (String api : List.of("commandApi", "internalApi", "monitoringApi"))
-      all.add("zeebe.broker.network.%s.port=0".formatted(api));
-    if (POSTGRES != null) {
-      all.add("skep.broker.history.keepInstances=0");
-      all.add("skep.broker.history.postgres.url=" + POSTGRES);
-    }
-    return all;
   }
 
   private final class Listed implements Access {
@@ -244,6 +224,6 @@ final class BrokerWithCallers implements AutoCloseable {
   public void close() {
     server.stop();
     loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
-    process.stop();
+    cluster.close();
   }
 }

@@ -13,11 +13,13 @@ import io.skep.domain.access.Grants;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
+import io.skep.harness.Await;
 import io.skep.port.in.Caller;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -218,10 +220,6 @@ class ErasureTest {
   }
 
   private static void await(Callable<Boolean> condition) throws Exception {
-    long deadline = System.nanoTime() + 120_000_000_000L;
-    while (!condition.call()) {
-      assertTrue(System.nanoTime() - deadline < 0, "in two minutes");
-      Thread.sleep(100);
-    }
+    Await.within(Duration.ofMinutes(2)).every(100).until("the condition", condition);
   }
 }

@@ -3,11 +3,9 @@ package io.skep.bootstrap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.adapter.config.BrokerConfig;
-import io.skep.adapter.config.Configuration;
-import io.skep.adapter.config.Inputs;
-import io.skep.adapter.config.Role;
 import io.skep.domain.cluster.Routing;
+import io.skep.harness.Await;
+import io.skep.harness.ClusterSpec;
 import io.skep.mover.Move;
 import io.skep.mover.MoveOptions;
 import io.skep.mover.Observer;
@@ -22,11 +20,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /// A broker in this JVM that instances are moved from or to, with a clock that stands still.
@@ -34,7 +30,7 @@ final class MovingBroker implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   final Endpoint api;
-  private final EmbeddedProcess process;
+  private final InJvmCluster cluster;
   private final Path directory;
   private final int partitions;
   private int marks;
@@ -42,21 +38,15 @@ final class MovingBroker implements AutoCloseable {
   MovingBroker(Path directory, int partitions, boolean writesRecords) throws IOException {
     this.directory = Files.createDirectories(directory);
     this.partitions = partitions;
-    var settings = new ArrayList<String>();
-    settings.add("zeebe.broker.network.host=127.0.0.1");
-    settings.add("zeebe.broker.cluster.partitionsCount=" + partitions);
-    settings.add("zeebe.broker.gateway.cluster.requestTimeout=" + PATIENCE.toSeconds() + "s");
-    settings.add("zeebe.clock.controlled=true");
-    settings.add("skep.broker.data.inMemory=true");
-    settings.add("server.port=0");
-    for (String each : List.of("commandApi", "internalApi", "monitoringApi"))
-      settings.add("zeebe.broker.network.%s.port=0".formatted(each));
-    if (writesRecords) settings.add("skep.broker.recordLog.file=" + directory.resolve("log.jsonl"));
-    var inputs = new Inputs(settings, Map.of(), Map.of(), null, directory, directory);
-    var config = BrokerConfig.ofEmbedded(Configuration.load(Role.BROKER, inputs));
-    process = new EmbeddedProcess(DaggerBrokerComponent.factory().create(config));
-    process.start();
-    api = Endpoint.ofSource("127.0.0.1:" + process.restPort() + "/v2", Map.of());
+    var spec =
+        ClusterSpec.in(directory)
+            .partitions(partitions)
+            .inMemory()
+            .with("zeebe.clock.controlled=true");
+    if (writesRecords)
+      spec = spec.with("skep.broker.recordLog.file=" + directory.resolve("log.jsonl"));
+    cluster = new InJvmCluster(spec).start();
+    api = Endpoint.ofSource("127.0.0.1:" + cluster.restPort(0) + "/v2", Map.of());
   }
 
   /// @param body has ' for "
@@ -135,16 +125,12 @@ final class MovingBroker implements AutoCloseable {
   }
 
   static void await(BooleanSupplier condition) {
-    long until = System.nanoTime() + PATIENCE.toNanos();
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() > until) throw new AssertionError("Expected it within " + PATIENCE);
-      LockSupport.parkNanos(2_000_000);
-    }
+    Await.within(PATIENCE).every(2).until("the condition", condition::getAsBoolean);
   }
 
   @Override
   public void close() {
     api.close();
-    process.stop();
+    cluster.close();
   }
 }

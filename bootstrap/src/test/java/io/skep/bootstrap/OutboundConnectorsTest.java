@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.skep.adapter.access.UserLine;
+import io.skep.harness.ClusterSpec;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -113,12 +113,6 @@ class OutboundConnectorsTest {
         directory.resolve("users"),
         UserLine.of("ada", "operate", "blue", "lovelace".toCharArray()));
     var settings = new HashMap<String, String>();
-    for (String api : List.of("commandApi", "internalApi", "monitoringApi"))
-      settings.put("zeebe.broker.network.%s.port".formatted(api), "0");
-    settings.put("server.port", "0");
-    settings.put("zeebe.broker.network.host", "127.0.0.1");
-    settings.put("zeebe.broker.cluster.partitionsCount", "2");
-    settings.put("zeebe.broker.gateway.cluster.requestTimeout", "2m");
     settings.put("zeebe.broker.gateway.multiTenancy.enabled", "true");
     settings.put("skep.access.users", directory.resolve("users").toString());
     settings.put("skep.broker.history.enabled", "false");
@@ -126,7 +120,7 @@ class OutboundConnectorsTest {
         "camunda.secrets.stores.file.default.path", directory.resolve("secrets").toString());
     settings.put("skep.connectors.enabled", "true");
     settings.put("skep.connectors.http.allowedHosts", "127.0.0.1");
-    return EmbeddedBroker.start(directory, settings);
+    return new InJvmCluster(ClusterSpec.in(directory).with(settings)).start().embedded();
   }
 
   private String run(EmbeddedBroker broker, int port) throws Exception {

@@ -19,6 +19,7 @@ import io.skep.bootstrap.permission.Things;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
+import io.skep.harness.ClusterSpec;
 import io.skep.port.in.access.Operation;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,11 +57,6 @@ class PermissionTableTest {
   static void start() throws Exception {
     provider = new Provider();
     var settings = new HashMap<String, String>();
-    settings.put("zeebe.broker.network.host", "127.0.0.1");
-    for (String api : List.of("gateway.network", "network.internalApi", "network.commandApi"))
-      settings.put("zeebe.broker." + api + ".port", "0");
-    settings.put("server.port", "0");
-    settings.put("skep.broker.data.inMemory", "true");
     settings.put("skep.connectors.enabled", "true");
     settings.put("zeebe.clock.controlled", "true");
     settings.put(SECURITY + "authentication.method", "oidc");
@@ -72,7 +68,8 @@ class PermissionTableTest {
     Path secrets = Files.createDirectory(directory.resolve("secrets"));
     Files.writeString(secrets.resolve("TOKEN"), "hidden");
     settings.put("camunda.secrets.stores.file.default.path", secrets.toString());
-    broker = EmbeddedBroker.start(directory, settings);
+    broker =
+        new InJvmCluster(ClusterSpec.in(directory).inMemory().with(settings)).start().embedded();
     client =
         new Client(
             broker.restPort(),

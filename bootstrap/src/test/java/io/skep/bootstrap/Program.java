@@ -1,5 +1,6 @@
 package io.skep.bootstrap;
 
+import io.skep.harness.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
@@ -75,16 +76,14 @@ final class Program implements AutoCloseable {
 
   /// Waits until a line holds this text, and returns it.
   String line(String text) throws InterruptedException {
-    long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-    while (true) {
-      boolean ended = !process.isAlive() && !reader.isAlive();
-      for (String line : output) if (line.contains(text)) return line;
-      if (ended || System.nanoTime() > deadline) {
-        throw new AssertionError(
-            "Expected a line with '" + text + "', but there is only\n" + output());
-      }
-      Thread.sleep(10);
-    }
+    Await.within(Duration.ofSeconds(60))
+        .every(10)
+        .isMet(
+            () ->
+                (!process.isAlive() && !reader.isAlive())
+                    || output.stream().anyMatch(line -> line.contains(text)));
+    for (String line : output) if (line.contains(text)) return line;
+    throw new AssertionError("Expected a line with '" + text + "', but there is only\n" + output());
   }
 
   /// Of the JVM, also where a script started it.
@@ -125,19 +124,21 @@ final class Program implements AutoCloseable {
 
   /// Asks until the answer is 200.
   static void awaitOk(int port, String path) throws Exception {
-    long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-    HttpResponse<String> last = null;
-    while (System.nanoTime() < deadline) {
-      try {
-        last = read(port, path);
-        if (last.statusCode() == 200) return;
-      } catch (IOException _) {
-        // Not there yet.
-      }
-      Thread.sleep(50);
-    }
-    throw new AssertionError(
-        "Expected 200 of %s, but got %s".formatted(path, last == null ? "no answer" : last.body()));
+    Await.within(Duration.ofSeconds(60))
+        .every(50)
+        .value(
+            () -> {
+              try {
+                return read(port, path);
+              } catch (IOException _) {
+                // Not there yet.
+                return null;
+              }
+            },
+            last -> last != null && last.statusCode() == 200,
+            last ->
+                "Expected 200 of %s, but got %s"
+                    .formatted(path, last == null ? "no answer" : last.body()));
   }
 
   @Override

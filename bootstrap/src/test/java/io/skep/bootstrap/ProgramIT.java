@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.config.FreePorts;
+import io.skep.harness.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -331,11 +332,14 @@ class ProgramIT {
       int others = atFirst.get("others");
       int concurrent = Math.min(19, others + 10);
       var expected = concurrentThreads(concurrent, others);
-      long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
       // Each read costs CPU time.
-      while (!niceness(broker).equals(expected) && System.nanoTime() < deadline) {
-        Program.read(ports.get("monitoring"), "/metrics");
-      }
+      Await.within(Duration.ofSeconds(60))
+          .every(1)
+          .isMet(
+              () -> {
+                Program.read(ports.get("monitoring"), "/metrics");
+                return niceness(broker).equals(expected);
+              });
 
       // then
       assertEquals(concurrentThreads(others, others), atFirst);

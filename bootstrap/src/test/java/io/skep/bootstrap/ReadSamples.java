@@ -2,16 +2,16 @@ package io.skep.bootstrap;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.bootstrap.BrokerWithCallers.Api;
+import io.skep.harness.Await;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /// Fills a broker with items of each kind that can be searched. Each of three processes has an
@@ -125,10 +125,8 @@ final class ReadSamples {
   }
 
   private static void await(BooleanSupplier condition) throws InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
-    while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < deadline, "Expected the samples to come to rest");
-      Thread.sleep(10);
-    }
+    Await.within(Duration.ofMinutes(2))
+        .every(10)
+        .until("the samples to come to rest", condition::getAsBoolean);
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.bootstrap.BrokerWithCallers.Answer;
 import io.skep.bootstrap.BrokerWithCallers.Api;
+import io.skep.harness.Await;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Role;
 import java.io.IOException;
@@ -220,10 +221,6 @@ class RetriesAndTimersApiTest {
   }
 
   private static void await(Callable<Boolean> condition) throws Exception {
-    long deadline = System.nanoTime() + 60_000_000_000L;
-    while (!condition.call()) {
-      assertTrue(System.nanoTime() - deadline < 0, "in a minute");
-      Thread.sleep(20);
-    }
+    Await.within(Duration.ofMinutes(1)).until("the condition", condition);
   }
 }

@@ -25,6 +25,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.skep.adapter.access.AccessSettings.Claims;
 import io.skep.adapter.access.AccessSettings.IdentityProvider;
 import io.skep.domain.access.ClaimPath;
+import io.skep.harness.Await;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Role;
@@ -272,11 +273,14 @@ class AccessTest {
     clock.advance(6 * 3_600_000L);
 
     // then
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    do {
-      assertInstanceOf(Caller.class, identify(access, token));
-      assertTrue(System.nanoTime() < deadline, "the outage is noticed");
-    } while (access.providerOutageMs() == 0);
+    Await.within(Duration.ofSeconds(30))
+        .every(1)
+        .until(
+            "the outage to be noticed",
+            () -> {
+              assertInstanceOf(Caller.class, identify(access, token));
+              return access.providerOutageMs() != 0;
+            });
     clock.advance(ProviderKeys.OUTAGE_MS);
     assertTrue(identify(access, token).toString().startsWith("undecided"));
     isAway = false;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.harness.Await;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Role;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -92,11 +94,8 @@ class PasswordsTest {
   }
 
   private void await(String name, String password, Predicate<Object> wanted) throws Exception {
-    long deadline = System.nanoTime() + SECONDS.toNanos(30);
-    while (!wanted.test(answer(name, password))) {
-      assertTrue(System.nanoTime() < deadline, "another answer");
-      Thread.sleep(20);
-    }
+    Await.within(Duration.ofSeconds(30))
+        .until("another answer", () -> wanted.test(answer(name, password)));
   }
 
   @Test

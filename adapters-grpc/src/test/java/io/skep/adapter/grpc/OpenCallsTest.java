@@ -22,7 +22,9 @@ import io.grpc.Status;
 import io.skep.adapter.grpc.FakeGateway.Activation;
 import io.skep.adapter.grpc.FakeGateway.Sent;
 import io.skep.domain.engine.Answer.Done;
+import io.skep.harness.Await;
 import io.skep.port.out.Reply.Answered;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -186,8 +188,9 @@ class OpenCallsTest {
         assertEquals(Status.Code.OK, parked.get(i).worker().end().getCode());
       }
       var receiver = parked.getLast().activation().receiver();
-      long deadline = System.nanoTime() + 5_000_000_000L;
-      while (!receiver.onJobs(jobs("{}"))) assertTrue(System.nanoTime() < deadline);
+      Await.within(Duration.ofSeconds(5))
+          .every(1)
+          .until("the jobs to be taken", () -> receiver.onJobs(jobs("{}")));
     }
   }
 
@@ -272,15 +275,15 @@ class OpenCallsTest {
 
   /// A call counts a moment longer than its client waits.
   private static void eventually(Runnable call) {
-    long deadline = System.nanoTime() + 5_000_000_000L;
-    while (true) {
-      try {
-        call.run();
-        return;
-      } catch (io.grpc.StatusRuntimeException e) {
-        assertEquals(Status.Code.RESOURCE_EXHAUSTED, e.getStatus().getCode(), e::toString);
-        assertTrue(System.nanoTime() < deadline, e::toString);
-      }
-    }
+    Await.within(Duration.ofSeconds(5))
+        .every(1)
+        .retry(
+            () -> {
+              call.run();
+              return null;
+            },
+            e ->
+                e instanceof io.grpc.StatusRuntimeException refusal
+                    && refusal.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED);
   }
 }

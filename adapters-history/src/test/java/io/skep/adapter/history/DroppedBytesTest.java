@@ -10,6 +10,7 @@ import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.view.Entity;
+import io.skep.harness.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,9 +58,8 @@ class DroppedBytesTest {
     return false;
   }
 
-  /// The test's own time-out ends this.
   private static void await(Callable<Boolean> state) throws Exception {
-    while (!state.call()) Thread.sleep(20);
+    Await.within(Duration.ofMinutes(2)).until("the condition", state);
   }
 
   @Test

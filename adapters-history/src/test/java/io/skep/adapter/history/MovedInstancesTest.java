@@ -30,6 +30,7 @@ import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
+import io.skep.harness.Await;
 import io.skep.port.in.query.HistoryMoves.MoveReport;
 import io.skep.port.out.Reply;
 import io.skep.port.out.history.HistoryException;
@@ -91,11 +92,14 @@ class MovedInstancesTest {
   }
 
   private void await(String what, Callable<Boolean> state) throws Exception {
-    // The test's own time-out ends this.
-    while (!state.call()) {
-      fixture.expireSome();
-      Thread.sleep(20);
-    }
+    Await.within(Duration.ofMinutes(4))
+        .until(
+            what,
+            () -> {
+              if (state.call()) return true;
+              fixture.expireSome();
+              return false;
+            });
     assertTrue(state.call(), what);
   }
 

@@ -2,6 +2,7 @@ package io.skep.adapter.raft;
 
 import io.skep.domain.engine.kernel.store.Aggregates.RecordSink;
 import io.skep.domain.engine.kernel.store.Archive;
+import io.skep.harness.Await;
 import io.skep.port.out.Checkpoint;
 import io.skep.port.out.PartitionLog.Failure;
 import io.skep.port.out.PartitionLog.Proposal;
@@ -10,6 +11,7 @@ import io.skep.port.out.StoredState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -283,12 +285,7 @@ public class RecordingReplica implements Replica {
   }
 
   public static void await(String what, long timeoutMs, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + timeoutMs * 1_000_000;
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() > deadline)
-        throw new AssertionError("Expected " + what + " in " + timeoutMs + " ms");
-      pause(1);
-    }
+    Await.within(Duration.ofMillis(timeoutMs)).every(1).until(what, condition::getAsBoolean);
   }
 
   public static void pause(long ms) {

@@ -9,8 +9,10 @@ import io.skep.adapter.sbe.schema.GoodbyeReason;
 import io.skep.domain.engine.Answer.InstanceCompleted;
 import io.skep.domain.engine.Answer.InstanceCreated;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
+import io.skep.harness.Await;
 import io.skep.port.out.BrokerClient.JobsAvailable;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -120,12 +122,14 @@ class SlowPeersTest {
 
       // when it asks for 20 MB and takes nothing, though it is alive
       for (int i = 0; i < 100; i++) peer.write(RawPeer.request(i, new ResolveIncident(i)));
-      long deadline = System.nanoTime() + 10_000_000_000L;
-      while (!server.partitions.closedSessions.contains(session.get())) {
-        assertTrue(System.nanoTime() < deadline, "should have been closed");
-        Thread.sleep(50);
-        sayOneIsAlive(peer);
-      }
+      Await.within(Duration.ofSeconds(10))
+          .every(50)
+          .until(
+              "the session to be closed",
+              () -> {
+                sayOneIsAlive(peer);
+                return server.partitions.closedSessions.contains(session.get());
+              });
     }
     server.partitions.behave(WatchedServer::serve);
     server.replace(TestSettings.broker(1));

@@ -32,6 +32,7 @@ import io.skep.domain.engine.process.trace.ConfigureTracing;
 import io.skep.domain.engine.process.trace.EndedSpan;
 import io.skep.domain.engine.process.trace.Sampling;
 import io.skep.domain.engine.process.trace.TraceContext;
+import io.skep.harness.Await;
 import io.skep.port.out.SpanSink;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -129,11 +130,9 @@ class TracingTest {
   }
 
   private SpanSink.Report await(Predicate<SpanSink.Report> condition) throws InterruptedException {
-    while (true) {
-      SpanSink.Report report = sink.report();
-      if (condition.test(report)) return report;
-      Thread.sleep(5);
-    }
+    return Await.within(Duration.ofMinutes(3))
+        .every(5)
+        .value(sink::report, condition, last -> "Expected another report than " + last);
   }
 
   private static Map<String, String> texts(List<KeyValue> attributes) {

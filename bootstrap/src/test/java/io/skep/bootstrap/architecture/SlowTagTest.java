@@ -18,7 +18,10 @@ import org.junit.platform.commons.support.AnnotationSupport;
 /// Keeps tests that start a broker out of a plain `mvn verify`.
 class SlowTagTest {
   private static final Set<String> BROKERS =
-      Set.of("io.skep.bootstrap.EmbeddedBroker", "io.skep.bootstrap.EmbeddedProcess");
+      Set.of(
+          "io.skep.bootstrap.InJvmCluster",
+          "io.skep.harness.SkepProcess",
+          "io.skep.harness.ProcessCluster");
 
   private static final JavaClasses TESTS =
       new ClassFileImporter().importPath("target/test-classes");

@@ -15,6 +15,7 @@ import io.skep.cli.StubServer;
 import io.skep.cli.StubServer.Handler;
 import io.skep.cli.StubServer.Request;
 import io.skep.cli.StubServer.Response;
+import io.skep.harness.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -276,15 +277,6 @@ final class CliFixture implements BeforeEachCallback, AfterEachCallback {
 
   /// Repeats assertions until they hold, for at most a minute.
   static void eventually(Runnable assertions) {
-    long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-    while (true) {
-      try {
-        assertions.run();
-        return;
-      } catch (AssertionError e) {
-        if (System.nanoTime() > deadline) throw e;
-        java.util.concurrent.locks.LockSupport.parkNanos(20_000_000);
-      }
-    }
+    Await.within(Duration.ofMinutes(1)).untilAsserted(assertions);
   }
 }

@@ -3,9 +3,11 @@ package io.skep.bootstrap.cli;
 import com.nimbusds.jose.JOSEException;
 import io.skep.adapter.access.UserLine;
 import io.skep.bootstrap.EmbeddedBroker;
+import io.skep.bootstrap.InJvmCluster;
 import io.skep.bootstrap.permission.Provider;
 import io.skep.cli.StubServer.Request;
 import io.skep.cli.StubServer.Response;
+import io.skep.harness.ClusterSpec;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,7 +16,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -37,14 +38,7 @@ final class TestBroker implements AutoCloseable {
       String admin = UserLine.of(ADMIN, "administer", "", ADMIN.toCharArray());
       Path users = Files.writeString(directory.resolve("users"), admin + "\n");
       var settings = new HashMap<String, String>();
-      settings.put("zeebe.broker.network.host", "127.0.0.1");
-      for (String api : List.of("commandApi", "internalApi", "monitoringApi"))
-        settings.put("zeebe.broker.network." + api + ".port", "0");
-      settings.put("server.port", "0");
-      settings.put("zeebe.broker.cluster.partitionsCount", "3");
-      settings.put("zeebe.broker.gateway.cluster.requestTimeout", "120s");
       settings.put("zeebe.broker.gateway.multiTenancy.enabled", "true");
-      settings.put("skep.broker.data.inMemory", "true");
       settings.put("skep.broker.purge.enabled", "true");
       settings.put("skep.access.users", users.toString());
       String security = "camunda.security.";
@@ -54,7 +48,8 @@ final class TestBroker implements AutoCloseable {
       settings.put(security + "authentication.oidc.scope", "openid,x");
       settings.put(security + "authorizations.enabled", "true");
       settings.putAll(overrides);
-      broker = EmbeddedBroker.start(directory, settings);
+      broker =
+          new InJvmCluster(ClusterSpec.in(directory).inMemory().with(settings)).start().embedded();
     } catch (IOException | JOSEException e) {
       throw new IllegalStateException("Expected the broker to start", e);
     }

@@ -19,6 +19,7 @@ import io.skep.domain.engine.process.instance.InstanceCommand.ResultRequest;
 import io.skep.domain.json.JsonObject;
 import io.skep.gateway.GatewayStatusModule;
 import io.skep.gateway.GatewayUseCasesModule;
+import io.skep.harness.Await;
 import io.skep.partition.BrokerUseCasesModule;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.GatewaySettings;
@@ -147,11 +148,11 @@ class WiringTest {
   }
 
   private void awaitLeaders() throws InterruptedException {
-    long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-    while (cluster.topology().leaderOf(1) == null || cluster.topology().leaderOf(2) == null) {
-      assertTrue(System.nanoTime() < deadline, "no leader");
-      Thread.sleep(5);
-    }
+    Await.within(Duration.ofSeconds(20))
+        .every(5)
+        .until(
+            "leaders",
+            () -> cluster.topology().leaderOf(1) != null && cluster.topology().leaderOf(2) != null);
   }
 
   @Test

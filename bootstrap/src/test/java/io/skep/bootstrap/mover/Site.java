@@ -3,12 +3,12 @@ package io.skep.bootstrap.mover;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.bootstrap.EmbeddedBroker;
+import io.skep.bootstrap.InJvmCluster;
+import io.skep.harness.ClusterSpec;
 import io.skep.mover.http.Endpoint;
 import io.skep.mover.http.Multipart;
 import io.skep.mover.source.Json;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -16,25 +16,12 @@ import java.util.Map;
 final class Site implements AutoCloseable {
   final Endpoint api;
   final String address;
-  private final EmbeddedBroker broker;
+  private final InJvmCluster cluster;
 
   Site(Path directory, int partitions) {
-    broker = EmbeddedBroker.start(directory, settings(partitions));
-    address = "http://127.0.0.1:" + broker.restPort();
+    cluster = new InJvmCluster(ClusterSpec.in(directory).partitions(partitions).inMemory()).start();
+    address = "http://127.0.0.1:" + cluster.restPort(0);
     api = Endpoint.ofSource(address + "/v2", Map.of());
-  }
-
-  /// The caller may add to them.
-  static Map<String, String> settings(int partitions) {
-    var settings = new HashMap<String, String>();
-    settings.put("zeebe.broker.network.host", "127.0.0.1");
-    for (String name : List.of("commandApi", "internalApi", "monitoringApi"))
-      settings.put("zeebe.broker.network.%s.port".formatted(name), "0");
-    settings.put("server.port", "0");
-    settings.put("skep.broker.data.inMemory", "true");
-    settings.put("zeebe.broker.cluster.partitionsCount", Integer.toString(partitions));
-    settings.put("zeebe.broker.gateway.cluster.requestTimeout", "120s");
-    return settings;
   }
 
   /// A process that begins with the element `a`.
@@ -116,6 +103,6 @@ final class Site implements AutoCloseable {
   @Override
   public void close() {
     api.close();
-    broker.close();
+    cluster.close();
   }
 }

@@ -10,7 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.access.UserLine;
 import io.skep.bootstrap.EmbeddedBroker;
+import io.skep.bootstrap.InJvmCluster;
 import io.skep.cli.Terminal;
+import io.skep.harness.ClusterSpec;
 import io.skep.mover.http.Endpoint;
 import io.skep.mover.http.Multipart;
 import io.skep.mover.http.Refusal;
@@ -55,10 +57,13 @@ class TenantDocumentsTest {
         new ArrayList<>(List.of(UserLine.of(ADMIN, "administer", "", PASSWORD.toCharArray())));
     for (String tenant : TENANTS)
       users.add(UserLine.of(tenant, "operate", tenant, PASSWORD.toCharArray()));
-    var settings = Site.settings(1);
-    settings.put("skep.access.users", Files.write(home.resolve("users"), users).toString());
-    settings.put("zeebe.broker.gateway.multiTenancy.enabled", "true");
-    broker = EmbeddedBroker.start(home, settings);
+    var spec =
+        ClusterSpec.in(home)
+            .inMemory()
+            .with(
+                "skep.access.users=" + Files.write(home.resolve("users"), users),
+                "zeebe.broker.gateway.multiTenancy.enabled=true");
+    broker = new InJvmCluster(spec).start().embedded();
     for (String tenant : TENANTS)
       new Multipart()
           .text("tenantId", "text/plain", tenant)

@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.process.permission.Permissions;
+import io.skep.harness.Await;
+import io.skep.harness.ClusterSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -14,7 +17,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -235,7 +238,8 @@ public final class Things {
         attempt("POST /v2/start-timers/" + change, "{\"processDefinitionId\":\"simple\"}");
         yield "simple";
       }
-      case "newSignal", "newCorrelationKey" -> {
+      case "newCorrelationKey" -> openCorrelationKey();
+      case "newSignal" -> {
         find("message-subscriptions", ofInstance("order", id), "processInstanceKey");
         yield id;
       }
@@ -266,6 +270,23 @@ public final class Things {
           field(run("POST /v2/authorizations", AUTHORIZATION), "authorizationKey");
       default -> identities.make(name);
     };
+  }
+
+  /// Returns the key of a subscription on the partition of its instance. On another partition it
+  /// would open only some time after a search shows it, and a correlation does not wait.
+  private String openCorrelationKey() {
+    var routing = new Routing(ClusterSpec.DEFAULT_PARTITIONS);
+    while (true) {
+      String id = unique();
+      if (routing.ofCorrelationKey(id) != 1) continue;
+      String instance = start("order", id);
+      if (Routing.ofKey(Long.parseLong(instance)) != 1) continue;
+      find(
+          "message-subscriptions",
+          "\"processInstanceKey\":\"%s\"".formatted(instance),
+          "processInstanceKey");
+      return id;
+    }
   }
 
   private String unique() {
@@ -340,16 +361,17 @@ public final class Things {
   }
 
   private String await(String call, String body, String field) {
-    long begin = System.nanoTime();
-    while (true) {
-      Client.Answer answer = attempt(call, body);
-      if (answer.status() == 200 && answer.text().contains("\"" + field + "\":"))
-        return field(answer.text(), field);
-      assertTrue(
-          answer.status() != 400 && System.nanoTime() - begin < Client.PATIENCE.toNanos(),
-          () -> "Expected %s of %s %s, but got %s".formatted(field, call, body, answer));
-      LockSupport.parkNanos(5_000_000);
-    }
+    String name = "\"" + field + "\":";
+    Predicate<Client.Answer> hasField =
+        answer -> answer.status() == 200 && answer.text().contains(name);
+    Client.Answer last =
+        Await.within(Client.PATIENCE)
+            .every(5)
+            .valueOrLast(() -> attempt(call, body), hasField.or(answer -> answer.status() == 400));
+    assertTrue(
+        hasField.test(last),
+        () -> "Expected %s of %s %s, but got %s".formatted(field, call, body, last));
+    return field(last.text(), field);
   }
 
   /// The first of this name, at any depth.

@@ -10,6 +10,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.skep.bootstrap.EmbeddedBroker;
+import io.skep.bootstrap.InJvmCluster;
+import io.skep.harness.ClusterSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -17,7 +19,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -32,17 +33,7 @@ final class Api implements AutoCloseable {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   Api(Path directory, Map<String, String> more) {
-    var settings = new HashMap<>(more);
-    settings.put("zeebe.broker.network.host", "127.0.0.1");
-    for (String api :
-        List.of(
-            "gateway.network",
-            "network.internalApi",
-            "network.commandApi",
-            "network.monitoringApi")) settings.put("zeebe.broker." + api + ".port", "0");
-    settings.put("server.port", "0");
-    settings.put("skep.broker.data.inMemory", "true");
-    broker = EmbeddedBroker.start(directory, settings);
+    broker = new InJvmCluster(ClusterSpec.in(directory).inMemory().with(more)).start().embedded();
     broker.deploy(
         Map.of(
             "review.bpmn", file("review.bpmn"),

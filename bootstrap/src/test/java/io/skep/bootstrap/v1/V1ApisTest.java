@@ -30,7 +30,7 @@ class V1ApisTest {
 
   @BeforeAll
   static void start() {
-    api = new Api(directory, Map.of("zeebe.broker.cluster.partitionsCount", "3"));
+    api = new Api(directory, Map.of());
   }
 
   @AfterAll

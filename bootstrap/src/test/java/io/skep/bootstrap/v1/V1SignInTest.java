@@ -3,14 +3,9 @@ package io.skep.bootstrap.v1;
 import static io.skep.bootstrap.v1.Api.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -41,22 +36,6 @@ class V1SignInTest {
                 "a long password",
                 initial + "defaultRoles.admin.users",
                 "ada"));
-    // Until the gateway has the directory. Calls with a password would count as failed attempts.
-    long begin = System.nanoTime();
-    while (!isReady() && System.nanoTime() - begin < Duration.ofMinutes(1).toNanos())
-      LockSupport.parkNanos(5_000_000);
-  }
-
-  private static boolean isReady() {
-    var ready = URI.create("http://127.0.0.1:%d/ready".formatted(api.broker.monitoringPort()));
-    try (var http = HttpClient.newHttpClient()) {
-      return http.sendAsync(
-                      HttpRequest.newBuilder(ready).build(), HttpResponse.BodyHandlers.discarding())
-                  .join()
-                  .statusCode()
-              / 100
-          == 2;
-    }
   }
 
   @AfterAll

@@ -25,14 +25,17 @@ import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
+import io.skep.harness.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterAll;
@@ -258,11 +261,16 @@ class TracesTest {
   }
 
   private static String record(String... parts) throws Exception {
-    while (true) {
-      for (String line : Files.readAllLines(directory.resolve("records.jsonl")))
-        if (List.of(parts).stream().allMatch(line::contains)) return line;
-      Thread.sleep(10);
-    }
+    return Await.within(Duration.ofMinutes(4))
+        .every(10)
+        .value(
+            () ->
+                Files.readAllLines(directory.resolve("records.jsonl")).stream()
+                    .filter(line -> List.of(parts).stream().allMatch(line::contains))
+                    .findFirst(),
+            Optional::isPresent,
+            _ -> "Expected a record with " + List.of(parts))
+        .orElseThrow();
   }
 
   @Test

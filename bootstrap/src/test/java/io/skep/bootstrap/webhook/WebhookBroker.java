@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.skep.bootstrap.EmbeddedBroker;
+import io.skep.bootstrap.InJvmCluster;
+import io.skep.harness.ClusterSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -19,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -30,7 +31,7 @@ final class WebhookBroker implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  private final EmbeddedBroker broker;
+  private final InJvmCluster cluster;
   private final HttpClient http =
       HttpClient.newBuilder()
           .version(HttpClient.Version.HTTP_1_1)
@@ -41,15 +42,8 @@ final class WebhookBroker implements AutoCloseable {
 
   /// @param more settings, as `key=value`
   WebhookBroker(Path directory, String... more) {
-    var settings = new HashMap<String, String>();
-    settings.put("zeebe.broker.network.host", "127.0.0.1");
-    for (String api : List.of("commandApi", "internalApi", "monitoringApi"))
-      settings.put("zeebe.broker.network.%s.port".formatted(api), "0");
-    settings.put("server.port", "0");
-    settings.put("skep.broker.history.enabled", "false");
-    settings.put("zeebe.broker.gateway.cluster.requestTimeout", PATIENCE.toSeconds() + "s");
-    for (String each : more) settings.put(each.split("=", 2)[0], each.split("=", 2)[1]);
-    broker = EmbeddedBroker.start(directory, settings);
+    var spec = ClusterSpec.in(directory).with("skep.broker.history.enabled=false");
+    cluster = new InJvmCluster(spec.with(more)).start();
   }
 
   /// Calls of `/v2` come from this user from now on. Those of webhooks never do.
@@ -59,13 +53,13 @@ final class WebhookBroker implements AutoCloseable {
   }
 
   EmbeddedBroker embedded() {
-    return broker;
+    return cluster.embedded();
   }
 
   /// @param call such as `POST /inbound/orders`
   /// @param headers each as `name: value`
   HttpResponse<String> send(String call, String body, String... headers) {
-    return send(broker.restPort(), call, body.replace('\'', '"'), headers);
+    return send(cluster.restPort(0), call, body.replace('\'', '"'), headers);
   }
 
   int status(String context, String body, String... headers) {
@@ -73,7 +67,7 @@ final class WebhookBroker implements AutoCloseable {
   }
 
   String metrics() {
-    return send(broker.monitoringPort(), "GET /metrics", "").body();
+    return send(cluster.monitoringPort(0), "GET /metrics", "").body();
   }
 
   private HttpResponse<String> send(int port, String call, String body, String... headers) {
@@ -125,7 +119,7 @@ final class WebhookBroker implements AutoCloseable {
 
   Deployed deploy(String model, String tenantId) {
     String form = part("resources", "a.bpmn", model) + part("tenantId", "", tenantId) + "--b--\r\n";
-    HttpResponse<String> response = send(broker.restPort(), "POST /v2/deployments", form, PARTS);
+    HttpResponse<String> response = send(cluster.restPort(0), "POST /v2/deployments", form, PARTS);
     assertEquals(200, response.statusCode(), response::body);
     JsonNode answer = parse(response.body());
     var warnings = new ArrayList<String>();
@@ -160,6 +154,6 @@ final class WebhookBroker implements AutoCloseable {
   @Override
   public void close() {
     http.shutdownNow();
-    broker.close();
+    cluster.close();
   }
 }

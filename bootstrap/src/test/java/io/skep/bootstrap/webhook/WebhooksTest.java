@@ -51,7 +51,6 @@ class WebhooksTest {
             "skep.documents.maxCount=4",
             "skep.broker.data.inMemory=true",
             "skep.documents.directory=" + directory.resolve("documents"),
-            "zeebe.broker.cluster.partitionsCount=3",
             "camunda.secrets.stores.file.default.path=" + secrets);
   }
 

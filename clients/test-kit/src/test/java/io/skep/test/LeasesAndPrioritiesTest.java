@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.harness.Await;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -88,9 +89,8 @@ class LeasesAndPrioritiesTest {
     for (String bad :
         List.of("{}}", "{'retries':0}}", "{'priority':1,'other':1}}", "{'priority':1.5}}"))
       assertEquals(400, post("jobs/batch-update", filter + bad).statusCode(), bad);
-    long endNanos = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-    while (search("{'filter':{'priority':{'$gt':0}}}").isEmpty())
-      assertTrue(System.nanoTime() < endNanos, "the batch did not run");
+    Await.within(Duration.ofMinutes(1))
+        .until("the batch to run", () -> !search("{'filter':{'priority':{'$gt':0}}}").isEmpty());
 
     // then
     assertEquals(

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.command.ClientStatusException;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// messages from each other's, and clusters that go on from it.
 @Tag("slow")
 class BackupIT {
+  private static final String COMPLETED = "\"state\":\"COMPLETED\",\"details\"";
   private static final int PARTITIONS = 3;
   private static final String JOB_TYPE = "backup-work";
 
@@ -58,12 +61,14 @@ class BackupIT {
   }
 
   private static void awaitCompleted(SkepProcess skep, long backupId) {
-    while (true) {
-      String backup = skep.page("/actuator/backups/" + backupId).body();
-      if (backup.contains("\"state\":\"COMPLETED\",\"details\"")) return;
-      assertTrue(backup.contains("\"state\":\"IN_PROGRESS\",\"details\""), backup);
-      SkepProcess.pause(20);
-    }
+    String backup =
+        Await.within(Duration.ofMinutes(5))
+            .valueOrLast(
+                () -> skep.page("/actuator/backups/" + backupId).body(),
+                status ->
+                    !status.contains("\"state\":\"IN_PROGRESS\",\"details\"")
+                        || status.contains(COMPLETED));
+    assertTrue(backup.contains(COMPLETED), backup);
   }
 
   private static void restore(String name, int nodeId, int clusterSize) {
@@ -80,21 +85,24 @@ class BackupIT {
   /// Every order that was promised goes on with its own message, and no message comes twice.
   private static void check(ZeebeClient client) {
     var instances = new TreeMap<String, Set<Long>>();
-    long deadline = System.nanoTime() + 60_000_000_000L;
-    while (!instances.keySet().containsAll(promised) && System.nanoTime() < deadline) {
-      try {
-        for (var job : Calls.activate(client, JOB_TYPE, Duration.ofSeconds(5))) {
-          String order = (String) job.getVariable("order");
-          assertEquals(order, job.getVariable("payment"));
-          instances.computeIfAbsent(order, _ -> new TreeSet<>()).add(job.getProcessInstanceKey());
-          client.newCompleteCommand(job).send().join();
-        }
-      } catch (ClientStatusException e) {
-        // Leads change hands once all are there.
-        if (!Load.isOutage(e)) throw e;
-        SkepProcess.pause(50);
-      }
-    }
+    Await.within(Duration.ofSeconds(60))
+        .isMet(
+            () -> {
+              try {
+                for (var job : Calls.activate(client, JOB_TYPE, Duration.ofSeconds(5))) {
+                  String order = (String) job.getVariable("order");
+                  assertEquals(order, job.getVariable("payment"));
+                  instances
+                      .computeIfAbsent(order, _ -> new TreeSet<>())
+                      .add(job.getProcessInstanceKey());
+                  client.newCompleteCommand(job).send().join();
+                }
+              } catch (ClientStatusException e) {
+                // Leads change hands once all are there.
+                if (!Load.isOutage(e)) throw e;
+              }
+              return instances.keySet().containsAll(promised);
+            });
     var missing = new TreeSet<>(promised);
     missing.removeAll(instances.keySet());
     assertEquals(Set.of(), missing);
@@ -202,7 +210,9 @@ class BackupIT {
 
     void awaitMore(int count) {
       int enough = acknowledged().size() + count;
-      while (acknowledged().size() < enough) SkepProcess.pause(5);
+      Await.within(Duration.ofMinutes(5))
+          .every(5)
+          .until("more orders", () -> acknowledged().size() >= enough);
     }
 
     void stop() {

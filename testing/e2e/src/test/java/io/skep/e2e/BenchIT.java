@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -109,8 +112,7 @@ class BenchIT {
     // given
     var bench =
         bench("--scenario=create", "--in-flight=2", "--warm-up=0", "--duration=60").launch();
-    long deadline = System.nanoTime() + 30_000_000_000L;
-    while (bench.log().lines().count() < 5 && System.nanoTime() < deadline) SkepProcess.pause(50);
+    Await.within(Duration.ofSeconds(30)).every(50).isMet(() -> bench.log().lines().count() >= 5);
 
     // when
     bench.terminate();

@@ -2,6 +2,7 @@ package io.skep.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.skep.harness.SkepProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ class BusyMachineIT {
   @Test
   void shouldKeepItsLeadersWhenAllBrokersStandStill() {
     var random = new Random(7);
-    try (var cluster = Cluster.start(directory);
+    try (var cluster = ProxiedCluster.start(directory);
         var client = cluster.client()) {
       // given
       cluster.awaitRest(client);
@@ -50,13 +51,13 @@ class BusyMachineIT {
   }
 
   /// Each election has a new one.
-  private static List<String> terms(Cluster cluster) {
+  private static List<String> terms(ProxiedCluster cluster) {
     var terms = new ArrayList<String>();
     for (SkepProcess broker : cluster.brokers) {
       String page = broker.page("/actuator/partitions").body();
       TERM.matcher(page).results().map(MatchResult::group).forEach(terms::add);
     }
-    assertEquals(Cluster.BROKERS * Cluster.PARTITIONS, terms.size());
+    assertEquals(ProxiedCluster.BROKERS * ProxiedCluster.PARTITIONS, terms.size());
     return terms;
   }
 }

@@ -1,8 +1,8 @@
 package io.skep.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.harness.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ class ChaosIT {
   void shouldKeepItsWordWhateverGoesWrong() throws Exception {
     System.out.println("Repeat with -Dseed=" + seed);
     // given
-    try (var cluster = Cluster.start(directory);
+    try (var cluster = ProxiedCluster.start(directory);
         var load = new Load(cluster.client()).withLetters().start()) {
       long end = System.nanoTime() + TIME.toNanos();
       var faults = firstRound();
@@ -84,14 +84,11 @@ class ChaosIT {
     return faults;
   }
 
-  private static void awaitMoreThan(int count, Load load, Fault fault, Cluster cluster) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+  private static void awaitMoreThan(int count, Load load, Fault fault, ProxiedCluster cluster) {
     // More than what can have been on its way.
-    while (load.createdCount() < count + 20) {
-      assertTrue(
-          System.nanoTime() < deadline,
-          () -> "nothing was created after " + fault + "\n" + cluster.logs());
-      SkepProcess.pause(20);
-    }
+    Await.within(PATIENCE)
+        .until(
+            () -> load.createdCount() >= count + 20,
+            () -> "nothing was created after " + fault + "\n" + cluster.logs());
   }
 }

@@ -4,6 +4,9 @@ import io.camunda.client.CamundaClient;
 import io.camunda.client.api.response.ActivatedJob;
 import io.camunda.client.api.response.DeploymentEvent;
 import io.camunda.client.api.search.enums.ElementInstanceState;
+import io.skep.harness.ClusterSpec;
+import io.skep.harness.ProcessCluster;
+import io.skep.harness.SkepProcess;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,7 +40,10 @@ abstract class ClientCommands {
 
   @BeforeAll
   static void start() {
-    broker = SkepProcess.broker(directory).with("ZEEBE_CLOCK_CONTROLLED", true).start();
+    broker =
+        new ProcessCluster(ClusterSpec.in(directory).with("zeebe.clock.controlled=true"))
+            .start()
+            .broker(0);
     rest = connect(true);
     grpc = connect(false);
   }

@@ -8,6 +8,8 @@ import io.camunda.zeebe.client.api.response.ActivatedJob;
 import io.camunda.zeebe.client.api.response.PartitionBrokerRole;
 import io.camunda.zeebe.client.api.worker.JobClient;
 import io.camunda.zeebe.model.bpmn.Bpmn;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,12 +28,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ClusterIT {
   @TempDir static Path directory;
-  private static Cluster cluster;
+  private static ProxiedCluster cluster;
   private static List<ZeebeClient> clients;
 
   @BeforeAll
   static void start() {
-    cluster = new Cluster(directory).withGateway(1).withGateway(2).start();
+    cluster = new ProxiedCluster(directory).withGateway(1).withGateway(2).start();
     clients = cluster.gateways.stream().map(SkepProcess::client).toList();
   }
 
@@ -48,10 +50,10 @@ class ClusterIT {
       var topology = client.newTopologyRequest().send().join();
 
       // then
-      assertEquals(Cluster.BROKERS, topology.getClusterSize());
-      assertEquals(Cluster.PARTITIONS, topology.getPartitionsCount());
-      assertEquals(Cluster.BROKERS, topology.getReplicationFactor());
-      assertEquals(Cluster.BROKERS, topology.getBrokers().size());
+      assertEquals(ProxiedCluster.BROKERS, topology.getClusterSize());
+      assertEquals(ProxiedCluster.PARTITIONS, topology.getPartitionsCount());
+      assertEquals(ProxiedCluster.BROKERS, topology.getReplicationFactor());
+      assertEquals(ProxiedCluster.BROKERS, topology.getBrokers().size());
       for (var broker : topology.getBrokers()) {
         var roles =
             broker.getPartitions().stream().map(partition -> partition.getRole()).sorted().toList();
@@ -74,7 +76,7 @@ class ClusterIT {
 
       // when
       var partitions = new HashSet<Integer>();
-      for (int i = 0; i < 2 * Cluster.PARTITIONS; i++) {
+      for (int i = 0; i < 2 * ProxiedCluster.PARTITIONS; i++) {
         partitions.add(Models.partitionOf(Models.create(clients.getLast(), processId)));
       }
 
@@ -103,8 +105,7 @@ class ClusterIT {
       for (int i = 0; i < 30; i++) created.add(Models.create(clients.getFirst(), "two-gateways"));
 
       // then
-      long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-      while (done.size() < created.size() && System.nanoTime() < deadline) SkepProcess.pause(10);
+      Await.within(Duration.ofSeconds(20)).every(10).isMet(() -> done.size() >= created.size());
       assertEquals(created, Set.copyOf(done.values()));
     }
   }
@@ -122,7 +123,7 @@ class ClusterIT {
 
     // when
     var results = new ArrayList<Object>();
-    for (int i = 0; i < Cluster.PARTITIONS; i++) {
+    for (int i = 0; i < ProxiedCluster.PARTITIONS; i++) {
       results.add(
           clients
               .getLast()
@@ -148,7 +149,7 @@ class ClusterIT {
     var partitions = cluster.brokers.get(1).page("/actuator/partitions").body();
 
     // then
-    for (int id = 0; id < Cluster.BROKERS; id++) {
+    for (int id = 0; id < ProxiedCluster.BROKERS; id++) {
       assertTrue(plan.contains("{\"id\":" + id + ",\"state\":\"ACTIVE\""), plan);
     }
     assertTrue(plan.contains("\"priority\":3"), plan);

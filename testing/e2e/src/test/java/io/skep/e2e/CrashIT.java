@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.response.ActivatedJob;
 import io.camunda.zeebe.model.bpmn.Bpmn;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -104,10 +107,6 @@ class CrashIT {
   }
 
   private static void awaitMoreThan(int count, Load load) {
-    long deadline = System.nanoTime() + 20_000_000_000L;
-    while (load.createdCount() <= count) {
-      assertTrue(System.nanoTime() < deadline, "nothing was created for 20 s");
-      SkepProcess.pause(20);
-    }
+    Await.within(Duration.ofSeconds(20)).until("a new instance", () -> load.createdCount() > count);
   }
 }

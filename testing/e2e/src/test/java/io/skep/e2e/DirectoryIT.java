@@ -17,6 +17,10 @@ import io.camunda.client.api.search.enums.OwnerType;
 import io.camunda.client.api.search.enums.PermissionType;
 import io.camunda.client.api.search.enums.ResourceType;
 import io.camunda.client.api.search.request.FinalSearchRequestStep;
+import io.skep.harness.Await;
+import io.skep.harness.ClusterSpec;
+import io.skep.harness.ProcessCluster;
+import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -52,8 +56,8 @@ class DirectoryIT {
             directory.resolve("users"),
             "root:administer::%s%neve:look::%s%n".formatted(hash, hash));
     broker =
-        SkepProcess.broker(directory)
-            .with("ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT", 3)
+        new ProcessCluster(ClusterSpec.in(directory))
+            .broker(0)
             .with("SKEP_ACCESS_USERS", users.toAbsolutePath())
             .with("CAMUNDA_SECURITY_AUTHORIZATIONS_ENABLED", true)
             .with("SKEP_BROKER_RECORDLOG_FILE", records().toAbsolutePath())
@@ -167,14 +171,11 @@ class DirectoryIT {
 
   /// All records, once one of them has all these parts.
   private static String awaitRecord(String... parts) throws IOException {
-    long deadlineNanos = System.nanoTime() + ThreeBrokers.PATIENCE.toNanos();
-    while (true) {
-      String all = Files.exists(records()) ? new String(Files.readAllBytes(records()), UTF_8) : "";
-      if (all.lines().anyMatch(line -> List.of(parts).stream().allMatch(line::contains)))
-        return all;
-      assertTrue(System.nanoTime() < deadlineNanos, all);
-      SkepProcess.pause(20);
-    }
+    return Await.within(ThreeBrokers.PATIENCE)
+        .value(
+            () -> Files.exists(records()) ? new String(Files.readAllBytes(records()), UTF_8) : "",
+            all -> all.lines().anyMatch(line -> List.of(parts).stream().allMatch(line::contains)),
+            all -> all);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.skep.e2e;
 
+import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;

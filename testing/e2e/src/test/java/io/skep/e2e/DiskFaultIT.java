@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.command.ClientStatusException;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -148,7 +151,7 @@ class DiskFaultIT {
   void shouldHaveOthersLeadWhenTheDiskOfABrokerFails(String operation) throws Exception {
     // given
     var disk = new DiskFault(directory, "broker-0/data/");
-    try (var cluster = new Cluster(directory).withGateway(1)) {
+    try (var cluster = new ProxiedCluster(directory).withGateway(1)) {
       disk.under(cluster.brokers.getFirst());
       cluster.start();
       SkepProcess failing = cluster.brokers.getFirst();
@@ -161,11 +164,11 @@ class DiskFaultIT {
         fail(disk, operation);
 
         // then
-        Cluster.await(
+        ProxiedCluster.await(
             client,
             topology -> {
-              var leaders = Cluster.leaders(topology);
-              return leaders.size() == Cluster.PARTITIONS && !leaders.containsValue(0);
+              var leaders = ProxiedCluster.leaders(topology);
+              return leaders.size() == ProxiedCluster.PARTITIONS && !leaders.containsValue(0);
             });
         int before = load.createdCount();
         await("more instances", failing, () -> load.createdCount() > before + 50);
@@ -203,11 +206,8 @@ class DiskFaultIT {
   }
 
   private static void await(String what, SkepProcess skep, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + 30_000_000_000L;
-    while (!condition.getAsBoolean()) {
-      assertTrue(
-          System.nanoTime() < deadline, () -> "Expected " + what + " within 30 s:\n" + skep.log());
-      SkepProcess.pause(50);
-    }
+    Await.within(Duration.ofSeconds(30))
+        .every(50)
+        .until(condition::getAsBoolean, () -> "Expected " + what + " within 30 s:\n" + skep.log());
   }
 }

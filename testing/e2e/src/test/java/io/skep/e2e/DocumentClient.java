@@ -4,8 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -93,19 +94,11 @@ record DocumentClient(SkepProcess skep) {
             .header("content-type", "multipart/form-data; boundary=" + BOUNDARY)
             .timeout(PATIENCE)
             .build();
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    try {
-      while (true) {
-        var response = HTTP.send(request, HttpResponse.BodyHandlers.ofByteArray());
-        boolean isPassing = response.statusCode() == 503 && !text(response).contains("disk fails");
-        if (!isPassing || System.nanoTime() > deadline) return response;
-        SkepProcess.pause(100);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
+    return Await.within(PATIENCE)
+        .every(100)
+        .valueOrLast(
+            () -> HTTP.send(request, HttpResponse.BodyHandlers.ofByteArray()),
+            response -> response.statusCode() != 503 || text(response).contains("disk fails"));
   }
 
   static HttpResponse<byte[]> expect(int status, HttpResponse<byte[]> response) {
@@ -135,10 +128,6 @@ record DocumentClient(SkepProcess skep) {
   }
 
   static void await(String what, BooleanSupplier isSo) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!isSo.getAsBoolean()) {
-      if (System.nanoTime() > deadline) throw new AssertionError("Expected " + what);
-      SkepProcess.pause(50);
-    }
+    Await.within(PATIENCE).every(50).until(what, isSo::getAsBoolean);
   }
 }

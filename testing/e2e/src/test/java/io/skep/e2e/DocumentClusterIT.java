@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -12,6 +12,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.harness.ClusterSpec;
+import io.skep.harness.ProcessCluster;
+import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.nio.file.Files;
@@ -54,7 +57,8 @@ class DocumentsIT {
     Files.writeString(earlier.resolve("cut.document"), EARLIER.substring(0, EARLIER.length() - 2));
     Files.writeString(earlier.resolve("empty.document"), "");
     Files.writeString(earlier.resolve("links.key"), "secret");
-    broker = SkepProcess.broker(directory).with("SKEP_MEMORY", "256m").start();
+    broker =
+        new ProcessCluster(ClusterSpec.in(directory)).broker(0).with("SKEP_MEMORY", "256m").start();
     client = new DocumentClient(broker);
     await("the import", () -> fileWith("hello".getBytes(UTF_8), broker) != null);
   }

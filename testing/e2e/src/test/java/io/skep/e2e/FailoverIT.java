@@ -8,6 +8,8 @@ import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.command.ClientException;
 import io.camunda.zeebe.client.api.response.ActivatedJob;
 import io.grpc.Status;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -39,23 +41,24 @@ class FailoverIT {
   /// `-Drounds=` for figures that mean more.
   private static final int ROUNDS = Integer.getInteger("rounds", 1);
 
-  /// What a busy machine may take. Quiet ones take a third of it, see docs/reference/cluster-behavior.md.
+  /// What a busy machine may take. Quiet ones take a third of it, see
+  /// docs/reference/cluster-behavior.md.
   private static final long MOST_MS = 4_000;
 
   private static final Set<Status.Code> OUTAGE =
       Set.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED);
 
   @TempDir static Path directory;
-  private static Cluster cluster;
+  private static ProxiedCluster cluster;
   private static ZeebeClient client;
   private static long[] instances;
 
   @BeforeAll
   static void start() {
-    cluster = Cluster.start(directory);
+    cluster = ProxiedCluster.start(directory);
     client = cluster.client();
     Models.deploy(client, Models.oneTask("failover", "failover-work"));
-    instances = Models.createOnEach(client, "failover", Cluster.PARTITIONS);
+    instances = Models.createOnEach(client, "failover", ProxiedCluster.PARTITIONS);
   }
 
   @AfterAll
@@ -90,8 +93,8 @@ class FailoverIT {
     Models.deploy(client, Models.oneTask("searched", "searched-work"));
     var ended = new HashSet<Long>();
     for (int round = 0; round < 2; round++) {
-      long[] keys = Models.createOnEach(client, "searched", Cluster.PARTITIONS);
-      for (int partition = 1; partition <= Cluster.PARTITIONS; partition++) {
+      long[] keys = Models.createOnEach(client, "searched", ProxiedCluster.PARTITIONS);
+      for (int partition = 1; partition <= ProxiedCluster.PARTITIONS; partition++) {
         client.newCancelInstanceCommand(keys[partition]).send().join();
         ended.add(keys[partition]);
       }
@@ -150,17 +153,21 @@ class FailoverIT {
     // when
     lost.with("SKEP_BROKER_DATA_READMIT", true).start().without("SKEP_BROKER_DATA_READMIT");
     // It leads again as soon as it has caught up.
-    Cluster.await(client, seen -> Set.copyOf(Cluster.leaders(seen).values()).size() == 3);
+    ProxiedCluster.await(
+        client, seen -> Set.copyOf(ProxiedCluster.leaders(seen).values()).size() == 3);
     SkepProcess other = cluster.brokers.get(0);
     other.kill();
 
     // then
     try {
       var completed = new HashSet<Long>();
-      long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-      while (completed.size() < created.size() && System.nanoTime() < deadline) {
-        complete("lost-disk-work", completed);
-      }
+      Await.within(Duration.ofSeconds(60))
+          .every(1)
+          .isMet(
+              () -> {
+                complete("lost-disk-work", completed);
+                return completed.size() >= created.size();
+              });
       assertEquals(created, completed, cluster::logs);
     } finally {
       other.start();
@@ -220,7 +227,7 @@ class FailoverIT {
     var outages = new ArrayList<Long>();
     var waits = new ArrayList<Long>();
     for (int round = 0; round < ROUNDS; round++) {
-      int partition = round % Cluster.PARTITIONS + 1;
+      int partition = round % ProxiedCluster.PARTITIONS + 1;
       // given: leads move back for a while after each fault
       cluster.awaitRest(client);
       SkepProcess leader = cluster.leaderOf(partition, client);

@@ -1,5 +1,6 @@
 package io.skep.e2e;
 
+import io.skep.harness.SkepProcess;
 import java.util.SplittableRandom;
 
 /// Something that goes wrong in a cluster for a while.
@@ -7,7 +8,7 @@ enum Fault {
   /// A broker is killed, stays down, and comes back with its data.
   KILL {
     @Override
-    void happen(Cluster cluster, SplittableRandom random) {
+    void happen(ProxiedCluster cluster, SplittableRandom random) {
       SkepProcess broker = anyBroker(cluster, random);
       broker.kill();
       SkepProcess.pause(random.nextLong(3_000));
@@ -17,7 +18,7 @@ enum Fault {
   /// A broker stands still, and then goes on as if nothing had been.
   PAUSE {
     @Override
-    void happen(Cluster cluster, SplittableRandom random) {
+    void happen(ProxiedCluster cluster, SplittableRandom random) {
       SkepProcess broker = anyBroker(cluster, random);
       broker.suspend();
       SkepProcess.pause(random.nextLong(500, 5_000));
@@ -27,7 +28,7 @@ enum Fault {
   /// Nothing passes between a broker and all others.
   CUT_OFF {
     @Override
-    void happen(Cluster cluster, SplittableRandom random) {
+    void happen(ProxiedCluster cluster, SplittableRandom random) {
       cluster.network.cutOff(anyBroker(cluster, random));
       SkepProcess.pause(random.nextLong(500, 5_000));
       cluster.network.heal();
@@ -36,9 +37,9 @@ enum Fault {
   /// What one broker says to another does not arrive; the other way round it does.
   ONE_WAY {
     @Override
-    void happen(Cluster cluster, SplittableRandom random) {
-      int from = random.nextInt(Cluster.BROKERS);
-      int to = (from + 1 + random.nextInt(Cluster.BROKERS - 1)) % Cluster.BROKERS;
+    void happen(ProxiedCluster cluster, SplittableRandom random) {
+      int from = random.nextInt(ProxiedCluster.BROKERS);
+      int to = (from + 1 + random.nextInt(ProxiedCluster.BROKERS - 1)) % ProxiedCluster.BROKERS;
       cluster.network.cut(cluster.brokers.get(from), cluster.brokers.get(to));
       SkepProcess.pause(random.nextLong(500, 5_000));
       cluster.network.heal();
@@ -47,7 +48,7 @@ enum Fault {
   /// Everything takes longer.
   DELAY {
     @Override
-    void happen(Cluster cluster, SplittableRandom random) {
+    void happen(ProxiedCluster cluster, SplittableRandom random) {
       cluster.network.delay(random.nextLong(10, 120));
       SkepProcess.pause(random.nextLong(1_000, 4_000));
       cluster.network.heal();
@@ -56,7 +57,7 @@ enum Fault {
   /// One broker after the other is told to stop, and started again.
   ROLLING_RESTART {
     @Override
-    void happen(Cluster cluster, SplittableRandom random) {
+    void happen(ProxiedCluster cluster, SplittableRandom random) {
       for (SkepProcess broker : cluster.brokers) {
         broker.terminate();
         broker.start();
@@ -66,7 +67,7 @@ enum Fault {
   /// All brokers lose their power at once.
   KILL_ALL {
     @Override
-    void happen(Cluster cluster, SplittableRandom random) {
+    void happen(ProxiedCluster cluster, SplittableRandom random) {
       cluster.brokers.forEach(SkepProcess::kill);
       cluster.brokers.forEach(SkepProcess::launch);
       cluster.brokers.forEach(SkepProcess::awaitReady);
@@ -75,7 +76,7 @@ enum Fault {
   /// The gateway that all clients have goes away and comes back.
   KILL_GATEWAY {
     @Override
-    void happen(Cluster cluster, SplittableRandom random) {
+    void happen(ProxiedCluster cluster, SplittableRandom random) {
       SkepProcess gateway = cluster.gateways.getFirst();
       gateway.kill();
       gateway.start();
@@ -83,9 +84,9 @@ enum Fault {
   };
 
   /// Happens and passes.
-  abstract void happen(Cluster cluster, SplittableRandom random);
+  abstract void happen(ProxiedCluster cluster, SplittableRandom random);
 
-  private static SkepProcess anyBroker(Cluster cluster, SplittableRandom random) {
+  private static SkepProcess anyBroker(ProxiedCluster cluster, SplittableRandom random) {
     return cluster.brokers.get(random.nextInt(cluster.brokers.size()));
   }
 }

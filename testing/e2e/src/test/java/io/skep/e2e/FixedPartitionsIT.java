@@ -26,15 +26,15 @@ class FixedPartitionsIT {
   private static final Duration SOONER_THAN_BY_ITSELF = Duration.ofSeconds(5);
 
   @TempDir static Path directory;
-  private static Cluster cluster;
+  private static ProxiedCluster cluster;
   private static ZeebeClient client;
 
   @BeforeAll
   static void start() {
-    cluster = new Cluster(directory).withGateway(0);
+    cluster = new ProxiedCluster(directory).withGateway(0);
     cluster.with(broker -> broker.with("ZEEBE_BROKER_EXPERIMENTAL_PARTITIONING_SCHEME", "FIXED"));
-    for (int partition = 1; partition <= Cluster.PARTITIONS; partition++) {
-      for (int node = 0; node < Cluster.BROKERS; node++) place(partition, node);
+    for (int partition = 1; partition <= ProxiedCluster.PARTITIONS; partition++) {
+      for (int node = 0; node < ProxiedCluster.BROKERS; node++) place(partition, node);
     }
     cluster.start();
     client = cluster.client();
@@ -52,8 +52,8 @@ class FixedPartitionsIT {
 
   /// 3 for who should lead, 2 for the next broker, 1 for the last.
   private static int priority(int partition, int node) {
-    int distance = (node - WANTED.get(partition) + Cluster.BROKERS) % Cluster.BROKERS;
-    return Cluster.BROKERS - distance;
+    int distance = (node - WANTED.get(partition) + ProxiedCluster.BROKERS) % ProxiedCluster.BROKERS;
+    return ProxiedCluster.BROKERS - distance;
   }
 
   @AfterAll
@@ -65,13 +65,13 @@ class FixedPartitionsIT {
   @Test
   void shouldBeLedWhereTheConfigurationSays() {
     // when
-    Cluster.await(client, topology -> Cluster.leaders(topology).equals(WANTED));
+    ProxiedCluster.await(client, topology -> ProxiedCluster.leaders(topology).equals(WANTED));
 
     // then
     var plan = cluster.brokers.getFirst().page("/actuator/cluster").body();
-    for (int node = 0; node < Cluster.BROKERS; node++) {
+    for (int node = 0; node < ProxiedCluster.BROKERS; node++) {
       var partitions = new ArrayList<String>();
-      for (int partition = 1; partition <= Cluster.PARTITIONS; partition++) {
+      for (int partition = 1; partition <= ProxiedCluster.PARTITIONS; partition++) {
         partitions.add(
             "{\"id\":%d,\"state\":\"ACTIVE\",\"priority\":%d}"
                 .formatted(partition, priority(partition, node)));
@@ -86,20 +86,20 @@ class FixedPartitionsIT {
   @Test
   void shouldBringALeadBackWhenToldTo() {
     // given
-    Cluster.await(client, topology -> Cluster.leaders(topology).equals(WANTED));
+    ProxiedCluster.await(client, topology -> ProxiedCluster.leaders(topology).equals(WANTED));
     Models.deploy(client, Models.oneTask("awaited", "awaited-work"));
     int rightful = WANTED.get(1);
-    int next = (rightful + 1) % Cluster.BROKERS;
+    int next = (rightful + 1) % ProxiedCluster.BROKERS;
     cluster.brokers.get(rightful).terminate();
-    Cluster.await(client, topology -> Integer.valueOf(next).equals(leaderOfFirst(topology)));
-    for (int i = 0; i < 2 * Cluster.PARTITIONS; i++) awaitResult();
+    ProxiedCluster.await(client, topology -> Integer.valueOf(next).equals(leaderOfFirst(topology)));
+    for (int i = 0; i < 2 * ProxiedCluster.PARTITIONS; i++) awaitResult();
     cluster.brokers.get(rightful).start();
     long since = System.nanoTime();
     assertNotEquals(rightful, leaderOfFirst(client.newTopologyRequest().send().join()));
 
     // when
     var topology =
-        Cluster.await(
+        ProxiedCluster.await(
             client,
             seen -> {
               if (Integer.valueOf(rightful).equals(leaderOfFirst(seen))) return true;
@@ -114,7 +114,7 @@ class FixedPartitionsIT {
   }
 
   private static Integer leaderOfFirst(Topology topology) {
-    return Cluster.leaders(topology).get(1);
+    return ProxiedCluster.leaders(topology).get(1);
   }
 
   /// Somebody waits for what nobody will do. Brokers keep a lead for such clients for a while.

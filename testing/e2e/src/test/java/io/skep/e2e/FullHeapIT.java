@@ -7,6 +7,8 @@ import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.command.ClientStatusException;
 import io.camunda.zeebe.client.api.response.ActivatedJob;
 import io.grpc.Status;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -123,14 +125,10 @@ class FullHeapIT {
   }
 
   private static void awaitRefusal(SkepProcess skep) {
-    long deadline = System.nanoTime() + MOST_NANOS;
-    String last = "";
     try (ZeebeClient client = skep.client()) {
-      while (!last.contains("of a heap of 48 MB to be in use")) {
-        assertTrue(System.nanoTime() < deadline, skep::log);
-        last = refusal(client);
-        SkepProcess.pause(50);
-      }
+      Await.within(Duration.ofNanos(MOST_NANOS))
+          .every(50)
+          .until(() -> refusal(client).contains("of a heap of 48 MB to be in use"), skep::log);
     }
   }
 

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.camunda.zeebe.client.ZeebeClient;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -263,13 +265,14 @@ class FullStateIT {
   }
 
   private void await(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (true) {
-      assertTrue(first.isAlive(), first::log);
-      assertTrue(second.isAlive(), second::log);
-      if (patiently(condition::getAsBoolean)) return;
-      assertTrue(System.nanoTime() < deadline, second::log);
-      SkepProcess.pause(200);
-    }
+    Await.within(PATIENCE)
+        .every(200)
+        .until(
+            () -> {
+              assertTrue(first.isAlive(), first::log);
+              assertTrue(second.isAlive(), second::log);
+              return patiently(condition::getAsBoolean);
+            },
+            second::log);
   }
 }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.camunda.zeebe.client.api.command.ClientStatusException;
 import io.grpc.Status;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -81,14 +83,8 @@ class GatewayIT {
   }
 
   private static HttpResponse<String> awaitPage(SkepProcess process) {
-    long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-    while (true) {
-      try {
-        return process.page("/ready");
-      } catch (UncheckedIOException e) {
-        if (System.nanoTime() > deadline) throw e;
-        SkepProcess.pause(50);
-      }
-    }
+    return Await.within(Duration.ofSeconds(30))
+        .every(50)
+        .retry(() -> process.page("/ready"), e -> e instanceof UncheckedIOException);
   }
 }

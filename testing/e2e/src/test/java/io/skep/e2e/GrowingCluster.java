@@ -1,8 +1,11 @@
 package io.skep.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.harness.Await;
+import io.skep.harness.ClusterSpec;
+import io.skep.harness.ProcessCluster;
+import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -12,14 +15,12 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Brokers that come and go, each with an exporter to a file, and a gateway before them.
@@ -27,25 +28,20 @@ final class GrowingCluster implements AutoCloseable {
   private static final int MOST_BROKERS = 4;
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-  final List<SkepProcess> brokers = new ArrayList<>();
+  final List<SkepProcess> brokers;
   final SkepProcess gateway;
 
+  private final ProcessCluster cluster;
   private final Path directory;
 
   /// Nothing is started yet.
   GrowingCluster(Path directory) {
     this.directory = directory;
-    for (int id = 0; id < MOST_BROKERS; id++)
-      brokers.add(SkepProcess.broker(directory.resolve("broker-" + id)));
-    String contacts =
-        brokers.stream()
-            .map(each -> "127.0.0.1:" + each.ports.internal())
-            .collect(Collectors.joining(","));
+    cluster = new ProcessCluster(ClusterSpec.in(directory).brokers(MOST_BROKERS));
+    brokers = cluster.brokers();
     for (int id = 0; id < MOST_BROKERS; id++)
       withStore(brokers.get(id))
           .with("ZEEBE_BROKER_GATEWAY_ENABLE", false)
-          .with("ZEEBE_BROKER_CLUSTER_NODEID", id)
-          .with("ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS", contacts)
           // New replicas begin with a snapshot.
           .with("SKEP_BROKER_STATE_RESIDENTINSTANCES", 8)
           .with("SKEP_BROKER_RECORDLOG_FILE", records(id));
@@ -98,12 +94,9 @@ final class GrowingCluster implements AutoCloseable {
   }
 
   void await(String what, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!condition.getAsBoolean()) {
-      assertTrue(
-          System.nanoTime() < deadline, () -> "Expected %s, but: %s".formatted(what, layout()));
-      SkepProcess.pause(100);
-    }
+    Await.within(PATIENCE)
+        .every(100)
+        .until(condition::getAsBoolean, () -> "Expected %s, but: %s".formatted(what, layout()));
   }
 
   /// What the REST API says of a process instance.
@@ -140,6 +133,6 @@ final class GrowingCluster implements AutoCloseable {
   @Override
   public void close() {
     gateway.close();
-    brokers.forEach(SkepProcess::close);
+    cluster.close();
   }
 }

@@ -5,9 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.response.ActivatedJob;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -88,15 +89,15 @@ class JobsIT {
   }
 
   private static void awaitOpenStreams(int count) throws Exception {
-    String line = "zeebe_broker_open_job_stream_count{partition=\"1\"} " + count + ".0";
-    Instant end = Instant.now().plusSeconds(10);
-    String page;
-    do {
-      page = running.skep.page("/metrics").body();
-      if (page.contains(line)) return;
-      SkepProcess.pause(20);
-    } while (Instant.now().isBefore(end));
-    throw new AssertionError("Expected '" + line + "' in " + page);
+    for (int partition = 1; partition <= 3; partition++) {
+      String line =
+          "zeebe_broker_open_job_stream_count{partition=\"%d\"} %d.0".formatted(partition, count);
+      Await.within(Duration.ofSeconds(10))
+          .value(
+              () -> running.skep.page("/metrics").body(),
+              page -> page.contains(line),
+              page -> "Expected '" + line + "' in " + page);
+    }
   }
 
   @Test
@@ -121,8 +122,7 @@ class JobsIT {
       for (int i = 0; i < 20; i++) Models.create(client, "both");
 
       // then
-      Instant end = Instant.now().plusSeconds(20);
-      while (done.size() < 40 && Instant.now().isBefore(end)) SkepProcess.pause(20);
+      Await.within(Duration.ofSeconds(20)).isMet(() -> done.size() >= 40);
       assertEquals(40, done.size());
       assertTrue(done.values().stream().allMatch(times -> times == 1), done::toString);
     }

@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.camunda.zeebe.client.ZeebeClient;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -70,12 +73,16 @@ class KeptHistoryIT {
       Models.deploy(client, Models.oneTask("order", "pay"));
       Models.create(client, "order", "{\"amount\":20}");
       for (int i = 0; i < 3; i++) ended(client, "{\"text\":\"%s\"}".formatted("x".repeat(500_000)));
-      while (!skep.log().contains("wrote a checkpoint")) SkepProcess.pause(50);
+      Await.within(Duration.ofMinutes(4))
+          .every(50)
+          .until(() -> skep.log().contains("wrote a checkpoint"), skep::log);
       ended(client, "{}");
       before = everything(skep);
       assertEquals(202, skep.post("/actuator/backups", "{\"backupId\":7}").statusCode());
       lastKey = ended(client, "{}");
-      while (!skep.log().contains("Partition 1 is in backup 7")) SkepProcess.pause(50);
+      Await.within(Duration.ofMinutes(4))
+          .every(50)
+          .until(() -> skep.log().contains("Partition 1 is in backup 7"), skep::log);
     }
 
     for (String name : List.of("first", "second")) {
@@ -111,7 +118,10 @@ class KeptHistoryIT {
       String ended = Long.toString(ended(client, "{}"));
 
       // then
-      while (search(skep, "process-instances").contains(ended)) SkepProcess.pause(100);
+      Await.within(Duration.ofMinutes(4))
+          .every(100)
+          .until(
+              "the instance to expire", () -> !search(skep, "process-instances").contains(ended));
       assertTrue(search(skep, "process-instances").contains(Long.toString(running)));
     }
   }

@@ -4,8 +4,10 @@ import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.command.ClientStatusException;
 import io.grpc.Status;
 import io.skep.e2e.Letters.Letter;
+import io.skep.harness.Await;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
@@ -109,21 +111,21 @@ final class LetterWriter {
   }
 
   private void insist(String what, Request request) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    boolean again = false;
-    while (true) {
-      try {
-        request.send(again);
-        return;
-      } catch (RuntimeException e) {
-        if (!Load.isOutage(e) || System.nanoTime() > deadline) {
-          letters.refused(what, e);
-          return;
-        }
-        outages.increment();
-        again = true;
-        SkepProcess.pause(20);
-      }
+    var again = new AtomicBoolean();
+    try {
+      Await.within(PATIENCE)
+          .retry(
+              () -> {
+                request.send(again.getAndSet(true));
+                return null;
+              },
+              e -> {
+                if (!Load.isOutage(e)) return false;
+                outages.increment();
+                return true;
+              });
+    } catch (RuntimeException e) {
+      letters.refused(what, e);
     }
   }
 }

@@ -8,6 +8,7 @@ import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CreateProcessInstance
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.DeployResourceRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ProcessInstanceCreationStartInstruction;
 import io.grpc.StatusRuntimeException;
+import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

@@ -17,6 +17,7 @@ import io.skep.e2e.LimitCases.Call;
 import io.skep.e2e.LimitCases.Kind;
 import io.skep.e2e.LimitCases.Limit;
 import io.skep.e2e.LimitCases.Result;
+import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

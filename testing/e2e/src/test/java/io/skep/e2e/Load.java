@@ -7,6 +7,8 @@ import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.command.ClientStatusException;
 import io.camunda.zeebe.client.api.response.ActivatedJob;
 import io.grpc.Status;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -177,8 +179,7 @@ final class Load implements AutoCloseable {
     creates = false;
     // What they have begun they bring to an end, or complain.
     for (Thread writer : writers) writer.join();
-    long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-    while (isUnfinished() && System.nanoTime() < deadline) SkepProcess.pause(50);
+    Await.within(Duration.ofSeconds(30)).every(50).isMet(() -> !isUnfinished());
     works = false;
     for (Thread thread : threads) thread.join();
     for (long job : history.doubtful()) settle(job);

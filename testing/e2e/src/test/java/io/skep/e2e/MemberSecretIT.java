@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.camunda.zeebe.client.api.command.ClientStatusException;
 import io.grpc.Status;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,8 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The steps of `docs/secure/security.md`. With `-Dskep.withoutSecret=DIRECTORY` the cluster begins as
-/// that build, which may be one that knows no secrets.
+/// The steps of `docs/secure/security.md`. With `-Dskep.withoutSecret=DIRECTORY` the cluster begins
+/// as that build, which may be one that knows no secrets.
 @Tag("slow")
 class MemberSecretIT {
   private static final String FIRST = "the secret of last year";
@@ -36,7 +38,7 @@ class MemberSecretIT {
     Path build = Path.of(System.getProperty("skep.withoutSecret", SkepProcess.home().toString()));
     Path users = Files.writeString(directory.resolve("users"), "");
     Path secrets = Files.writeString(directory.resolve("secrets"), SECOND + "\n" + FIRST + "\n");
-    var cluster = new Cluster(directory).withGateway(0);
+    var cluster = new ProxiedCluster(directory).withGateway(0);
     cluster.with(broker -> broker.of(build).with("SKEP_ACCESS_USERS", users));
     cluster.gateways.getFirst().of(build);
     try (cluster) {
@@ -88,7 +90,7 @@ class MemberSecretIT {
     }
   }
 
-  private static void restartEach(Cluster cluster, Consumer<SkepProcess> change) {
+  private static void restartEach(ProxiedCluster cluster, Consumer<SkepProcess> change) {
     var members = new ArrayList<>(cluster.brokers);
     members.addAll(1, cluster.gateways);
     for (SkepProcess member : members) {
@@ -101,7 +103,7 @@ class MemberSecretIT {
     assertServes(cluster);
   }
 
-  private static void assertServes(Cluster cluster) {
+  private static void assertServes(ProxiedCluster cluster) {
     try (var client = cluster.client()) {
       await(() -> works(() -> Models.create(client, "any")), cluster.gateways.getFirst());
     }
@@ -118,10 +120,6 @@ class MemberSecretIT {
   }
 
   private static void await(BooleanSupplier condition, SkepProcess process) {
-    long deadline = System.nanoTime() + Duration.ofMinutes(2).toNanos();
-    while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < deadline, process::log);
-      SkepProcess.pause(50);
-    }
+    Await.within(Duration.ofMinutes(2)).every(50).until(condition::getAsBoolean, process::log);
   }
 }

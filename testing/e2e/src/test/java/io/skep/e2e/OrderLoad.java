@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.camunda.zeebe.model.bpmn.Bpmn;
 import io.camunda.zeebe.model.bpmn.BpmnModelInstance;
 import io.skep.e2e.RestApi.Outage;
+import io.skep.harness.SkepProcess;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

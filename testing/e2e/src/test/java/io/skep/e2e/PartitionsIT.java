@@ -10,6 +10,10 @@ import io.grpc.ManagedChannelBuilder;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
+import io.skep.harness.Await;
+import io.skep.harness.ClusterSpec;
+import io.skep.harness.ProcessCluster;
+import io.skep.harness.SkepProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -34,10 +38,7 @@ class PartitionsIT {
 
   @BeforeAll
   static void start() {
-    skep =
-        SkepProcess.broker(directory)
-            .with("ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT", PARTITIONS)
-            .start();
+    skep = new ProcessCluster(ClusterSpec.in(directory).partitions(PARTITIONS)).broker(0).start();
     client = skep.client();
   }
 
@@ -88,20 +89,23 @@ class PartitionsIT {
 
     // when
     var jobs = new HashMap<Long, Long>();
-    long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-    while (jobs.size() < instances.size() && System.nanoTime() < deadline) {
-      jobs.putAll(
-          client
-              .newActivateJobsCommand()
-              .jobType("keys-work")
-              .maxJobsToActivate(5)
-              .requestTimeout(Duration.ofSeconds(2))
-              .send()
-              .join()
-              .getJobs()
-              .stream()
-              .collect(toMap(job -> job.getKey(), job -> job.getProcessInstanceKey())));
-    }
+    Await.within(Duration.ofSeconds(20))
+        .every(1)
+        .isMet(
+            () -> {
+              jobs.putAll(
+                  client
+                      .newActivateJobsCommand()
+                      .jobType("keys-work")
+                      .maxJobsToActivate(5)
+                      .requestTimeout(Duration.ofSeconds(2))
+                      .send()
+                      .join()
+                      .getJobs()
+                      .stream()
+                      .collect(toMap(job -> job.getKey(), job -> job.getProcessInstanceKey())));
+              return jobs.size() >= instances.size();
+            });
 
     // then
     assertEquals(instances, Set.copyOf(jobs.values()));

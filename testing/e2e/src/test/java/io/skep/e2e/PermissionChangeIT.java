@@ -4,12 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.camunda.client.CamundaClient;
 import io.camunda.client.CredentialsProvider;
 import io.camunda.zeebe.model.bpmn.Bpmn;
 import io.grpc.Status;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,12 +88,12 @@ class PermissionChangeIT {
   }
 
   private static void awaitStatus(RestApi api, int status) {
-    long deadline = System.nanoTime() + LIMIT.toNanos();
-    for (int now = publish(api); now != status; now = publish(api)) {
-      assertTrue(
-          System.nanoTime() < deadline, "Expected %d, but it stays %d".formatted(status, now));
-      SkepProcess.pause(10);
-    }
+    Await.within(LIMIT)
+        .every(10)
+        .value(
+            () -> publish(api),
+            now -> now == status,
+            now -> "Expected %d, but it stays %d".formatted(status, now));
   }
 
   private static CamundaClient client(SkepProcess process, String name) {

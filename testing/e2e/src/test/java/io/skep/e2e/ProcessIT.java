@@ -38,7 +38,7 @@ class ProcessIT {
 
     // then
     assertEquals(1, topology.getClusterSize());
-    assertEquals(1, topology.getPartitionsCount());
+    assertEquals(3, topology.getPartitionsCount());
     assertEquals(1, topology.getReplicationFactor());
     var broker = topology.getBrokers().getFirst();
     assertEquals("127.0.0.1:" + running.skep.ports.command(), broker.getAddress());

@@ -2,6 +2,8 @@ package io.skep.e2e;
 
 import io.camunda.zeebe.client.ZeebeClient;
 import io.grpc.Status;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -55,15 +57,13 @@ final class Pulse implements AutoCloseable {
   ///
   /// @param atMostMs after which it is taken for a failure
   long outageMs(long sinceNanos, long atMostMs) {
-    long deadline = System.nanoTime() + atMostMs * 1_000_000;
-    while (System.nanoTime() < deadline) {
-      long longest = longestGapMs(sinceNanos);
-      // A second of service since: whatever there was is over.
-      if (System.nanoTime() - sinceNanos > 3_000_000_000L && isServed(500_000_000)) return longest;
-      SkepProcess.pause(50);
-    }
-    throw new AssertionError(
-        "Expected service within %d ms, failures: %s".formatted(atMostMs, failures));
+    // A second of service since: whatever there was is over.
+    Await.within(Duration.ofMillis(atMostMs))
+        .every(50)
+        .until(
+            () -> System.nanoTime() - sinceNanos > 3_000_000_000L && isServed(500_000_000),
+            () -> "Expected service within %d ms, failures: %s".formatted(atMostMs, failures));
+    return longestGapMs(sinceNanos);
   }
 
   private boolean isServed(long withinNanos) {

@@ -2,17 +2,19 @@ package io.skep.e2e;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.skep.harness.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// The records that a broker has written: what clients cannot ask for, such as keys of incidents.
 record RecordLogFile(Path path) {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final long PATIENCE_NANOS = 20_000_000_000L;
 
   /// Waits for an incident of the instance that was created and not resolved.
   JsonNode incident(long instanceKey) {
@@ -34,15 +36,13 @@ record RecordLogFile(Path path) {
   }
 
   private JsonNode await(Predicate<JsonNode> wanted) {
-    long deadline = System.nanoTime() + PATIENCE_NANOS;
-    while (true) {
-      var found = all().stream().filter(wanted).findFirst();
-      if (found.isPresent()) return found.get();
-      if (System.nanoTime() > deadline) {
-        throw new AssertionError("Expected a record that is not in " + path);
-      }
-      SkepProcess.pause(50);
-    }
+    return Await.within(Duration.ofSeconds(20))
+        .every(50)
+        .value(
+            () -> all().stream().filter(wanted).findFirst(),
+            Optional::isPresent,
+            _ -> "Expected a record that is not in " + path)
+        .orElseThrow();
   }
 
   private List<JsonNode> all() {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.skep.harness.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -65,14 +66,10 @@ record RestApi(int port, String authorization) {
 
   /// Repeats a call until it meets no outage.
   static <T> T patiently(Supplier<T> call) {
-    long deadline = System.nanoTime() + ThreeBrokers.PATIENCE.toNanos();
-    while (true) {
-      try {
-        return call.get();
-      } catch (Outage e) {
-        if (System.nanoTime() > deadline) throw new AssertionError("Expected an answer", e);
-        SkepProcess.pause(100);
-      }
+    try {
+      return Await.within(ThreeBrokers.PATIENCE).every(100).retry(call, e -> e instanceof Outage);
+    } catch (Outage e) {
+      throw new AssertionError("Expected an answer", e);
     }
   }
 

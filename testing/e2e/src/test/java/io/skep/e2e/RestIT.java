@@ -10,6 +10,9 @@ import io.camunda.client.CamundaClient;
 import io.camunda.client.api.command.ProblemException;
 import io.camunda.client.api.response.ActivatedJob;
 import io.camunda.zeebe.model.bpmn.Bpmn;
+import io.skep.harness.ClusterSpec;
+import io.skep.harness.ProcessCluster;
+import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -35,7 +38,7 @@ class RestIT {
 
   @BeforeAll
   static void start() {
-    broker = SkepProcess.broker(directory).start();
+    broker = new ProcessCluster(ClusterSpec.in(directory)).start().broker(0);
     client =
         CamundaClient.newClientBuilder()
             .restAddress(URI.create("http://127.0.0.1:" + broker.ports.rest()))

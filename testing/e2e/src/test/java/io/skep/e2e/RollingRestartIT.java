@@ -2,6 +2,8 @@ package io.skep.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.TreeSet;
@@ -22,7 +24,7 @@ class RollingRestartIT {
   void shouldPushJobsToWorkersAgain() throws Exception {
     // given
     var received = new LinkedBlockingQueue<Long>();
-    try (var cluster = Cluster.start(directory);
+    try (var cluster = ProxiedCluster.start(directory);
         var client = cluster.client();
         var _ =
             client
@@ -49,9 +51,10 @@ class RollingRestartIT {
 
       // then
       awaitStream(gateway);
-      Cluster.await(client, topology -> Cluster.leaders(topology).size() == Cluster.PARTITIONS);
+      ProxiedCluster.await(
+          client, topology -> ProxiedCluster.leaders(topology).size() == ProxiedCluster.PARTITIONS);
       var expected = new TreeSet<Long>();
-      for (long key : Models.createOnEach(client, "rolling", Cluster.PARTITIONS)) {
+      for (long key : Models.createOnEach(client, "rolling", ProxiedCluster.PARTITIONS)) {
         if (key != 0) expected.add(key);
       }
       var handled = new TreeSet<Long>();
@@ -65,7 +68,7 @@ class RollingRestartIT {
   }
 
   /// How many jobs brokers have pushed since they were started.
-  private static double pushed(Cluster cluster) {
+  private static double pushed(ProxiedCluster cluster) {
     return cluster.brokers.stream()
         .flatMap(broker -> broker.page("/metrics").body().lines())
         .filter(line -> line.startsWith("zeebe_broker_jobs_pushed_count_total{"))
@@ -74,10 +77,14 @@ class RollingRestartIT {
   }
 
   private static void awaitStream(SkepProcess gateway) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!gateway.page("/metrics").body().contains("\nzeebe_gateway_job_stream_clients 1.0\n")) {
-      assertTrue(System.nanoTime() < deadline, "the worker has no stream of jobs");
-      SkepProcess.pause(100);
-    }
+    Await.within(PATIENCE)
+        .every(100)
+        .until(
+            "the worker's stream of jobs",
+            () ->
+                gateway
+                    .page("/metrics")
+                    .body()
+                    .contains("\nzeebe_gateway_job_stream_clients 1.0\n"));
   }
 }

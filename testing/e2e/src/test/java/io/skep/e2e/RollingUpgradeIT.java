@@ -2,11 +2,12 @@ package io.skep.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
 import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.command.ClientStatusException;
 import io.grpc.Status;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class RollingUpgradeIT {
   void shouldGoOnWhileBrokersAreUpgraded(Path former) throws Exception {
     // given
     try (var cluster =
-            new Cluster(directory).withGateway(0).with(broker -> broker.of(former)).start();
+            new ProxiedCluster(directory).withGateway(0).with(broker -> broker.of(former)).start();
         var client = cluster.client();
         var load = new Load(cluster.client()).withLetters().start()) {
       awaitMore(load, cluster);
@@ -59,9 +60,10 @@ class RollingUpgradeIT {
     }
   }
 
-  /// As `docs/operate/upgrading.md` says. The broker gets its partitions from leaders of both versions.
+  /// As `docs/operate/upgrading.md` says. The broker gets its partitions from leaders of both
+  /// versions.
   private static void stepBackAndForth(
-      SkepProcess broker, Path former, Cluster cluster, ZeebeClient client, Load load)
+      SkepProcess broker, Path former, ProxiedCluster cluster, ZeebeClient client, Load load)
       throws IOException {
     assertEquals(0, broker.terminate(), broker::log);
     Files.move(broker.directory.resolve("data"), broker.directory.resolve("upgraded-data"));
@@ -76,42 +78,43 @@ class RollingUpgradeIT {
   }
 
   /// More than what can have been on its way.
-  private static void awaitMore(Load load, Cluster cluster) {
+  private static void awaitMore(Load load, ProxiedCluster cluster) {
     int before = load.createdCount();
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (load.createdCount() < before + 50) {
-      assertTrue(System.nanoTime() < deadline, () -> "nothing is created\n" + cluster.logs());
-      SkepProcess.pause(50);
-    }
+    Await.within(PATIENCE)
+        .every(50)
+        .until(
+            () -> load.createdCount() >= before + 50,
+            () -> "nothing is created\n" + cluster.logs());
   }
 
   /// Some leader may still be a former version, which takes what it knows.
-  private static void assertWaitsForUpgrade(ZeebeClient client, Cluster cluster) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (System.nanoTime() < deadline) {
-      try {
-        Models.deploy(client, Models.oneTask("early", "early"));
-      } catch (ClientStatusException e) {
-        if (Load.isOutage(e)) continue;
-        assertEquals(Status.Code.FAILED_PRECONDITION, e.getStatusCode(), e.getMessage());
-        assertTrue(e.getMessage().contains("upgrade"), e.getMessage());
-        return;
-      }
-      SkepProcess.pause(500);
-    }
-    fail("Expected a deployment to be refused until all are upgraded\n" + cluster.logs());
+  private static void assertWaitsForUpgrade(ZeebeClient client, ProxiedCluster cluster) {
+    Await.within(PATIENCE)
+        .every(500)
+        .until(
+            () -> {
+              try {
+                Models.deploy(client, Models.oneTask("early", "early"));
+                return false;
+              } catch (ClientStatusException e) {
+                if (Load.isOutage(e)) return false;
+                assertEquals(Status.Code.FAILED_PRECONDITION, e.getStatusCode(), e.getMessage());
+                assertTrue(e.getMessage().contains("upgrade"), e.getMessage());
+                return true;
+              }
+            },
+            () -> "Expected a deployment to be refused until all are upgraded\n" + cluster.logs());
   }
 
-  private static void awaitDeployment(ZeebeClient client, Cluster cluster) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (true) {
-      try {
-        Models.deploy(client, Models.oneTask("late", "late"));
-        return;
-      } catch (ClientStatusException e) {
-        if (System.nanoTime() > deadline) throw new AssertionError(cluster.logs(), e);
-      }
-      SkepProcess.pause(200);
+  private static void awaitDeployment(ZeebeClient client, ProxiedCluster cluster) {
+    try {
+      Await.within(PATIENCE)
+          .every(200)
+          .retry(
+              () -> Models.deploy(client, Models.oneTask("late", "late")),
+              e -> e instanceof ClientStatusException);
+    } catch (ClientStatusException e) {
+      throw new AssertionError(cluster.logs(), e);
     }
   }
 }

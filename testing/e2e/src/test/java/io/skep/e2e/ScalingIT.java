@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.camunda.zeebe.client.ZeebeClient;
+import io.skep.harness.SkepProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -131,7 +132,7 @@ class ScalingIT {
         cluster.run("scale --cancel");
         client.newCancelInstanceCommand(waiting).send().join();
         cluster.scale("--partitions 1");
-        Cluster.await(client, topology -> topology.getPartitionsCount() == 1);
+        ProxiedCluster.await(client, topology -> topology.getPartitionsCount() == 1);
         cluster.await("its history", () -> cluster.instance(waiting).contains("TERMINATED"));
         cluster.scale("--partitions 3");
         awaitWork(cluster, load);

@@ -12,6 +12,10 @@ import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.response.ActivatedJob;
 import io.camunda.zeebe.model.bpmn.Bpmn;
 import io.camunda.zeebe.model.bpmn.builder.ServiceTaskBuilder;
+import io.skep.harness.Await;
+import io.skep.harness.ClusterSpec;
+import io.skep.harness.ProcessCluster;
+import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -92,8 +96,8 @@ class SecretsIT {
   }
 
   private SkepProcess broker(Path secrets, String host) throws IOException {
-    return SkepProcess.broker(directory.resolve("broker"))
-        .with("ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT", 2)
+    return new ProcessCluster(ClusterSpec.in(directory.resolve("broker")))
+        .broker(0)
         .with("ZEEBE_LOG_LEVEL", "debug")
         .with("ZEEBE_BROKER_DATA_BACKUP_STORE", "FILESYSTEM")
         .with("ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH", directory.resolve("backups"))
@@ -154,14 +158,14 @@ class SecretsIT {
                     "key"));
     String expected = "%1$s-file camunda.secrets.FILE %1$s-variable".formatted(HIDDEN);
 
-    // On each partition, since the second has its definitions from the first.
+    // On each partition, since the others have their definitions from the first.
     var partitions = new TreeSet<Integer>();
     await(
         () -> {
           create(client, "work", "");
           assertEquals(expected, poll("work").at("/variables/key").asText());
           partitions.add(Models.partitionOf(Long.parseLong(instances.getLast())));
-          return partitions.size() == 2;
+          return partitions.size() == ClusterSpec.DEFAULT_PARTITIONS;
         });
 
     create(client, "work", "");
@@ -308,10 +312,6 @@ class SecretsIT {
   }
 
   private static void await(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < deadline, "Expected it to happen");
-      SkepProcess.pause(50);
-    }
+    Await.within(PATIENCE).every(50).until("the condition", condition::getAsBoolean);
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.harness.SkepProcess;
 
 /// Imported instances with traces, a limit, a retry policy and paused start timers, for trials that
 /// ask whether those are kept.

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.harness.SkepProcess;
 import java.util.List;
 
 /// Jobs with leases, priorities, business ids and references to secrets, for trials that ask

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.model.bpmn.Bpmn;
 import io.camunda.zeebe.model.bpmn.BpmnModelInstance;
+import io.skep.harness.Await;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -170,17 +171,24 @@ final class StoredWork {
 
     // The timer may still have to run when the other stories have ended.
     var ended = new TreeMap<String, Map<String, Object>>();
-    long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
-    while (ended.size() < STORIES.size() && System.nanoTime() < deadlineNanos) {
-      for (var last : Calls.activate(client, LAST)) {
-        var variables = new HashMap<>(last.getVariablesAsMap());
-        variables.keySet().removeAll(Set.of("stuck", "incident"));
-        ended.put((String) variables.remove("story"), variables);
-        client.newCompleteCommand(last).send().join();
-        Calls.assertNotFound(
-            () -> client.newCancelInstanceCommand(last.getProcessInstanceKey()).send().join());
-      }
-    }
+    Await.within(PATIENCE)
+        .every(1)
+        .isMet(
+            () -> {
+              for (var last : Calls.activate(client, LAST)) {
+                var variables = new HashMap<>(last.getVariablesAsMap());
+                variables.keySet().removeAll(Set.of("stuck", "incident"));
+                ended.put((String) variables.remove("story"), variables);
+                client.newCompleteCommand(last).send().join();
+                Calls.assertNotFound(
+                    () ->
+                        client
+                            .newCancelInstanceCommand(last.getProcessInstanceKey())
+                            .send()
+                            .join());
+              }
+              return ended.size() >= STORIES.size();
+            });
     assertEquals(STORIES, ended);
     assertEquals(List.of(), Calls.activate(client, LAST));
   }

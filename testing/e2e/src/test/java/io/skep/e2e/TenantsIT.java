@@ -11,6 +11,9 @@ import io.camunda.client.api.response.ActivatedJob;
 import io.camunda.client.api.search.response.ProcessInstance;
 import io.camunda.zeebe.model.bpmn.Bpmn;
 import io.camunda.zeebe.model.bpmn.BpmnModelInstance;
+import io.skep.harness.ClusterSpec;
+import io.skep.harness.ProcessCluster;
+import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -38,9 +41,9 @@ class TenantsIT {
     String users = user("ada", "blue") + user("bob", "green");
     Path file = Files.writeString(directory.resolve("users"), users);
     broker =
-        SkepProcess.broker(directory)
+        new ProcessCluster(ClusterSpec.in(directory))
+            .broker(0)
             .with("ZEEBE_BROKER_GATEWAY_MULTITENANCY_ENABLED", true)
-            .with("ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT", 2)
             .with("SKEP_ACCESS_USERS", file.toAbsolutePath())
             .start();
   }

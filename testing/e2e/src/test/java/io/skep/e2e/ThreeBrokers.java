@@ -4,6 +4,10 @@ import static io.skep.e2e.RestApi.patiently;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.harness.Await;
+import io.skep.harness.ClusterSpec;
+import io.skep.harness.ProcessCluster;
+import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,11 +15,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Three brokers with gateways in them and one partition, whose log is short-lived. By priority
@@ -28,22 +30,16 @@ final class ThreeBrokers implements AutoCloseable {
   /// A command that is refused, and takes up room in the log all the same.
   private static final String NO_JOB = "/v2/jobs/2251799813685249/completion";
 
-  private final List<SkepProcess> brokers = new ArrayList<>();
+  private final ProcessCluster cluster;
   private final Path directory;
 
   /// Nothing is started yet.
   ThreeBrokers(Path directory) {
     this.directory = directory;
-    for (int id = 0; id < 3; id++)
-      brokers.add(SkepProcess.broker(directory.resolve("broker-" + id)));
-    String contacts =
-        brokers.stream()
-            .map(each -> "127.0.0.1:" + each.ports.internal())
-            .collect(Collectors.joining(","));
-    for (int id = 0; id < 3; id++)
-      asMember(brokers.get(id), id)
+    cluster = new ProcessCluster(ClusterSpec.in(directory).brokers(3).partitions(1));
+    for (SkepProcess broker : cluster.brokers())
+      withStore(broker)
           .with("SKEP_MEMORY", "350m")
-          .with("ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS", contacts)
           .with("SKEP_BROKER_DATA_LOGBETWEENSNAPSHOTS", "1MB")
           .with("SKEP_BROKER_DATA_LOGENTRIESKEPT", 10)
           .with("ZEEBE_BROKER_DATA_LOGSEGMENTSIZE", "1MB")
@@ -53,23 +49,26 @@ final class ThreeBrokers implements AutoCloseable {
   }
 
   private SkepProcess asMember(SkepProcess skep, int id) {
-    return skep.with("ZEEBE_BROKER_CLUSTER_NODEID", id)
+    return withStore(skep)
+        .with("ZEEBE_BROKER_CLUSTER_NODEID", id)
         .with("ZEEBE_BROKER_CLUSTER_CLUSTERSIZE", 3)
-        .with("ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR", 3)
-        .with("ZEEBE_BROKER_DATA_BACKUP_STORE", "FILESYSTEM")
+        .with("ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR", 3);
+  }
+
+  private SkepProcess withStore(SkepProcess skep) {
+    return skep.with("ZEEBE_BROKER_DATA_BACKUP_STORE", "FILESYSTEM")
         .with("ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH", directory.resolve("backups"));
   }
 
   /// Returns when broker 0 leads.
   ThreeBrokers start() {
-    brokers.forEach(SkepProcess::launch);
-    brokers.forEach(SkepProcess::awaitReady);
+    cluster.start();
     awaitLeader(0);
     return this;
   }
 
   SkepProcess broker(int id) {
-    return brokers.get(id);
+    return cluster.broker(id);
   }
 
   Path data(int id) {
@@ -215,16 +214,15 @@ final class ThreeBrokers implements AutoCloseable {
   }
 
   void await(String what, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() > deadline)
-        throw new AssertionError("Expected %s; the logs are in %s".formatted(what, directory));
-      SkepProcess.pause(50);
-    }
+    Await.within(PATIENCE)
+        .every(50)
+        .until(
+            condition::getAsBoolean,
+            () -> "Expected %s; the logs are in %s".formatted(what, directory));
   }
 
   @Override
   public void close() {
-    brokers.forEach(SkepProcess::close);
+    cluster.close();
   }
 }

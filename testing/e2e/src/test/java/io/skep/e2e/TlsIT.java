@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.command.ClientStatusException;
 import io.skep.domain.Certificates;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +27,7 @@ class TlsIT {
     // given
     var member = Certificates.make(directory, "member");
     var gateway = Certificates.make(directory, "gateway");
-    var cluster = new Cluster(directory).withGateway(0);
+    var cluster = new ProxiedCluster(directory).withGateway(0);
     cluster.with(
         broker ->
             broker
@@ -49,9 +51,10 @@ class TlsIT {
       cluster.gateways.forEach(SkepProcess::awaitReady);
 
       // when
-      Cluster.await(client, topology -> Cluster.leaders(topology).size() == Cluster.PARTITIONS);
+      ProxiedCluster.await(
+          client, topology -> ProxiedCluster.leaders(topology).size() == ProxiedCluster.PARTITIONS);
       Models.deploy(client, Models.oneTask("secret", "secret-work"));
-      Models.createOnEach(client, "secret", Cluster.PARTITIONS);
+      Models.createOnEach(client, "secret", ProxiedCluster.PARTITIONS);
 
       // then
       try (var plain = cluster.client()) {
@@ -117,10 +120,8 @@ class TlsIT {
   }
 
   private static void awaitLine(SkepProcess process, String text) {
-    long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-    while (!process.log().contains(text)) {
-      assertTrue(System.nanoTime() < deadline, process::log);
-      SkepProcess.pause(50);
-    }
+    Await.within(Duration.ofSeconds(30))
+        .every(50)
+        .until(() -> process.log().contains(text), process::log);
   }
 }

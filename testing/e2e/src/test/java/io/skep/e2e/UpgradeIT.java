@@ -4,9 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.camunda.zeebe.client.ZeebeClient;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -177,11 +180,15 @@ class UpgradeIT {
   }
 
   private static void awaitSnapshot(Path home) throws IOException {
-    while (true) {
-      try (var files = Files.walk(home.resolve("data"))) {
-        if (files.anyMatch(file -> file.getFileName().toString().startsWith("snapshot."))) return;
-      }
-      SkepProcess.pause(500);
-    }
+    Await.within(Duration.ofMinutes(10))
+        .every(500)
+        .until(
+            "a snapshot",
+            () -> {
+              try (var files = Files.walk(home.resolve("data"))) {
+                return files.anyMatch(
+                    file -> file.getFileName().toString().startsWith("snapshot."));
+              }
+            });
   }
 }

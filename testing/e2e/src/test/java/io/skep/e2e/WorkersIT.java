@@ -6,6 +6,8 @@ import io.camunda.client.CamundaClient;
 import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.command.ClientStatusException;
 import io.grpc.Status;
+import io.skep.harness.Await;
+import io.skep.harness.SkepProcess;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -122,23 +124,19 @@ class WorkersIT {
       created.put(type, new TreeSet<>());
       for (int i = 0; i < 3; i++) created.get(type).add(create(client, type));
     }
-    long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
-    while (!done.equals(created) && System.nanoTime() < deadlineNanos) SkepProcess.pause(50);
+    Await.within(PATIENCE).every(50).isMet(() -> done.equals(created));
     assertEquals(created, new TreeMap<>(done));
     done.values().forEach(Set::clear);
   }
 
   /// What was answered with UNAVAILABLE has not been run.
   private static long create(ZeebeClient client, String process) {
-    long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
-    while (true) {
-      try {
-        return Models.create(client, process);
-      } catch (ClientStatusException e) {
-        if (e.getStatusCode() != Status.Code.UNAVAILABLE || System.nanoTime() > deadlineNanos)
-          throw e;
-        SkepProcess.pause(50);
-      }
-    }
+    return Await.within(PATIENCE)
+        .every(50)
+        .retry(
+            () -> Models.create(client, process),
+            e ->
+                e instanceof ClientStatusException refusal
+                    && refusal.getStatusCode() == Status.Code.UNAVAILABLE);
   }
 }

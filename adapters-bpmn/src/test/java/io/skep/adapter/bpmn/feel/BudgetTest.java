@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.expression.Evaluation;
+import io.skep.harness.Await;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -124,7 +126,11 @@ class BudgetTest {
     // when
     try {
       new Thread(result).start();
-      while (!LargeEvaluations.PLACES.hasQueuedThreads() && !result.isDone()) Thread.sleep(1);
+      Await.within(Duration.ofMinutes(2))
+          .every(1)
+          .until(
+              "the evaluation to wait or end",
+              () -> LargeEvaluations.PLACES.hasQueuedThreads() || result.isDone());
 
       // then
       assertInstanceOf(Evaluation.Value.class, small.evaluate(Scope.of("{}")));

@@ -11,6 +11,7 @@ import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
+import io.skep.harness.Await;
 import io.skep.port.in.query.HistoryMoves.MoveReport;
 import io.skep.port.out.SystemTime;
 import io.skep.port.out.history.Cancellation;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -39,9 +41,9 @@ final class Archive implements AutoCloseable {
     postgres = new PostgresHistory(settings, new SystemTime());
   }
 
-  /// Waits until something holds; the test's time-out ends this.
+  /// Waits until something holds.
   static void await(Callable<Boolean> state) throws Exception {
-    while (!state.call()) Thread.sleep(20);
+    Await.within(Duration.ofMinutes(4)).until("the condition", state);
   }
 
   /// Writes an instance with one variable into the files.

@@ -10,10 +10,12 @@ import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.domain.Certificates;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Topology;
+import io.skep.harness.Await;
 import io.skep.port.out.member.MemberSecrets;
 import io.skep.port.out.security.Credentials;
 import io.skep.port.out.security.Identity;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -58,11 +60,9 @@ class InternalTlsTest {
     var api = new GatewayInternalApi(settings, membership);
     api.start();
     try {
-      long end = System.nanoTime() + forMs * 1_000_000;
-      while (membership.topology().brokers().isEmpty() && System.nanoTime() < end) {
-        RecordingReplica.pause(10);
-      }
-      return membership.topology();
+      return Await.within(Duration.ofMillis(forMs))
+          .every(10)
+          .valueOrLast(membership::topology, seen -> !seen.brokers().isEmpty());
     } finally {
       api.stop();
     }

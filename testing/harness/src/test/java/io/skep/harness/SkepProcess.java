@@ -1,4 +1,4 @@
-package io.skep.e2e;
+package io.skep.harness;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
@@ -18,14 +18,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// A broker or gateway as its users have it: `bin/skep` with a jar, on loopback.
-final class SkepProcess implements AutoCloseable {
+public final class SkepProcess implements AutoCloseable {
   private static final Path HOME = Path.of(System.getProperty("skep.home", "../..")).normalize();
   private static final Duration READY_WITHIN = Duration.ofSeconds(60);
   private static final String COMPILER = System.getProperty("skep.compiler", "");
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-  final Ports ports;
-  final Path directory;
+  public final Ports ports;
+  public final Path directory;
   private final List<String> command = new ArrayList<>();
   private final Map<String, String> environment = new TreeMap<>();
   private Process process;
@@ -41,7 +41,7 @@ final class SkepProcess implements AutoCloseable {
   /// From the next start on it is this build of Skep.
   ///
   /// @param home has `bin` and `lib`, or is a checkout that was built
-  SkepProcess of(Path home) {
+  public SkepProcess of(Path home) {
     command.set(0, home.resolve("bin/skep").toAbsolutePath().toString());
     return this;
   }
@@ -49,7 +49,7 @@ final class SkepProcess implements AutoCloseable {
   /// A broker with a gateway in it, not started yet.
   ///
   /// @param directory working directory, which gets the data and the log
-  static SkepProcess broker(Path directory) {
+  public static SkepProcess broker(Path directory) {
     var ports = Ports.free();
     return new SkepProcess(ports, directory, "broker")
         .with("ZEEBE_BROKER_DATA_DIRECTORY", directory.resolve("data").toAbsolutePath())
@@ -62,14 +62,14 @@ final class SkepProcess implements AutoCloseable {
   }
 
   /// A gateway of its own, not started yet.
-  static SkepProcess gateway(Path directory, SkepProcess broker) {
+  public static SkepProcess gateway(Path directory, SkepProcess broker) {
     return gateway(directory, broker.ports.internal());
   }
 
   /// A gateway of its own, not started yet.
   ///
   /// @param contactPort all that it knows of the cluster
-  static SkepProcess gateway(Path directory, int contactPort) {
+  public static SkepProcess gateway(Path directory, int contactPort) {
     var ports = Ports.free();
     return new SkepProcess(ports, directory, "gateway")
         .with("ZEEBE_GATEWAY_NETWORK_HOST", "127.0.0.1")
@@ -82,27 +82,27 @@ final class SkepProcess implements AutoCloseable {
   }
 
   /// Any other call of `bin/skep`.
-  static SkepProcess of(Path directory, String... arguments) {
+  public static SkepProcess of(Path directory, String... arguments) {
     return new SkepProcess(Ports.free(), directory, arguments);
   }
 
-  SkepProcess with(String variable, Object value) {
+  public SkepProcess with(String variable, Object value) {
     environment.put(variable, value.toString());
     return this;
   }
 
-  SkepProcess without(String variable) {
+  public SkepProcess without(String variable) {
     environment.remove(variable);
     return this;
   }
 
-  SkepProcess withArgument(String argument) {
+  public SkepProcess withArgument(String argument) {
     command.add(argument);
     return this;
   }
 
   /// Starts it and returns at once.
-  SkepProcess launch() {
+  public SkepProcess launch() {
     try {
       var builder =
           new ProcessBuilder(command)
@@ -121,7 +121,7 @@ final class SkepProcess implements AutoCloseable {
   }
 
   /// Starts it and returns when it serves.
-  SkepProcess start() {
+  public SkepProcess start() {
     launch();
     try {
       return awaitReady();
@@ -131,17 +131,15 @@ final class SkepProcess implements AutoCloseable {
     }
   }
 
-  SkepProcess awaitReady() {
-    long deadline = System.nanoTime() + READY_WITHIN.toNanos();
-    while (!isReady()) {
-      if (!process.isAlive()) {
-        throw new AssertionError("Expected it to start, but it ended:\n" + log());
-      }
-      if (System.nanoTime() > deadline) {
-        throw new AssertionError("Expected /ready within " + READY_WITHIN + ":\n" + log());
-      }
-      pause(20);
-    }
+  public SkepProcess awaitReady() {
+    Await.within(READY_WITHIN)
+        .until(
+            () -> {
+              if (isReady()) return true;
+              if (process.isAlive()) return false;
+              throw new AssertionError("Expected it to start, but it ended:\n" + log());
+            },
+            () -> "Expected /ready within " + READY_WITHIN + ":\n" + log());
     return this;
   }
 
@@ -154,11 +152,11 @@ final class SkepProcess implements AutoCloseable {
   }
 
   /// Stops it in the middle of whatever it does, as a paused virtual machine would.
-  void suspend() {
+  public void suspend() {
     signal("STOP");
   }
 
-  void resume() {
+  public void resume() {
     signal("CONT");
   }
 
@@ -173,17 +171,17 @@ final class SkepProcess implements AutoCloseable {
     }
   }
 
-  boolean isAlive() {
+  public boolean isAlive() {
     return process != null && process.isAlive();
   }
 
   /// Of the JVM: the script replaces itself by it.
-  long pid() {
+  public long pid() {
     return process.pid();
   }
 
   /// As a power cut would: no hook runs, nothing is flushed.
-  void kill() {
+  public void kill() {
     process.destroyForcibly();
     exitCode();
   }
@@ -191,13 +189,13 @@ final class SkepProcess implements AutoCloseable {
   /// Sends SIGTERM, which asks for an orderly stop.
   ///
   /// @return the exit code
-  int terminate() {
+  public int terminate() {
     process.destroy();
     return exitCode();
   }
 
   /// Waits for it to end by itself.
-  int exitCode() {
+  public int exitCode() {
     try {
       if (!process.waitFor(60, SECONDS)) {
         throw new AssertionError("Expected the process to end within a minute:\n" + log());
@@ -209,17 +207,17 @@ final class SkepProcess implements AutoCloseable {
   }
 
   /// A page of the Monitoring API.
-  HttpResponse<String> page(String path) {
+  public HttpResponse<String> page(String path) {
     return ask("GET", path, HttpRequest.BodyPublishers.noBody());
   }
 
   /// Has the Monitoring API do something.
-  HttpResponse<String> post(String path) {
+  public HttpResponse<String> post(String path) {
     return post(path, "");
   }
 
   /// @param body JSON
-  HttpResponse<String> post(String path, String body) {
+  public HttpResponse<String> post(String path, String body) {
     return ask("POST", path, HttpRequest.BodyPublishers.ofString(body));
   }
 
@@ -239,11 +237,11 @@ final class SkepProcess implements AutoCloseable {
     }
   }
 
-  String grpcAddress() {
+  public String grpcAddress() {
     return "http://127.0.0.1:" + ports.gateway();
   }
 
-  ZeebeClient client() {
+  public ZeebeClient client() {
     return ZeebeClient.newClientBuilder()
         .grpcAddress(URI.create(grpcAddress()))
         .usePlaintext()
@@ -251,12 +249,12 @@ final class SkepProcess implements AutoCloseable {
         .build();
   }
 
-  Path logFile() {
+  public Path logFile() {
     return directory.resolve("skep.log");
   }
 
   /// All that it has printed, over all starts.
-  String log() {
+  public String log() {
     try {
       return Files.readString(logFile());
     } catch (IOException e) {
@@ -264,11 +262,11 @@ final class SkepProcess implements AutoCloseable {
     }
   }
 
-  static Path home() {
+  public static Path home() {
     return HOME;
   }
 
-  static void pause(long ms) {
+  public static void pause(long ms) {
     try {
       Thread.sleep(ms);
     } catch (InterruptedException e) {

@@ -2,6 +2,10 @@ package io.skep.e2e;
 
 import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.response.Topology;
+import io.skep.harness.Await;
+import io.skep.harness.ClusterSpec;
+import io.skep.harness.ProcessCluster;
+import io.skep.harness.SkepProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,37 +18,35 @@ import java.util.function.Predicate;
 
 /// Brokers without gateways in them, and gateways before them: each a process, with a network
 /// between them that can be disturbed. Each broker holds a replica of each partition.
-final class Cluster implements AutoCloseable {
+final class ProxiedCluster implements AutoCloseable {
   static final int BROKERS = 3;
   static final int PARTITIONS = 3;
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   final Network network = new Network();
-  final List<SkepProcess> brokers = new ArrayList<>();
+  final List<SkepProcess> brokers;
   final List<SkepProcess> gateways = new ArrayList<>();
   private final List<Integer> internalApis = new ArrayList<>();
 
+  private final ProcessCluster cluster;
   private final Path directory;
 
   /// Not started yet, and without gateways. Each broker knows of the next one.
-  Cluster(Path directory) {
+  ProxiedCluster(Path directory) {
     this.directory = directory;
+    var spec = ClusterSpec.in(directory).brokers(BROKERS).partitions(PARTITIONS);
+    cluster = new ProcessCluster(spec.with("zeebe.broker.gateway.enable=false"));
+    brokers = cluster.brokers();
     for (int i = 0; i < BROKERS; i++) {
-      SkepProcess broker = SkepProcess.broker(directory.resolve("broker-" + i));
+      SkepProcess broker = brokers.get(i);
       network.add(broker);
-      brokers.add(broker);
       internalApis.add(network.door(broker, broker.ports.internal()));
       broker
           .with("ZEEBE_BROKER_NETWORK_INTERNALAPI_ADVERTISEDPORT", internalApis.get(i))
           .with(
               "ZEEBE_BROKER_NETWORK_COMMANDAPI_ADVERTISEDPORT",
-              network.door(broker, broker.ports.command()))
-          .with("ZEEBE_BROKER_GATEWAY_ENABLE", false)
-          .with("ZEEBE_BROKER_CLUSTER_NODEID", i)
-          .with("ZEEBE_BROKER_CLUSTER_CLUSTERSIZE", BROKERS)
-          .with("ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT", PARTITIONS)
-          .with("ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR", BROKERS);
+              network.door(broker, broker.ports.command()));
     }
     for (int i = 0; i < BROKERS; i++) {
       brokers
@@ -56,12 +58,12 @@ final class Cluster implements AutoCloseable {
   }
 
   /// With a gateway that knows of the first broker.
-  static Cluster start(Path directory) {
-    return new Cluster(directory).withGateway(0).start();
+  static ProxiedCluster start(Path directory) {
+    return new ProxiedCluster(directory).withGateway(0).start();
   }
 
   /// Adds a gateway that knows of this broker.
-  Cluster withGateway(int contact) {
+  ProxiedCluster withGateway(int contact) {
     var gateway =
         SkepProcess.gateway(
             directory.resolve("gateway-" + gateways.size()), internalApis.get(contact));
@@ -70,13 +72,13 @@ final class Cluster implements AutoCloseable {
     return this;
   }
 
-  Cluster with(Consumer<SkepProcess> broker) {
+  ProxiedCluster with(Consumer<SkepProcess> broker) {
     brokers.forEach(broker);
     return this;
   }
 
   /// Returns when every broker leads a partition, and every gateway knows.
-  Cluster start() {
+  ProxiedCluster start() {
     try {
       startAll();
       return this;
@@ -87,9 +89,8 @@ final class Cluster implements AutoCloseable {
   }
 
   private void startAll() {
-    brokers.forEach(SkepProcess::launch);
     gateways.forEach(SkepProcess::launch);
-    brokers.forEach(SkepProcess::awaitReady);
+    cluster.start();
     gateways.forEach(SkepProcess::awaitReady);
     for (SkepProcess gateway : gateways) {
       try (var client = gateway.client()) {
@@ -122,15 +123,12 @@ final class Cluster implements AutoCloseable {
 
   /// Waits until a gateway says so.
   static Topology await(ZeebeClient client, Predicate<Topology> wanted) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (true) {
-      Topology topology = client.newTopologyRequest().send().join();
-      if (wanted.test(topology)) return topology;
-      if (System.nanoTime() > deadline) {
-        throw new AssertionError("Expected another topology than " + topology);
-      }
-      SkepProcess.pause(50);
-    }
+    return Await.within(PATIENCE)
+        .every(50)
+        .value(
+            () -> client.newTopologyRequest().send().join(),
+            wanted,
+            last -> "Expected another topology than " + last);
   }
 
   /// Node ids of leaders by partition, each of which has one at most whatever happens.
@@ -163,7 +161,7 @@ final class Cluster implements AutoCloseable {
   public void close() {
     network.heal();
     gateways.forEach(SkepProcess::close);
-    brokers.forEach(SkepProcess::close);
+    cluster.close();
     network.close();
   }
 }

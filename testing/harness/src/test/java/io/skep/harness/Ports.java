@@ -1,4 +1,4 @@
-package io.skep.e2e;
+package io.skep.harness;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 
 /// The ports of one process. They stay the same over restarts, as an operator's would, so that
 /// clients find it again.
-record Ports(int gateway, int command, int internal, int monitoring, int rest) {
+public record Ports(int gateway, int command, int internal, int monitoring, int rest) {
   private static final int PER_FORK = 3_000;
 
   /// Below what Linux gives out by itself, so that nobody gets one while its owner is down. Each of
@@ -24,7 +24,7 @@ record Ports(int gateway, int command, int internal, int monitoring, int rest) {
   /// Their owners need not have begun to listen.
   private static final Set<Integer> GIVEN = new HashSet<>();
 
-  static Ports free() {
+  public static Ports free() {
     return new Ports(anyFree(), anyFree(), anyFree(), anyFree(), anyFree());
   }
 

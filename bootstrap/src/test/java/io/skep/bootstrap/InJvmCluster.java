@@ -1,0 +1,171 @@
+package io.skep.bootstrap;
+
+import io.skep.adapter.config.BrokerConfig;
+import io.skep.adapter.config.Configuration;
+import io.skep.adapter.config.Inputs;
+import io.skep.adapter.config.Role;
+import io.skep.harness.Await;
+import io.skep.harness.Cluster;
+import io.skep.harness.ClusterSpec;
+import io.skep.harness.Ports;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// A [Cluster] in the test's JVM. A single broker is an [EmbeddedBroker], which starts faster and
+/// opens a port only when asked for it.
+public final class InJvmCluster implements Cluster {
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  private final ClusterSpec spec;
+  private final List<Ports> memberPorts;
+  private final Map<Integer, Node> running = new ConcurrentHashMap<>();
+  private volatile EmbeddedBroker embedded;
+
+  private record Node(
+      BrokerComponent component,
+      IntSupplier grpcPort,
+      IntSupplier restPort,
+      IntSupplier monitoringPort,
+      Runnable stop) {}
+
+  /// Starts nothing yet.
+  public InJvmCluster(ClusterSpec spec) {
+    this.spec = spec;
+    memberPorts = Stream.generate(Ports::free).limit(isSingle() ? 0 : spec.brokers()).toList();
+  }
+
+  private boolean isSingle() {
+    return spec.brokers() == 1;
+  }
+
+  @Override
+  public InJvmCluster start() {
+    try {
+      if (isSingle()) {
+        startEmbedded();
+      } else {
+        // In parallel, because the brokers wait for each other.
+        CompletableFuture.allOf(
+                IntStream.range(0, spec.brokers())
+                    .mapToObj(
+                        nodeId ->
+                            CompletableFuture.runAsync(
+                                () -> startMember(nodeId), Thread::startVirtualThread))
+                    .toArray(CompletableFuture<?>[]::new))
+            .join();
+      }
+      running.keySet().forEach(this::awaitReady);
+      return this;
+    } catch (RuntimeException | AssertionError e) {
+      close();
+      throw e;
+    }
+  }
+
+  @Override
+  public void start(int nodeId) {
+    if (isSingle()) startEmbedded();
+    else startMember(nodeId);
+    awaitReady(nodeId);
+  }
+
+  private void startEmbedded() {
+    var broker = EmbeddedBroker.start(spec.directoryOf(0), settings(0, new Ports(0, 0, 0, 0, 0)));
+    embedded = broker;
+    running.put(
+        0,
+        new Node(
+            broker.component(),
+            broker::gatewayPort,
+            broker::restPort,
+            broker::monitoringPort,
+            broker::close));
+  }
+
+  private void startMember(int nodeId) {
+    Ports ports = memberPorts.get(nodeId);
+    var arguments = new ArrayList<String>();
+    settings(nodeId, ports).forEach((key, value) -> arguments.add(key + "=" + value));
+    var directory = spec.directoryOf(nodeId);
+    var inputs = new Inputs(arguments, Map.of(), Map.of(), null, directory, directory);
+    var config = BrokerConfig.of(Configuration.load(Role.BROKER, inputs));
+    BrokerComponent component = DaggerBrokerComponent.factory().create(config);
+    Steps steps = Process.of(config, component).steps();
+    running.put(
+        nodeId, new Node(component, ports::gateway, ports::rest, ports::monitoring, steps::stop));
+    steps.start();
+  }
+
+  private Map<String, String> settings(int nodeId, Ports ports) {
+    var all = new LinkedHashMap<String, String>();
+    all.put("zeebe.broker.network.host", "127.0.0.1");
+    all.put("zeebe.broker.gateway.network.port", Integer.toString(ports.gateway()));
+    all.put("zeebe.broker.network.commandApi.port", Integer.toString(ports.command()));
+    all.put("zeebe.broker.network.internalApi.port", Integer.toString(ports.internal()));
+    all.put("zeebe.broker.network.monitoringApi.port", Integer.toString(ports.monitoring()));
+    all.put("server.port", Integer.toString(ports.rest()));
+    // A busy machine must not fail a test.
+    all.put("zeebe.broker.gateway.cluster.requestTimeout", TIMEOUT.toSeconds() + "s");
+    all.putAll(spec.settingsOf(nodeId, memberPorts.stream().map(Ports::internal).toList()));
+    return all;
+  }
+
+  private void awaitReady(int nodeId) {
+    var status = component(nodeId).status();
+    Await.within(TIMEOUT)
+        .every(5)
+        .until(
+            () -> status.readiness().isUp(),
+            () -> "Expected broker %d to be ready, but: %s".formatted(nodeId, status.readiness()));
+  }
+
+  /// Returns the broker of a cluster that has only one and was started.
+  public EmbeddedBroker embedded() {
+    if (embedded == null) throw new IllegalStateException("Expected a single, started broker");
+    return embedded;
+  }
+
+  BrokerComponent component(int nodeId) {
+    return node(nodeId).component();
+  }
+
+  private Node node(int nodeId) {
+    Node node = running.get(nodeId);
+    if (node == null) throw new IllegalStateException("Expected broker " + nodeId + " to run");
+    return node;
+  }
+
+  @Override
+  public void stop(int nodeId) {
+    node(nodeId).stop().run();
+    running.remove(nodeId);
+  }
+
+  @Override
+  public int grpcPort(int nodeId) {
+    return node(nodeId).grpcPort().getAsInt();
+  }
+
+  @Override
+  public int restPort(int nodeId) {
+    return node(nodeId).restPort().getAsInt();
+  }
+
+  @Override
+  public int monitoringPort(int nodeId) {
+    return node(nodeId).monitoringPort().getAsInt();
+  }
+
+  @Override
+  public void close() {
+    List.copyOf(running.keySet()).forEach(this::stop);
+  }
+}
