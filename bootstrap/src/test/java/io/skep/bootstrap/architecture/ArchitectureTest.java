@@ -131,6 +131,7 @@ class ArchitectureTest {
     "raftHasNoCycles, adapter.raft.log.KnowsItsCaller",
     "commandLineHasNoCycles, cli.job.KnowsItsCaller",
     "commandLineKnowsNothingOfTheRest, cli.KnowsAnAdapter",
+    "commandsReadNoFieldByName, cli.job.ReadsAFieldByName",
     "moverKnowsNothingOfTheRest, mover.KnowsAnAdapter",
     "onlyTheCommandLineKnowsTheMover, gateway.Moves",
     "library org.apache.hc.., adapter.raft.CallsOtherHosts",

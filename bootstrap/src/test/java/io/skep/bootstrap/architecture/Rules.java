@@ -12,6 +12,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
@@ -265,6 +266,33 @@ record Rules(String root) {
                             in("cli.."), in("api.."), in("mover.."), in("converter..")))));
   }
 
+  /// Commands read responses through the records that are generated from `openapi.yaml`, so a
+  /// renamed field fails the compilation. Responses have the type `JsonNode`; a request that a
+  /// command builds is an `ObjectNode`, and `FilterReading` describes such a request. `connection`
+  /// reads the responses of identity providers and of servers that are not Skep.
+  ArchRule commandsReadNoFieldByName() {
+    DescribedPredicate<JavaAccess<?>> readsByName =
+        DescribedPredicate.describe(
+            "a JSON field is read by its name",
+            access ->
+                access.getTargetOwner().isEquivalentTo(JsonNode.class)
+                    && access
+                        .getName()
+                        .matches("path|get|at|has.*|find.*|optional|required.*|with.*")
+                    && access.getTarget() instanceof CodeUnitAccessTarget method
+                    && method.getRawParameterTypes().stream()
+                        .anyMatch(type -> type.isEquivalentTo(String.class)));
+    return noClasses()
+        .that()
+        .resideInAPackage(in("cli.."))
+        .and()
+        .resideOutsideOfPackage(in("cli.connection.."))
+        .and()
+        .doNotHaveSimpleName("FilterReading")
+        .should()
+        .accessTargetWhere(readsByName);
+  }
+
   /// It reads and writes by the public APIs, so it works with a cluster of another version.
   ArchRule moverKnowsNothingOfTheRest() {
     return noClasses()
@@ -488,6 +516,7 @@ record Rules(String root) {
     rules.put("raftHasNoCycles", raftHasNoCycles());
     rules.put("commandLineHasNoCycles", commandLineHasNoCycles());
     rules.put("commandLineKnowsNothingOfTheRest", commandLineKnowsNothingOfTheRest());
+    rules.put("commandsReadNoFieldByName", commandsReadNoFieldByName());
     rules.put("moverKnowsNothingOfTheRest", moverKnowsNothingOfTheRest());
     rules.put("onlyTheCommandLineKnowsTheMover", onlyTheCommandLineKnowsTheMover());
     rules.put("converterKnowsNothingOfTheRest", converterKnowsNothingOfTheRest());

@@ -1,10 +1,9 @@
 package io.skep.cli;
 
 import io.skep.api.ClientException;
-import io.skep.cli.batch.Batch;
+import io.skep.cli.batch.Confirmation;
 import io.skep.cli.connection.Monitoring;
 import io.skep.cli.connection.Server;
-import io.skep.cli.event.TimerSelection;
 import io.skep.cli.move.Convert;
 import io.skep.cli.output.Controls;
 import io.skep.cli.output.Keyboard;
@@ -148,9 +147,8 @@ public final class Terminal {
         monitoring.use(variables);
         toClose.add(monitoring::close);
       }
-      if (made instanceof Batch batch) batch.use(keyboard);
+      if (made instanceof Confirmation confirmation) confirmation.use(keyboard);
       if (made instanceof ProgressBar bar) bar.use(keyboard);
-      if (made instanceof TimerSelection timers) timers.use(keyboard);
       return made;
     }
   }

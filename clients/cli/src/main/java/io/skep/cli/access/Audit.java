@@ -1,8 +1,9 @@
 package io.skep.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.skep.api.Search;
+import io.skep.api.model.AuditLog;
+import io.skep.api.model.AuditLogPage;
 import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -83,36 +84,33 @@ public final class Audit implements Runnable {
               .objectNode()
               .put("$gte", Instant.ofEpochMilli(fromMs).toString()));
     }
-    JsonNode answer = search.ask(server);
+    var answer = search.ask(server, AuditLogPage::new);
     var table = new Table("TIME", "WHO", "ACTION", "KEY", "PROCESS", "RESULT", "DETAILS");
-    for (JsonNode entry : answer.path("items"))
+    for (var entry : answer.items())
       table.row(
-          Output.text(entry, "timestamp"),
-          Output.text(entry, "actorId"),
-          Output.text(entry, "operationType") + " " + Output.text(entry, "entityType"),
-          Output.text(entry, "entityKey"),
-          Output.text(entry, "processDefinitionId"),
+          entry.timestamp(),
+          entry.actorId(),
+          entry.operationType() + " " + entry.entityType(),
+          entry.entityKey(),
+          entry.processDefinitionId(),
           result(entry),
           details(entry));
-    output.page(answer, table, "The audit log has no such entries");
+    output.page(answer, answer.page(), table, "The audit log has no such entries");
   }
 
-  private static String result(JsonNode entry) {
-    if (!entry.hasNonNull("failureReason")) return Output.text(entry, "result");
-    long times = entry.path("attempts").asLong();
-    return Output.text(entry, "failureReason") + (times > 1 ? " (%d times)".formatted(times) : "");
+  private static String result(AuditLog entry) {
+    if (!entry.hasFailureReason()) return entry.result();
+    long times = entry.attempts();
+    return entry.failureReason() + (times > 1 ? " (%d times)".formatted(times) : "");
   }
 
-  private static String details(JsonNode entry) {
+  private static String details(AuditLog entry) {
     var details = new StringJoiner("; ");
-    if (entry.hasNonNull("relatedEntityType"))
-      details.add(
-          Output.text(entry, "relatedEntityType") + " " + Output.text(entry, "relatedEntityKey"));
-    if (entry.hasNonNull("entityDescription")) details.add(Output.text(entry, "entityDescription"));
-    if (entry.path("entityType").asText().equals("BATCH"))
-      details.add(Output.text(entry, "batchOperationType"));
-    else if (entry.hasNonNull("batchOperationKey"))
-      details.add("batch " + Output.text(entry, "batchOperationKey"));
+    if (entry.hasRelatedEntityType())
+      details.add(entry.relatedEntityType() + " " + Output.text(entry.relatedEntityKey()));
+    if (entry.hasEntityDescription()) details.add(Output.text(entry.entityDescription()));
+    if (entry.entityType().equals("BATCH")) details.add(entry.batchOperationType());
+    else if (entry.hasBatchOperationKey()) details.add("batch " + entry.batchOperationKey());
     return details.toString();
   }
 }

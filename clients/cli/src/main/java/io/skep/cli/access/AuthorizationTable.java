@@ -1,28 +1,30 @@
 package io.skep.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.Authorization;
+import io.skep.api.model.ExplanationReason;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
+import java.util.List;
 import java.util.StringJoiner;
 
 /// Authorizations as rows.
 final class AuthorizationTable {
   private AuthorizationTable() {}
 
-  static Table of(JsonNode authorizations) {
+  static Table of(List<Authorization> authorizations) {
     Table table = table("OWNER");
-    for (JsonNode one : authorizations) add(table, party(one, "ownerType", "ownerId"), one);
+    for (var one : authorizations) add(table, party(one.ownerType(), one.ownerId()), one);
     return table;
   }
 
   /// Each with the memberships by which somebody has it.
-  static Table ofReasons(JsonNode reasons) {
+  static Table ofReasons(List<ExplanationReason> reasons) {
     Table table = table("FROM");
-    for (JsonNode reason : reasons) {
+    for (var reason : reasons) {
       var through = new StringJoiner(" > ").setEmptyValue("directly");
-      JsonNode chain = reason.path("chain");
-      for (int i = 1; i < chain.size(); i++) through.add(party(chain.get(i), "type", "id"));
-      add(table, through.toString(), reason.path("authorization"));
+
+      reason.chain().stream().skip(1).forEach(link -> through.add(party(link.type(), link.id())));
+      add(table, through.toString(), reason.authorization());
     }
     return table;
   }
@@ -31,23 +33,16 @@ final class AuthorizationTable {
     return new Table("KEY", whose, "TYPE", "RESOURCE", "PERMISSIONS");
   }
 
-  private static void add(Table table, String whose, JsonNode one) {
+  private static void add(Table table, String whose, Authorization one) {
     table.wholeRow(
-        one.path("predefined").asBoolean() ? "predefined" : Output.text(one, "authorizationKey"),
+        one.predefined() ? "predefined" : one.authorizationKey(),
         whose,
-        Output.text(one, "resourceType"),
-        one.path(one.hasNonNull("resourcePropertyName") ? "resourcePropertyName" : "resourceId")
-            .asText(),
-        joined(one.path("permissionTypes")));
+        one.resourceType(),
+        one.hasResourcePropertyName() ? one.resourcePropertyName() : one.resourceId(),
+        String.join(", ", one.permissionTypes()));
   }
 
-  private static String party(JsonNode item, String type, String id) {
-    return Output.words(item, type).replace(' ', '-') + ":" + item.path(id).asText();
-  }
-
-  static String joined(JsonNode texts) {
-    var all = new StringJoiner(", ");
-    texts.forEach(each -> all.add(each.asText()));
-    return all.toString();
+  private static String party(String type, String id) {
+    return Output.words(type).replace(' ', '-') + ":" + id;
   }
 }

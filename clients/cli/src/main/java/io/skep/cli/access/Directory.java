@@ -1,15 +1,18 @@
 package io.skep.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.api.Search;
+import io.skep.api.model.AuthorizationPage;
+import io.skep.api.model.GroupPage;
+import io.skep.api.model.MappingRulePage;
+import io.skep.api.model.RolePage;
+import io.skep.api.model.TenantPage;
+import io.skep.api.model.UserPage;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
-import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,43 +42,64 @@ public final class Directory implements Runnable {
       members(Party.holder(what));
       return;
     }
+    String none = "There are no " + what;
     switch (what) {
-      case "users" -> list("username", "name", "email");
-      case "groups" -> list("groupId", "name", "description");
-      case "roles" -> list("roleId", "name", "description");
-      case "tenants" -> list("tenantId", "name", "description");
-      case "mapping-rules" -> list("mappingRuleId", "name", "claimName", "claimValue");
+      case "users" -> {
+        var answer = sortedBy("username").ask(server, UserPage::new);
+        var table = new Table("USERNAME", "NAME", "EMAIL");
+        for (var one : answer.items()) table.row(one.username(), one.name(), one.email());
+        output.page(answer, answer.page(), table, none);
+      }
+      case "groups" -> {
+        var answer = sortedBy("groupId").ask(server, GroupPage::new);
+        var table = new Table("GROUP ID", "NAME", "DESCRIPTION");
+        for (var one : answer.items()) table.row(one.groupId(), one.name(), one.description());
+        output.page(answer, answer.page(), table, none);
+      }
+      case "roles" -> {
+        var answer = sortedBy("roleId").ask(server, RolePage::new);
+        var table = new Table("ROLE ID", "NAME", "DESCRIPTION");
+        for (var one : answer.items()) table.row(one.roleId(), one.name(), one.description());
+        output.page(answer, answer.page(), table, none);
+      }
+      case "tenants" -> {
+        var answer = sortedBy("tenantId").ask(server, TenantPage::new);
+        var table = new Table("TENANT ID", "NAME", "DESCRIPTION");
+        for (var one : answer.items()) table.row(one.tenantId(), one.name(), one.description());
+        output.page(answer, answer.page(), table, none);
+      }
+      case "mapping-rules" -> {
+        var answer = sortedBy("mappingRuleId").ask(server, MappingRulePage::new);
+        var table = new Table("MAPPING RULE ID", "NAME", "CLAIM NAME", "CLAIM VALUE");
+        for (var one : answer.items())
+          table.row(one.mappingRuleId(), one.name(), one.claimName(), one.claimValue());
+        output.page(answer, answer.page(), table, none);
+      }
       case "authorizations" -> {
-        JsonNode answer = new Search(what).newestFirst("authorizationKey").limit(limit).ask(server);
-        output.page(answer, AuthorizationTable.of(answer.path("items")), "There are no " + what);
+        var answer =
+            new Search(what)
+                .newestFirst("authorizationKey")
+                .limit(limit)
+                .ask(server, AuthorizationPage::new);
+        output.page(answer, answer.page(), AuthorizationTable.of(answer.items()), none);
       }
       default ->
           throw new Problem.Misuse("Expected one of %s, but got '%s'".formatted(LISTS, what));
     }
   }
 
-  private void list(String... names) {
-    List<String> fields = List.of(names);
-    JsonNode answer = new Search(what).sorted(fields.getFirst(), "ASC").limit(limit).ask(server);
-    var table = new Table(fields.stream().map(Directory::heading).toArray(String[]::new));
-    Output.fill(table, answer, fields);
-    output.page(answer, table, "There are no " + what);
-  }
-
-  private static String heading(String field) {
-    return field.replaceAll("(?=[A-Z])", " ").toUpperCase(Locale.ROOT);
+  private Search sortedBy(String field) {
+    return new Search(what).sorted(field, "ASC").limit(limit);
   }
 
   private void members(Party holder) {
-    ObjectNode all = JsonNodeFactory.instance.objectNode();
-    for (Party.Kind kind : holder.kind().members())
-      all.set(kind.plural(), new Search(holder.path() + "/" + kind.plural()).all(server));
-    if (output.tookJson(all)) return;
+    ObjectNode all = Json.object();
     var table = new Table("MEMBER");
-    for (Party.Kind kind : holder.kind().members())
-      for (JsonNode one : all.path(kind.plural()))
-        table.wholeRow(new Party(kind, one.path(kind.idField()).asText()).toString());
-    if (table.isEmpty()) output.say("%s has no members", holder);
-    else output.table(table);
+    for (Party.Kind kind : holder.kind().members()) {
+      var members = new Search(holder.path() + "/" + kind.plural()).all(server);
+      all.set(kind.plural(), members);
+      for (var one : members) table.wholeRow(new Party(kind, kind.idOf(one)));
+    }
+    if (!output.tookJson(all)) output.table(table, holder + " has no members");
   }
 }

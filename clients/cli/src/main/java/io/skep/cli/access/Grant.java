@@ -1,7 +1,7 @@
 package io.skep.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.model.AuthorizationCreated;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import java.util.List;
@@ -45,8 +45,8 @@ public final class Grant implements Runnable {
             .put("resourceType", resourceType)
             .put(isProperty ? "resourcePropertyName" : "resourceId", id);
     permissions.stream().map(Party::constant).forEach(body.putArray("permissionTypes")::add);
-    JsonNode answer = server.post("/authorizations", body);
+    var answer = new AuthorizationCreated(server.post("/authorizations", body));
     if (!output.tookJson(answer))
-      output.say("Granted, as authorization %s", Output.text(answer, "authorizationKey"));
+      output.say("Granted, as authorization %s", answer.authorizationKey());
   }
 }

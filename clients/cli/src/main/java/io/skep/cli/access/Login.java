@@ -1,6 +1,8 @@
 package io.skep.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.CurrentUser;
+import io.skep.api.model.SignInMethods;
+import io.skep.api.model.SignInProvider;
 import io.skep.cli.connection.CredentialVariables;
 import io.skep.cli.connection.DeviceFlow;
 import io.skep.cli.connection.SavedLogin;
@@ -8,8 +10,6 @@ import io.skep.cli.connection.Server;
 import io.skep.cli.connection.Tokens;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,20 +50,20 @@ public final class Login implements Runnable {
       showToken(login);
       return;
     }
-    JsonNode provider = provider(login);
+    SignInProvider provider = provider(login);
     Tokens tokens =
         new DeviceFlow(
-                provider.path("issuer").asText(),
-                clientId != null ? clientId : provider.path("cliClientId").asText(),
-                scope != null ? scope : String.join(" ", texts(provider.path("scope"))),
+                provider.issuer(),
+                clientId != null ? clientId : provider.cliClientId(),
+                scope != null ? scope : String.join(" ", provider.scope()),
                 CredentialVariables.value(server.variables(), "TOKEN_AUDIENCE"))
             .run(output::warn);
-    JsonNode me = server.getAs(tokens.header(), "/v2/authentication/me");
+    var me = new CurrentUser(server.getAs(tokens.header(), "/v2/authentication/me"));
     login.save(tokens);
     if (!(CredentialVariables.of(server.variables(), login.server()) instanceof SavedLogin))
       output.warn("The environment has credentials too, and commands take those first");
     if (output.tookJson(me)) return;
-    output.say("Signed in at %s as %s", login.server(), me.path("username").asText());
+    output.say("Signed in at %s as %s", login.server(), me.username());
     if (tokens.refreshToken().isEmpty())
       output.say(
           "That ends with the provider's token. For longer, add offline_access to the --scope");
@@ -79,36 +79,27 @@ public final class Login implements Runnable {
     output.say("%s", header.substring(header.indexOf(' ') + 1));
   }
 
-  private JsonNode provider(SavedLogin login) {
-    JsonNode ways = server.getAs(null, "/session");
-    var providers = new ArrayList<JsonNode>();
-    for (JsonNode provider : ways.path("providers"))
-      if (provider.path("issuer").isTextual()) providers.add(provider);
+  private SignInProvider provider(SavedLogin login) {
+    var ways = new SignInMethods(server.getAs(null, "/session"));
+    var providers = ways.providers().stream().filter(SignInProvider::hasIssuer).toList();
     if (providers.isEmpty())
       throw new Problem(
           "Expected %s to name the issuer of an identity provider, but %s"
               .formatted(login.server(), otherWay(ways)));
     if (providerId == null && providers.size() == 1) return providers.getFirst();
-    for (JsonNode provider : providers)
-      if (provider.path("id").asText().equals(providerId)) return provider;
+    for (var provider : providers) if (provider.id().equals(providerId)) return provider;
     throw new Problem(
         "Expected --provider with one of %s, but got %s"
             .formatted(
-                String.join(", ", providers.stream().map(one -> one.path("id").asText()).toList()),
+                String.join(", ", providers.stream().map(SignInProvider::id).toList()),
                 providerId == null ? "none" : "'" + providerId + "'"));
   }
 
-  private static String otherWay(JsonNode ways) {
-    if (ways.path("passwords").asBoolean())
+  private static String otherWay(SignInMethods ways) {
+    if (ways.passwords())
       return "it has users with passwords: set CAMUNDA_BASIC_AUTH_USERNAME and CAMUNDA_BASIC_AUTH_PASSWORD";
-    return ways.path("tokens").asBoolean()
+    return ways.tokens()
         ? "it knows only the provider's keys: set SKEP_TOKEN"
         : "it asks nobody to sign in";
-  }
-
-  private static List<String> texts(JsonNode array) {
-    var texts = new ArrayList<String>();
-    array.forEach(one -> texts.add(one.asText()));
-    return texts;
   }
 }

@@ -1,7 +1,7 @@
 package io.skep.cli.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.api.Json;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import picocli.CommandLine.Command;
@@ -28,8 +28,7 @@ public final class Member implements Runnable {
     Party of = Party.holder(holder);
     Party one = Party.of(member, of.kind().members());
     String path = "/" + of.path() + "/" + one.path();
-    JsonNode answer =
-        unassign ? server.delete(path) : server.put(path, JsonNodeFactory.instance.objectNode());
+    JsonNode answer = unassign ? server.delete(path) : server.put(path, Json.object());
     if (!output.tookJson(answer))
       output.say("%s is %s a member of %s", one, unassign ? "no longer" : "now", of);
   }

@@ -1,7 +1,11 @@
 package io.skep.cli.access;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
+import io.skep.api.model.MappingRule;
+import io.skep.api.model.Role;
+import io.skep.api.model.Tenant;
 import io.skep.cli.output.Problem;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -14,21 +18,24 @@ record Party(Kind kind, String id) {
   static final String OWNERS = "user:ID, group:ID, role:ID, client:ID or mapping-rule:ID";
 
   enum Kind {
-    USER("username"),
-    GROUP("groupId"),
-    ROLE("roleId"),
-    CLIENT("clientId"),
-    MAPPING_RULE("mappingRuleId"),
-    TENANT("tenantId");
+    USER,
+    GROUP,
+    ROLE,
+    CLIENT,
+    MAPPING_RULE,
+    TENANT;
 
-    private final String idField;
-
-    Kind(String idField) {
-      this.idField = idField;
-    }
-
-    String idField() {
-      return idField;
+    /// The id of an item in a list of members of this kind.
+    String idOf(JsonNode item) {
+      var member = new io.skep.api.model.Member(item);
+      return switch (this) {
+        case USER -> member.username();
+        case GROUP -> member.groupId();
+        case CLIENT -> member.clientId();
+        case ROLE -> new Role(item).roleId();
+        case MAPPING_RULE -> new MappingRule(item).mappingRuleId();
+        case TENANT -> new Tenant(item).tenantId();
+      };
     }
 
     String word() {
@@ -85,7 +92,7 @@ record Party(Kind kind, String id) {
   }
 
   ObjectNode asOwner() {
-    return JsonNodeFactory.instance.objectNode().put("ownerType", kind.name()).put("ownerId", id);
+    return Json.object().put("ownerType", kind.name()).put("ownerId", id);
   }
 
   @Override

@@ -1,10 +1,11 @@
 package io.skep.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.model.Explanation;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,20 +44,19 @@ public final class Why implements Runnable {
 
   @Override
   public void run() {
-    JsonNode answer = server.post("/authorizations/explanation", question());
+    var answer = new Explanation(server.post("/authorizations/explanation", question()));
     if (output.tookJson(answer)) return;
-    if (permission != null) output.say("%s", answer.path("allowed").asBoolean() ? "Yes" : "No");
-    if (answer.hasNonNull("missing")) output.lines(0, answer.path("missing").asText());
-    list("Groups", answer.path("groups"));
-    list("Roles", answer.path("roles"));
-    if (answer.path("allTenants").asBoolean()) output.say("Tenants: all");
-    else list("Tenants", answer.path("tenants"));
-    answer.path("notes").forEach(note -> output.lines(0, note.asText()));
-    if (!answer.path("reasons").isEmpty())
-      output.table(AuthorizationTable.ofReasons(answer.path("reasons")));
-    else if (!answer.path("nearMisses").isEmpty()) {
+    if (permission != null) output.say("%s", answer.allowed() ? "Yes" : "No");
+    if (answer.hasMissing()) output.lines(0, answer.missing());
+    list("Groups", answer.groups());
+    list("Roles", answer.roles());
+    if (answer.allTenants()) output.say("Tenants: all");
+    else list("Tenants", answer.tenants());
+    answer.notes().forEach(note -> output.lines(0, note));
+    if (!answer.reasons().isEmpty()) output.table(AuthorizationTable.ofReasons(answer.reasons()));
+    else if (!answer.nearMisses().isEmpty()) {
       output.say("These are about another resource or another permission:");
-      output.table(AuthorizationTable.ofReasons(answer.path("nearMisses")));
+      output.table(AuthorizationTable.ofReasons(answer.nearMisses()));
     } else if (permission == null) output.say("No authorizations");
   }
 
@@ -72,7 +72,7 @@ public final class Why implements Runnable {
         .put("permissionType", Party.constant(permission));
   }
 
-  private void list(String name, JsonNode ids) {
-    if (!ids.isEmpty()) output.say("%s: %s", name, AuthorizationTable.joined(ids));
+  private void list(String name, List<String> ids) {
+    if (!ids.isEmpty()) output.say("%s: %s", name, String.join(", ", ids));
   }
 }

@@ -1,7 +1,7 @@
 package io.skep.cli.argument;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.cli.output.Problem;
 import java.time.Instant;
 import java.util.List;
@@ -111,7 +111,7 @@ public final class InstanceFilter {
   /// @throws Problem.Misuse if a value is not understood, or is empty as that of a shell's variable
   ///   which is not set
   public ObjectNode read() {
-    ObjectNode filter = JsonNodeFactory.instance.objectNode();
+    ObjectNode filter = Json.object();
     if (process != null) match(filter, "processDefinitionId", filled("--process", process));
     if (tenant != null) filter.put("tenantId", filled("--tenant", tenant));
     if (version != null) filter.put("processDefinitionVersion", version);

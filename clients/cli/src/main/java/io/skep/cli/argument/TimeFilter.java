@@ -1,9 +1,9 @@
 package io.skep.cli.argument;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.api.Search;
+import io.skep.api.model.ProcessDefinitionPage;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -77,7 +77,7 @@ public final class TimeFilter {
   ///
   /// @param process `null` for all
   public ObjectNode request(Server server, @Nullable String process, Period period) {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    ObjectNode body = Json.object();
     ObjectNode filter = body.putObject("filter");
     filter.put("from", Instant.ofEpochMilli(period.fromMs).toString());
     filter.put("to", Instant.ofEpochMilli(period.toMs).toString());
@@ -90,14 +90,14 @@ public final class TimeFilter {
   private String key(Server server, @Nullable String process, long version) {
     if (process == null)
       throw new Problem.Misuse("Expected a process beside --version, but there is none");
-    JsonNode found =
+    var found =
         new Search("process-definitions")
             .where("processDefinitionId", process)
             .where("tenantId", tenant)
             .whereNumber("version", version)
-            .ask(server)
-            .path("items");
-    if (found.size() == 1) return found.path(0).path("processDefinitionKey").asText();
+            .ask(server, ProcessDefinitionPage::new)
+            .items();
+    if (found.size() == 1) return found.getFirst().processDefinitionKey();
     throw new Problem(
         "Expected one version %d of '%s', but %s"
             .formatted(
@@ -107,12 +107,13 @@ public final class TimeFilter {
   }
 
   /// Says what the figures of an answer may lack.
-  public static void tellCoverage(JsonNode answer, Period period, Output output) {
-    if (answer.path("isIncomplete").asBoolean())
+  ///
+  /// @param oldestEndDate empty if the history has no ended instance
+  public static void tellCoverage(
+      boolean isIncomplete, String oldestEndDate, Period period, Output output) {
+    if (isIncomplete)
       output.say("The history has a gap in this period: what ended in it is not counted");
-    JsonNode oldest = answer.path("oldestEndDate");
-    if (oldest.isTextual() && Instant.parse(oldest.asText()).toEpochMilli() > period.fromMs)
-      output.say(
-          "The history has no instance that ended before %s", Output.text(answer, "oldestEndDate"));
+    if (!oldestEndDate.isEmpty() && Instant.parse(oldestEndDate).toEpochMilli() > period.fromMs)
+      output.say("The history has no instance that ended before %s", Output.text(oldestEndDate));
   }
 }

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.cli.output.Problem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -46,7 +47,7 @@ public final class Values {
   ///
   /// @throws Problem.Misuse if they are no variables; the message says what was expected
   public ObjectNode read() {
-    ObjectNode values = all == null ? JsonNodeFactory.instance.objectNode() : object(all);
+    ObjectNode values = all == null ? Json.object() : object(all);
     for (String one : single) {
       String[] pair = pair(one);
       values.set(pair[0], value(pair[0], pair[1]));

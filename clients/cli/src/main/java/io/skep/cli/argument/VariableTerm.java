@@ -1,9 +1,9 @@
 package io.skep.cli.argument;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.skep.api.Json;
 import io.skep.cli.output.Problem;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +66,7 @@ final class VariableTerm {
     if (!operator.equals("=") && !operator.equals("!=") && !ORDERS.containsKey(operator))
       throw refusal("a variable as name=value, or with != > >= < <=", "");
     String name = name(trim(parts.group(1)));
-    ObjectNode entry = JsonNodeFactory.instance.objectNode();
+    ObjectNode entry = Json.object();
     entry.put(PATH.matcher(name).matches() ? "path" : "name", name);
     return entry.set("value", comparison(operator, trim(parts.group(3))));
   }
@@ -81,7 +81,7 @@ final class VariableTerm {
   private ObjectNode comparison(String operator, String value) {
     if (value.isEmpty()) throw refusal("a value after the operator, or \"\" for an empty text", "");
     if (value.equals("*") && !ORDERS.containsKey(operator))
-      return JsonNodeFactory.instance.objectNode().put("$exists", operator.equals("="));
+      return Json.object().put("$exists", operator.equals("="));
     if (!operator.equals("=") && THOUSANDS.matcher(value).matches())
       throw refusal("a number that cannot be read as thousands, such as 1500 or 1.5", "");
     if (NUMBER.matcher(value).matches()) return literal(operator, value, true);
@@ -135,12 +135,12 @@ final class VariableTerm {
 
   private ObjectNode like(String operator, String pattern) {
     if (!operator.equals("=")) throw refusal("a value without * after " + operator, QUOTE_IT);
-    return JsonNodeFactory.instance.objectNode().put("$like", pattern);
+    return Json.object().put("$like", pattern);
   }
 
   /// @param meanings JSON texts; an order takes the first
   private static ObjectNode oneOf(String operator, String... meanings) {
-    ObjectNode condition = JsonNodeFactory.instance.objectNode();
+    ObjectNode condition = Json.object();
     String order = ORDERS.get(operator);
     if (order != null) return condition.put(order, meanings[0]);
     ArrayNode values = condition.putArray(operator.equals("=") ? "$in" : "$notIn");

@@ -4,6 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.model.BatchDryRun;
+import io.skep.api.model.CreatedBatchOperation;
+import io.skep.api.model.DryRun;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -61,7 +64,7 @@ public final class Change {
   /// Scripts begin a batch for a whole process without `--yes`, and read its key.
   private boolean isScriptForProcess() {
     ObjectNode filter = batch.filter().read();
-    return batch.isUnconfirmed()
+    return batch.confirmation().isImpossible()
         && filter.path("processDefinitionId").isTextual()
         && filter
             .without(List.of("processDefinitionId", "processDefinitionVersion", "tenantId"))
@@ -79,17 +82,18 @@ public final class Change {
     if (isBatch()) FilterReading.print(body.path("filter"), output);
     String path = "/process-instances/" + (isBatch() ? "" : key + "/") + action.call();
     JsonNode answer = server.post(isDryRun ? path + "/dry-run" : path, body);
+    var dryRun = new BatchDryRun(answer);
     if (!output.tookJson(answer)) {
-      if (isDryRun && isBatch()) DryRunReport.ofBatch(answer, output);
-      else if (isDryRun) DryRunReport.ofInstance(answer, output);
-      else if (isBatch()) output.say("Began batch %s", Output.text(answer, "batchOperationKey"));
+      if (isDryRun && isBatch()) DryRunReport.ofBatch(dryRun, output);
+      else if (isDryRun) DryRunReport.ofInstance(new DryRun(answer), output);
+      else if (isBatch())
+        output.say("Began batch %s", new CreatedBatchOperation(answer).batchOperationKey());
       else output.say("%s the instance%s", action == Action.MIGRATE ? "Migrated" : "Modified", how);
     }
-    long refused = answer.path("refusedCount").asLong();
+    long refused = dryRun.refusedCount();
     if (refused > 0)
       throw new Problem(
-          "%d of %s instances would be refused"
-              .formatted(refused, Output.text(answer, "selectedCount")));
+          "%d of %s instances would be refused".formatted(refused, dryRun.selectedCount()));
   }
 
   /// Splits `SOURCE=TARGET`. The target may be empty.

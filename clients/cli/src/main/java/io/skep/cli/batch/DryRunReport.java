@@ -1,9 +1,11 @@
 package io.skep.cli.batch;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.BatchDryRun;
+import io.skep.api.model.BatchRefusal;
+import io.skep.api.model.DryRun;
+import io.skep.api.model.Effect;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
-import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -13,73 +15,68 @@ final class DryRunReport {
 
   private DryRunReport() {}
 
-  static void ofInstance(JsonNode answer, Output output) {
+  static void ofInstance(DryRun answer, Output output) {
     var table = new Table("WHAT", "WOULD BE", "AT", "DETAILS");
-    for (JsonNode effect : answer.path("effects"))
+    for (var effect : answer.effects())
       table.row(
-          Output.words(effect, "subject"),
-          Output.words(effect, "action"),
+          Output.words(effect.subject()),
+          Output.words(effect.action()),
           place(effect),
           details(effect));
     if (!table.isEmpty()) output.table(table);
-    if (answer.path("omittedEffects").asLong() > 0)
-      output.say("and %s more", Output.text(answer, "omittedEffects"));
-    for (JsonNode effect : answer.path("effects"))
-      if (effect.has("errorMessage") && Output.text(effect, "action").equals("CREATED"))
+    if (answer.omittedEffects() > 0) output.say("and %s more", answer.omittedEffects());
+    for (var effect : answer.effects())
+      if (effect.hasErrorMessage() && effect.action().equals("CREATED"))
         output.say(
             "Incident at %s: %s",
-            Table.printable(place(effect)), Table.whole(Output.text(effect, "errorMessage")));
-    if (answer.path("hasMoreSteps").asBoolean())
-      output.say("More steps would follow, which were not tried.");
+            Table.printable(place(effect)), Table.whole(effect.errorMessage()));
+    if (answer.hasMoreSteps()) output.say("More steps would follow, which were not tried.");
     output.say(
         "Instance %s would be %s. Nothing was changed.",
-        Output.text(answer, "processInstanceKey"), Output.words(answer, "resultingState"));
+        answer.processInstanceKey(), Output.words(answer.resultingState()));
   }
 
-  static void ofBatch(JsonNode answer, Output output) {
+  static void ofBatch(BatchDryRun answer, Output output) {
     output.say(
         "Of %s instances %s would be changed: %s completed, %s terminated, %s with a new incident.",
-        Output.text(answer, "selectedCount"),
-        Output.text(answer, "acceptedCount"),
-        Output.text(answer, "completedCount"),
-        Output.text(answer, "terminatedCount"),
-        Output.text(answer, "withNewIncidentsCount"));
+        answer.selectedCount(),
+        answer.acceptedCount(),
+        answer.completedCount(),
+        answer.terminatedCount(),
+        answer.withNewIncidentsCount());
     var table = new Table("WHAT", "WOULD BE", "COUNT");
-    for (JsonNode effect : answer.path("effects"))
-      table.row(
-          Output.words(effect, "subject"),
-          Output.words(effect, "action"),
-          Output.text(effect, "count"));
+    for (var effect : answer.effects())
+      table.row(Output.words(effect.subject()), Output.words(effect.action()), effect.count());
     if (!table.isEmpty()) output.table(table);
-    if (answer.path("incompleteCount").asLong() > 0)
-      output.say(
-          "In %s of them more would happen than is counted.",
-          Output.text(answer, "incompleteCount"));
-    for (JsonNode refusal : answer.path("refusals"))
+    if (answer.incompleteCount() > 0)
+      output.say("In %s of them more would happen than is counted.", answer.incompleteCount());
+    for (var refusal : answer.refusals())
       output.say(
           "%s refused, such as %s: %s",
-          Output.text(refusal, "count"),
-          some(refusal),
-          Table.whole(Output.text(refusal, "message")));
+          refusal.count(), some(refusal), Table.whole(refusal.message()));
     output.say("Nothing was changed.");
   }
 
-  private static String some(JsonNode refusal) {
-    var keys = new StringJoiner(", ");
-    JsonNode all = refusal.path("processInstanceKeys");
-    for (int i = 0; i < Math.min(all.size(), NAMED_INSTANCES); i++) keys.add(all.get(i).asText());
-    return keys.toString();
+  private static String some(BatchRefusal refusal) {
+    return String.join(
+        ", ", refusal.processInstanceKeys().stream().limit(NAMED_INSTANCES).toList());
   }
 
-  private static String place(JsonNode effect) {
-    String source = Output.text(effect, "sourceElementId");
-    String id = Output.text(effect, "elementId");
+  private static String place(Effect effect) {
+    String source = effect.sourceElementId();
+    String id = effect.elementId();
     return source.isEmpty() || source.equals(id) ? id : source + " -> " + id;
   }
 
-  private static String details(JsonNode effect) {
-    return Stream.of("elementType", "jobType", "name", "correlationKey", "dueDate", "errorType")
-        .map(field -> Output.text(effect, field))
+  private static String details(Effect effect) {
+    return Stream.of(
+            effect.elementType(),
+            effect.jobType(),
+            effect.name(),
+            effect.correlationKey(),
+            effect.dueDate(),
+            effect.errorType())
+        .map(Output::text)
         .filter(text -> !text.isEmpty())
         .collect(Collectors.joining(" "));
   }

@@ -33,6 +33,13 @@ public final class FilterReading {
 
   private FilterReading() {}
 
+  /// Whether conditions narrow nothing down, such as "$PREFIX*" with a variable that is not set.
+  public static boolean isOpen(JsonNode conditions) {
+    return conditions
+        .valueStream()
+        .allMatch(each -> each.path("$like").asText().matches("\\*+\\??\\**|\\?\\*+"));
+  }
+
   /// A heading and one line for each condition; empty if there are no conditions.
   static String of(JsonNode filter) {
     var lines = new ArrayList<String>();

@@ -3,6 +3,8 @@ package io.skep.cli.batch;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Search;
+import io.skep.api.model.BatchOperation;
+import io.skep.api.model.BatchOperationItemPage;
 import io.skep.cli.argument.Moments;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -29,30 +31,30 @@ public final class Operation {
     this.output = output;
   }
 
-  JsonNode read() {
-    return server.get("/batch-operations/" + key);
+  BatchOperation read() {
+    return new BatchOperation(server.get("/batch-operations/" + key));
   }
 
   /// Tells its progress until it has ended, and then shows it.
   ///
   /// @throws Problem unless it was done to all its items
   void follow() {
-    JsonNode batch = awaitEnd();
+    BatchOperation batch = awaitEnd();
     show(batch);
-    long failed = batch.path("operationsFailedCount").asLong();
-    if (!Output.text(batch, "state").equals("COMPLETED") || failed > 0)
+    long failed = batch.operationsFailedCount();
+    if (!batch.state().equals("COMPLETED") || failed > 0)
       throw new Problem(
           "Expected operation %s to be done to all, but it is %s".formatted(key, progress(batch)));
   }
 
-  private JsonNode awaitEnd() {
+  private BatchOperation awaitEnd() {
     String told = "";
     int failures = 0;
     for (int looks = 1; ; looks++) {
       Moments.pause(looks);
       try {
-        JsonNode batch = read();
-        if (ENDED.contains(Output.text(batch, "state"))) return batch;
+        BatchOperation batch = read();
+        if (ENDED.contains(batch.state())) return batch;
         failures = 0;
         if (!progress(batch).equals(told)) output.progress(progress(batch));
         told = progress(batch);
@@ -72,52 +74,52 @@ public final class Operation {
   }
 
   /// Shows it with the first of its items that have failed.
-  void show(JsonNode batch) {
-    long failed = batch.path("operationsFailedCount").asLong();
+  void show(BatchOperation batch) {
+    long failed = batch.operationsFailedCount();
     var items =
         new Search("batch-operation-items")
             .where("batchOperationKey", key)
             .where("state", "FAILED");
     if (output.isJson()) {
-      ObjectNode all = batch.deepCopy();
-      output.tookJson(all.set("failedItems", failed == 0 ? all.arrayNode() : items.all(server)));
+      ObjectNode all = batch.json().deepCopy();
+      output.tookJson(
+          all.<JsonNode>set("failedItems", failed == 0 ? all.arrayNode() : items.all(server)));
       return;
     }
     output.say("Operation %s, %s, is %s", key, kind(batch), progress(batch));
-    for (JsonNode error : batch.path("errors")) output.lines(2, Output.text(error, "message"));
+    for (var error : batch.errors()) output.lines(2, error.message());
     if (failed == 0) return;
     var table = new Table("FAILED INSTANCE", "WHY");
-    for (JsonNode item : items.limit(SHOWN_FAILURES).ask(server).path("items"))
+    for (var item : items.limit(SHOWN_FAILURES).ask(server, BatchOperationItemPage::new).items())
       table.wholeRow(
-          Output.text(
-              item, item.hasNonNull("processInstanceKey") ? "processInstanceKey" : "itemKey"),
-          Output.text(item, "errorMessage"));
+          item.hasProcessInstanceKey() ? item.processInstanceKey() : item.itemKey(),
+          item.errorMessage());
     output.table(table);
     if (failed > SHOWN_FAILURES)
       output.say("and %,d more; 'skep operations %s --json' has all", failed - SHOWN_FAILURES, key);
   }
 
-  static String kind(JsonNode batch) {
-    return Output.words(batch, "batchOperationType");
+  static String kind(BatchOperation batch) {
+    return Output.words(batch.batchOperationType());
   }
 
   /// In the words of the options that bring it about.
-  static String state(JsonNode batch) {
-    return switch (Output.text(batch, "state")) {
+  static String state(BatchOperation batch) {
+    return switch (batch.state()) {
       case "CREATED", "ACTIVE" -> "running";
       case "SUSPENDED" -> "paused";
       case "CANCELED" -> "stopped";
-      default -> Output.words(batch, "state");
+      default -> Output.words(batch.state());
     };
   }
 
-  private static String progress(JsonNode batch) {
-    long failed = batch.path("operationsFailedCount").asLong();
+  private static String progress(BatchOperation batch) {
+    long failed = batch.operationsFailedCount();
     return "%s: %,d of %,d done%s"
         .formatted(
             state(batch),
-            batch.path("operationsCompletedCount").asLong(),
-            batch.path("operationsTotalCount").asLong(),
+            batch.operationsCompletedCount(),
+            batch.operationsTotalCount(),
             failed == 0 ? "" : ", %,d failed".formatted(failed));
   }
 

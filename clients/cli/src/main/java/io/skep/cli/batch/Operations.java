@@ -1,8 +1,8 @@
 package io.skep.cli.batch;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.api.Json;
 import io.skep.api.Search;
+import io.skep.api.model.BatchOperationPage;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -55,27 +55,29 @@ public final class Operations implements Runnable {
       list();
       return;
     }
-    for (String call : calls)
-      server.post("/batch-operations/" + key + "/" + call, JsonNodeFactory.instance.objectNode());
+    for (String call : calls) server.post("/batch-operations/" + key + "/" + call, Json.object());
     var operation = new Operation(key.toString(), server, output);
     if (await) operation.follow();
     else operation.show(operation.read());
   }
 
   private void list() {
-    JsonNode answer =
-        new Search("batch-operations").newestFirst("startDate").limit(limit).ask(server);
+    var answer =
+        new Search("batch-operations")
+            .newestFirst("startDate")
+            .limit(limit)
+            .ask(server, BatchOperationPage::new);
     var table = new Table("KEY", "WHAT", "STATE", "ITEMS", "DONE", "FAILED", "STARTED", "BY");
-    for (JsonNode item : answer.path("items"))
+    for (var item : answer.items())
       table.row(
-          Output.text(item, "batchOperationKey"),
+          item.batchOperationKey(),
           Operation.kind(item),
           Operation.state(item),
-          Output.text(item, "operationsTotalCount"),
-          Output.text(item, "operationsCompletedCount"),
-          Output.text(item, "operationsFailedCount"),
-          Output.text(item, "startDate"),
-          Output.text(item, "actorId"));
-    output.page(answer, table, "There are no operations");
+          item.operationsTotalCount(),
+          item.operationsCompletedCount(),
+          item.operationsFailedCount(),
+          item.startDate(),
+          item.actorId());
+    output.page(answer, answer.page(), table, "There are no operations");
   }
 }

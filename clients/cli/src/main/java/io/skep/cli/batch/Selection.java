@@ -1,7 +1,7 @@
 package io.skep.cli.batch;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.api.Json;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -32,7 +32,7 @@ public final class Selection {
     for (long key : keys) {
       try {
         String path = "/process-instances/" + key + "/" + action.call();
-        JsonNode answer = server.post(path, JsonNodeFactory.instance.objectNode());
+        JsonNode answer = server.post(path, Json.object());
         if (!output.tookJson(answer)) output.say("%s %d", done, key);
       } catch (Problem.Refusal e) {
         // One that has moved on meanwhile, or is forbidden, is no reason to leave out the others.

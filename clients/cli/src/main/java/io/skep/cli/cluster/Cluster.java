@@ -1,6 +1,10 @@
 package io.skep.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ClusterBackups;
+import io.skep.api.model.ClusterBroker;
+import io.skep.api.model.ClusterExporter;
+import io.skep.api.model.ClusterPartition;
+import io.skep.api.model.Replica;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -28,15 +32,15 @@ public final class Cluster implements Runnable {
 
   @Override
   public void run() {
-    JsonNode answer = server.get("/cluster");
-    boolean isHealthy = answer.path("isHealthy").asBoolean();
+    var answer = new io.skep.api.model.Cluster(server.get("/cluster"));
+    boolean isHealthy = answer.isHealthy();
     if (!output.tookJson(answer)) {
       output.say("The cluster is %s", isHealthy ? "healthy" : "not healthy");
-      if (answer.path("brokers").isEmpty()) problems.add("The gateway knows no broker");
-      show(brokers(answer.path("brokers")));
-      show(partitions(answer.path("partitions")));
-      show(exporters(answer.path("exporters")));
-      backups(answer.path("backups"));
+      if (answer.brokers().isEmpty()) problems.add("The gateway knows no broker");
+      show(brokers(answer.brokers()));
+      show(partitions(answer.partitions()));
+      show(exporters(answer.exporters()));
+      backups(answer.backups());
       if (!problems.isEmpty()) output.say("");
       problems.stream().distinct().forEach(problem -> output.say("%s", Table.whole(problem)));
     }
@@ -49,100 +53,81 @@ public final class Cluster implements Runnable {
     output.table(table);
   }
 
-  private Table brokers(JsonNode brokers) {
+  private Table brokers(List<ClusterBroker> brokers) {
     var table = new Table("BROKER", "HEALTH", "ADDRESS", "VERSION");
-    for (JsonNode broker : brokers) {
-      table.row(cells(broker, "nodeId", "health", "address", "version"));
-      for (JsonNode problem : broker.path("problems"))
-        problems.add("Broker %s: %s".formatted(broker.path("nodeId"), problem.asText()));
+    for (var broker : brokers) {
+      table.row(broker.nodeId(), broker.health(), broker.address(), broker.version());
+      for (var problem : broker.problems())
+        problems.add("Broker %s: %s".formatted(broker.nodeId(), problem));
     }
     return table;
   }
 
-  private Table partitions(JsonNode partitions) {
+  private Table partitions(List<ClusterPartition> partitions) {
     var table = new Table("PARTITION", "HEALTH", "LEADER", "REPLICAS", "HISTORY");
-    for (JsonNode partition : partitions) {
+    for (var partition : partitions) {
       var replicas = new StringJoiner(", ");
       String history = "";
-      for (JsonNode replica : partition.path("replicas")) {
-        replicas.add(replica.path("nodeId") + " " + condition(replica));
-        noteHistory(partition.path("partitionId").asInt(), replica);
-        if (replica.path("role").asText().equals("LEADER"))
-          history = Output.text(replica.path("history"), "state");
+      for (var replica : partition.replicas()) {
+        replicas.add(replica.nodeId() + " " + condition(replica));
+        noteHistory(partition.partitionId(), replica);
+        if (replica.role().equals("LEADER")) history = replica.history().state();
       }
-      List<String> cells = cells(partition, "partitionId", "health", "leader");
-      cells.addAll(List.of(replicas.toString(), history));
-      table.row(cells);
+      Object leader = partition.hasLeader() ? partition.leader() : "";
+      table.row(partition.partitionId(), partition.health(), leader, replicas, history);
     }
     return table;
   }
 
-  private static String condition(JsonNode replica) {
-    String role = replica.path("role").asText().toLowerCase(Locale.ROOT);
-    return replica.path("isHealthy").asBoolean() || role.equals("away")
-        ? role
-        : role + " (unhealthy)";
+  private static String condition(Replica replica) {
+    String role = replica.role().toLowerCase(Locale.ROOT);
+    return replica.isHealthy() || role.equals("away") ? role : role + " (unhealthy)";
   }
 
-  private void noteHistory(int partitionId, JsonNode replica) {
-    JsonNode history = replica.path("history");
-    if (history.hasNonNull("problem")) {
+  private void noteHistory(long partitionId, Replica replica) {
+    var history = replica.history();
+    if (history.hasProblem()) {
       problems.add(
           "History of partition %d on broker %s is %s: %s"
-              .formatted(
-                  partitionId,
-                  replica.path("nodeId"),
-                  Output.text(history, "state"),
-                  Output.text(history, "problem")));
+              .formatted(partitionId, replica.nodeId(), history.state(), history.problem()));
     }
-    for (JsonNode gap : history.path("gaps")) {
-      String from = gap.hasNonNull("from") ? Output.text(gap, "from") : "the beginning";
+    for (var gap : history.gaps()) {
+      String from = gap.hasFrom() ? Output.text(gap.from()) : "the beginning";
       problems.add(
           "History of partition %d: a gap from %s to %s"
-              .formatted(partitionId, from, Output.text(gap, "to")));
+              .formatted(partitionId, from, Output.text(gap.to())));
     }
   }
 
-  private Table exporters(JsonNode exporters) {
+  private Table exporters(List<ClusterExporter> exporters) {
     var table = new Table("EXPORTER", "PARTITION", "STATE", "POSITION", "LAG");
-    for (JsonNode exporter : exporters) {
-      List<String> cells = cells(exporter, "exporterId", "partitionId", "state", "position", "lag");
-      if (exporter.hasNonNull("problem")) {
-        cells.set(2, cells.get(2) + " (failing)");
+    for (var each : exporters) {
+      String state = each.state() + (each.hasProblem() ? " (failing)" : "");
+      table.row(each.exporterId(), each.partitionId(), state, each.position(), each.lag());
+      if (each.hasProblem())
         problems.add(
             "Exporter %s on partition %s: %s"
-                .formatted(cells.get(0), cells.get(1), Output.text(exporter, "problem")));
-      }
-      table.row(cells);
+                .formatted(each.exporterId(), each.partitionId(), each.problem()));
     }
     return table;
   }
 
-  private void backups(JsonNode backups) {
+  private void backups(ClusterBackups backups) {
     var table = new Table("BACKUP", "STATE", "TAKEN", "BYTES");
-    for (JsonNode backup : backups.path("items")) {
-      List<String> cells = cells(backup, "backupId", "state", "createdAt");
-      cells.add("%,d".formatted(backup.path("sizeInBytes").asLong()));
-      table.row(cells);
-      if (backup.hasNonNull("problem"))
-        problems.add("Backup %s: %s".formatted(cells.get(0), Output.text(backup, "problem")));
+    for (var backup : backups.items()) {
+      String bytes = "%,d".formatted(backup.sizeInBytes());
+      table.row(backup.backupId(), backup.state(), backup.createdAt(), bytes);
+      if (backup.hasProblem())
+        problems.add("Backup %s: %s".formatted(backup.backupId(), backup.problem()));
     }
     show(table);
-    int shown = backups.path("items").size();
-    int total = backups.path("totalItems").asInt();
+    int shown = backups.items().size();
+    long total = backups.totalItems();
     if (total > shown) output.say("%d of %d; skep backups shows all", shown, total);
-    if (backups.hasNonNull("problem")) problems.add("Backups: " + Output.text(backups, "problem"));
+    if (backups.hasProblem()) problems.add("Backups: " + backups.problem());
     else if (total == 0) {
       output.say("");
-      output.say(
-          "There are no backups%s",
-          backups.path("hasStore").asBoolean() ? "" : ": no store is configured");
+      output.say("There are no backups%s", backups.hasStore() ? "" : ": no store is configured");
     }
-  }
-
-  private static List<String> cells(JsonNode item, String... fields) {
-    var cells = new ArrayList<String>();
-    for (String field : fields) cells.add(Output.text(item, field));
-    return cells;
   }
 }

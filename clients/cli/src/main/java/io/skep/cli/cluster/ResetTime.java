@@ -1,10 +1,9 @@
 package io.skep.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.TimeResets;
 import io.skep.cli.connection.Monitoring;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,15 +23,11 @@ public final class ResetTime implements Runnable {
   @Override
   public void run() {
     String query = partitionId == null ? "" : "?partitionId=" + partitionId;
-    JsonNode answer = monitoring.send("POST", "/cluster/reset-time" + query, null);
+    var answer = new TimeResets(monitoring.send("POST", "/cluster/reset-time" + query, null));
     if (output.tookJson(answer)) return;
     var table = new Table("PARTITION", "PREVIOUS TIME", "TIME");
-    for (JsonNode each : answer.path("partitions"))
-      table.row(
-          List.of(
-              Output.text(each, "partitionId"),
-              Output.text(each, "previousTime"),
-              Output.text(each, "time")));
+    for (var each : answer.partitions())
+      table.row(each.partitionId(), each.previousTime(), each.time());
     output.table(table);
   }
 }

@@ -1,8 +1,11 @@
 package io.skep.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
+import io.skep.api.model.Layout;
+import io.skep.api.model.LayoutChange;
+import io.skep.api.model.LayoutPlan;
+import io.skep.api.model.LayoutStep;
 import io.skep.cli.connection.Monitoring;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -59,44 +62,42 @@ public final class Scale implements Runnable {
   }
 
   private void cancel() {
-    JsonNode change = cluster().path("pendingChange");
-    if (change.isMissingNode())
+    Layout cluster = cluster();
+    if (!cluster.hasPendingChange())
       throw new Problem("Expected a change to cancel, but none is under way");
-    monitoring.send("DELETE", "/cluster/changes/" + change.path("id").asLong(), null);
+    monitoring.send("DELETE", "/cluster/changes/" + cluster.pendingChange().id(), null);
   }
 
   private void change() {
     ObjectNode request = Json.MAPPER.createObjectNode();
     request.putObject("brokers").putPOJO("add", added).putPOJO("remove", removed);
     request.putObject("partitions").put("count", partitions).put("replicationFactor", replicas);
-    JsonNode plan = monitoring.send("PATCH", "/cluster?dryRun=" + dryRun, request);
-    JsonNode steps = plan.path("plannedChanges");
+    var plan = new LayoutPlan(monitoring.send("PATCH", "/cluster?dryRun=" + dryRun, request));
+    var steps = plan.plannedChanges();
     if (dryRun || noWait || steps.isEmpty()) {
       if (output.tookJson(plan)) return;
       if (steps.isEmpty()) output.say("The cluster is like that already");
       steps.forEach(step -> output.say("%s", describe(step)));
-      plan.path("warnings").forEach(warning -> output.say("Warning: %s", warning.asText()));
+      plan.warnings().forEach(warning -> output.say("Warning: %s", warning));
       return;
     }
-    JsonNode cluster = follow();
+    Layout cluster = follow();
     show(cluster);
-    if (cluster.path("lastChange").path("status").asText().equals("CANCELLED"))
+    if (cluster.lastChange().status().equals("CANCELLED"))
       throw new Problem(
-          "Expected change %s to be completed, but it was cancelled"
-              .formatted(plan.path("changeId")));
+          "Expected change %s to be completed, but it was cancelled".formatted(plan.changeId()));
   }
 
-  private JsonNode cluster() {
-    return monitoring.send("GET", "/cluster", null);
+  private Layout cluster() {
+    return new Layout(monitoring.send("GET", "/cluster", null));
   }
 
-  private JsonNode follow() {
+  private Layout follow() {
     String told = "";
     while (true) {
-      JsonNode cluster = cluster();
-      JsonNode change = cluster.path("pendingChange");
-      if (change.isMissingNode()) return cluster;
-      String line = progress(change);
+      Layout cluster = cluster();
+      if (!cluster.hasPendingChange()) return cluster;
+      String line = progress(cluster.pendingChange());
       if (!line.equals(told)) output.progress(line);
       if (noWait) return cluster;
       told = line;
@@ -109,32 +110,31 @@ public final class Scale implements Runnable {
     }
   }
 
-  private static String progress(JsonNode change) {
-    int done = change.path("completed").size();
-    JsonNode pending = change.path("pending");
-    String waitingFor = Output.text(change, "waitingFor");
+  private static String progress(LayoutChange change) {
+    int done = change.completed().size();
+    var pending = change.pending();
+    String waitingFor = change.waitingFor();
     return "Step %d of %d: %s%s"
         .formatted(
             done + 1,
             done + pending.size(),
-            describe(pending.path(0)),
+            describe(pending.getFirst()),
             waitingFor.isEmpty() ? "" : "; waits for " + waitingFor);
   }
 
-  private static String describe(JsonNode step) {
-    return step.path("operation").asText()
-        + (step.has("partitionId") ? ", partition " + step.path("partitionId") : "")
-        + (step.has("brokerId") ? ", broker " + step.path("brokerId") : "");
+  private static String describe(LayoutStep step) {
+    return step.operation()
+        + (step.hasPartitionId() ? ", partition " + step.partitionId() : "")
+        + (step.hasBrokerId() ? ", broker " + step.brokerId() : "");
   }
 
-  private void show(JsonNode cluster) {
+  private void show(Layout cluster) {
     if (output.tookJson(cluster)) return;
     var table = new Table("BROKER", "PARTITIONS");
-    for (JsonNode broker : cluster.path("brokers"))
-      table.row(
-          List.of(
-              Output.text(broker, "id"),
-              String.join(", ", broker.path("partitions").findValuesAsText("id"))));
+    for (var broker : cluster.brokers()) {
+      var ids = broker.partitions().stream().map(each -> String.valueOf(each.id()));
+      table.row(broker.id(), String.join(", ", ids.toList()));
+    }
     output.table(table);
   }
 }

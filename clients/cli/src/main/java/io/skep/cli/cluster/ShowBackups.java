@@ -1,7 +1,9 @@
 package io.skep.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.api.Json;
+import io.skep.api.model.StoredBackup;
+import io.skep.api.model.StoredBackupPart;
 import io.skep.cli.connection.Monitoring;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -37,7 +39,7 @@ public final class ShowBackups implements Runnable {
     if (delete) delete();
     else if (check) check();
     else if (id == null) list(monitoring.send("GET", "/backups", null));
-    else show(monitoring.send("GET", "/backups/" + id, null), output);
+    else show(new StoredBackup(monitoring.send("GET", "/backups/" + id, null)), output);
   }
 
   private void delete() {
@@ -50,63 +52,56 @@ public final class ShowBackups implements Runnable {
   private void check() {
     if (id == null)
       throw new Problem.Misuse("Expected the id of the backup to be checked, but there is none");
-    showComplete(monitoring.send("POST", "/backups/" + id + "/check", null), output);
+    showComplete(
+        new StoredBackup(monitoring.send("POST", "/backups/" + id + "/check", null)), output);
   }
 
   private void list(JsonNode backups) {
     if (output.tookJson(backups)) return;
     var table = new Table("BACKUP", "STATE", "PARTITIONS", "BYTES", "TAKEN");
-    for (JsonNode backup : backups) {
-      JsonNode parts = backup.path("details");
+    for (var backup : Json.list(backups, StoredBackup::new)) {
+      var parts = backup.details();
       table.row(
-          backup.path("backupId").asText(),
-          backup.path("state").asText(),
-          String.valueOf(parts.size()),
-          "%,d".formatted(bytes(parts)),
-          Output.text(parts.path(0), "createdAt"));
+          backup.backupId(),
+          backup.state(),
+          parts.size(),
+          "%,d".formatted(parts.stream().mapToLong(StoredBackupPart::sizeInBytes).sum()),
+          parts.isEmpty() ? "" : parts.getFirst().createdAt());
     }
-    if (table.isEmpty()) output.say("There are no backups: skep backup takes one");
-    else output.table(table);
-  }
-
-  private static long bytes(JsonNode parts) {
-    long bytes = 0;
-    for (JsonNode part : parts) bytes += part.path("sizeInBytes").asLong();
-    return bytes;
+    output.table(table, "There are no backups: skep backup takes one");
   }
 
   /// Shows a backup, and fails unless it can be restored.
-  static void showComplete(JsonNode backup, Output output) {
+  static void showComplete(StoredBackup backup, Output output) {
     show(backup, output);
-    String state = backup.path("state").asText();
+    String state = backup.state();
     if (state.equals("COMPLETED")) return;
     // The table cuts it short.
-    String reason = backup.path("failureReason").asText();
+    String reason = backup.failureReason();
     throw new Problem(
         "Expected backup %s to be complete, but it is %s%s"
-            .formatted(
-                backup.path("backupId").asText(), state, reason.isEmpty() ? "" : ": " + reason));
+            .formatted(backup.backupId(), state, reason.isEmpty() ? "" : ": " + reason));
   }
 
   /// Its partitions, and what is wrong with it.
-  private static void show(JsonNode backup, Output output) {
+  private static void show(StoredBackup backup, Output output) {
     if (output.tookJson(backup)) return;
-    output.say("Backup %s: %s", backup.path("backupId").asText(), backup.path("state").asText());
+    output.say("Backup %s: %s", backup.backupId(), backup.state());
     var table = new Table("PARTITION", "STATE", "BYTES", "NEW", "BROKER", "TAKEN", "PROBLEM");
-    for (JsonNode part : backup.path("details"))
+    for (var part : backup.details())
       table.row(
-          part.path("partitionId").asText(),
-          part.path("state").asText(),
-          "%,d".formatted(part.path("sizeInBytes").asLong()),
-          "%,d".formatted(part.path("newBytes").asLong()),
-          part.path("brokerId").asText(),
-          Output.text(part, "createdAt"),
-          part.path("failureReason").asText());
+          part.partitionId(),
+          part.state(),
+          "%,d".formatted(part.sizeInBytes()),
+          "%,d".formatted(part.newBytes()),
+          part.hasBrokerId() ? part.brokerId() : "",
+          part.createdAt(),
+          part.failureReason());
     output.table(table);
   }
 
   /// What a request for a backup holds.
   static JsonNode request(long id) {
-    return JsonNodeFactory.instance.objectNode().put("backupId", id);
+    return Json.object().put("backupId", id);
   }
 }

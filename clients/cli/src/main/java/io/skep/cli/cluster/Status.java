@@ -1,6 +1,6 @@
 package io.skep.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.Topology;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
@@ -16,36 +16,35 @@ public final class Status implements Runnable {
 
   @Override
   public void run() {
-    JsonNode answer = server.get("/topology");
+    var answer = new Topology(server.get("/topology"));
     if (output.tookJson(answer)) return;
     output.say(
         "%d brokers, %d partitions, %d replicas of each, version %s",
-        answer.path("clusterSize").asInt(),
-        answer.path("partitionsCount").asInt(),
-        answer.path("replicationFactor").asInt(),
-        answer.path("gatewayVersion").asText());
+        answer.clusterSize(),
+        answer.partitionsCount(),
+        answer.replicationFactor(),
+        answer.gatewayVersion());
     var table = new Table("BROKER", "ADDRESS", "VERSION", "LEADS", "FOLLOWS", "NOT WELL");
     var leaderless = new LinkedHashSet<String>();
-    for (int id = 1; id <= answer.path("partitionsCount").asInt(); id++)
-      leaderless.add(Integer.toString(id));
+    for (int id = 1; id <= answer.partitionsCount(); id++) leaderless.add(Integer.toString(id));
     boolean isAnyUnhealthy = false;
-    for (JsonNode broker : answer.path("brokers")) {
+    for (var broker : answer.brokers()) {
       var leads = new ArrayList<String>();
       var follows = new ArrayList<String>();
       var unwell = new ArrayList<String>();
-      for (JsonNode partition : broker.path("partitions")) {
-        String id = partition.path("partitionId").asText();
-        String role = partition.path("role").asText();
+      for (var partition : broker.partitions()) {
+        String id = String.valueOf(partition.partitionId());
+        String role = partition.role();
         if (role.equals("leader")) leads.add(id);
         if (role.equals("follower")) follows.add(id);
-        if (!partition.path("health").asText().equals("healthy")) unwell.add(id);
+        if (!partition.health().equals("healthy")) unwell.add(id);
       }
       leads.forEach(leaderless::remove);
       isAnyUnhealthy |= !unwell.isEmpty();
       table.row(
-          broker.path("nodeId").asText(),
-          broker.path("host").asText() + ":" + broker.path("port").asText(),
-          broker.path("version").asText(),
+          broker.nodeId(),
+          broker.host() + ":" + broker.port(),
+          broker.version(),
           String.join(" ", leads),
           String.join(" ", follows),
           String.join(" ", unwell));
@@ -57,7 +56,7 @@ public final class Status implements Runnable {
           String.join(", ", leaderless));
     else if (isAnyUnhealthy)
       output.say("Some replicas are unhealthy. Run 'skep cluster' for details.");
-    int away = answer.path("clusterSize").asInt() - answer.path("brokers").size();
+    long away = answer.clusterSize() - answer.brokers().size();
     if (away > 0)
       output.say(
           "%d %s away: skep cluster tells more", away, away == 1 ? "broker is" : "brokers are");

@@ -1,6 +1,7 @@
 package io.skep.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.StoredBackup;
 import io.skep.cli.connection.Monitoring;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -40,10 +41,10 @@ public final class TakeBackup implements Runnable {
     ShowBackups.showComplete(await(backupId), output);
   }
 
-  private JsonNode await(long backupId) {
+  private StoredBackup await(long backupId) {
     while (true) {
-      JsonNode backup = monitoring.send("GET", "/backups/" + backupId, null);
-      if (!backup.path("state").asText().equals("IN_PROGRESS")) return backup;
+      var backup = new StoredBackup(monitoring.send("GET", "/backups/" + backupId, null));
+      if (!backup.state().equals("IN_PROGRESS")) return backup;
       try {
         Thread.sleep(LOOK_MS);
       } catch (InterruptedException e) {

@@ -1,6 +1,7 @@
 package io.skep.cli.definition;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.DecisionInstance;
+import io.skep.api.model.EvaluatedDecision;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
 import java.util.StringJoiner;
@@ -9,35 +10,38 @@ import java.util.StringJoiner;
 final class DecisionReport {
   private DecisionReport() {}
 
-  /// @param decision of an evaluation's answer, or of the history
-  static void of(JsonNode decision, Output output) {
-    String failure = Output.text(decision, "evaluationFailure");
-    long version = decision.path("decisionDefinitionVersion").asLong();
+  /// Prints a decision of the history.
+  static void of(DecisionInstance decision, Output output) {
+    of(
+        new EvaluatedDecision(decision.json()),
+        decision.result(),
+        decision.evaluationFailure(),
+        output);
+  }
+
+  /// @param failure empty if it has a result
+  static void of(EvaluatedDecision decision, String result, String failure, Output output) {
+    long version = decision.decisionDefinitionVersion();
     output.say(
         "%s%s: %s",
-        Table.whole(Output.text(decision, "decisionDefinitionId")),
+        Table.whole(decision.decisionDefinitionId()),
         version < 1 ? "" : ", version " + version,
-        failure.isEmpty()
-            ? Output.text(decision, decision.has("output") ? "output" : "result")
-            : "failed");
+        failure.isEmpty() ? result : "failed");
     output.lines(2, failure);
-    for (JsonNode input : decision.path("evaluatedInputs"))
-      output.say("  input %s", assignment(input, "input"));
-    for (JsonNode rule : decision.path("matchedRules")) {
+    for (var input : decision.evaluatedInputs())
+      output.say("  input %s", assignment(input.inputName(), input.inputId(), input.inputValue()));
+    for (var rule : decision.matchedRules()) {
       var outputs = new StringJoiner(", ");
-      for (JsonNode each : rule.path("evaluatedOutputs")) outputs.add(assignment(each, "output"));
-      output.say("  rule %s: %s", Output.text(rule, "ruleIndex"), outputs);
+      for (var each : rule.evaluatedOutputs())
+        outputs.add(assignment(each.outputName(), each.outputId(), each.outputValue()));
+      output.say("  rule %s: %s", rule.ruleIndex(), outputs);
     }
-    boolean isTable = Output.text(decision, "decisionDefinitionType").equals("DECISION_TABLE");
-    if (isTable && failure.isEmpty() && decision.path("matchedRules").isEmpty())
+    boolean isTable = decision.decisionDefinitionType().equals("DECISION_TABLE");
+    if (isTable && failure.isEmpty() && decision.matchedRules().isEmpty())
       output.say("  no rule matched");
   }
 
-  private static String assignment(JsonNode item, String kind) {
-    String name = Output.text(item, kind + "Name");
-    return Table.whole(
-        (name.isEmpty() ? Output.text(item, kind + "Id") : name)
-            + " = "
-            + Output.text(item, kind + "Value"));
+  private static String assignment(String name, String id, String value) {
+    return Table.whole((name.isEmpty() ? id : name) + " = " + value);
   }
 }

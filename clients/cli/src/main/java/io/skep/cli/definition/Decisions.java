@@ -1,9 +1,10 @@
 package io.skep.cli.definition;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.api.Search;
+import io.skep.api.model.DecisionInstance;
+import io.skep.api.model.DecisionInstancePage;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -47,61 +48,59 @@ public final class Decisions implements Runnable {
   }
 
   private void list() {
-    JsonNode answer =
+    var answer =
         new Search("decision-instances")
             .where("decisionDefinitionId", which)
             .where("processInstanceKey", instance == null ? null : instance.toString())
             .where("state", failed ? "FAILED" : null)
             .newestFirst("evaluationDate")
             .limit(limit)
-            .ask(server);
+            .ask(server, DecisionInstancePage::new);
     var table = new Table("KEY", "DECISION", "VERSION", "TIME", "INSTANCE", "RULES", "RESULT");
-    for (JsonNode item : answer.path("items")) {
+    for (var item : answer.items()) {
       addDetails(item);
       var rules = new StringJoiner(", ");
-      item.path("matchedRules").forEach(rule -> rules.add(Output.text(rule, "ruleIndex")));
-      String failure = Output.text(item, "evaluationFailure");
+      item.matchedRules().forEach(rule -> rules.add(String.valueOf(rule.ruleIndex())));
+      String failure = item.evaluationFailure();
       table.row(
-          Output.text(item, "decisionEvaluationInstanceKey"),
-          Output.text(item, "decisionDefinitionId"),
-          Output.text(item, "decisionDefinitionVersion"),
-          Output.text(item, "evaluationDate"),
-          item.path("processInstanceKey").asLong() > 0
-              ? Output.text(item, "processInstanceKey")
-              : "",
+          item.decisionEvaluationInstanceKey(),
+          item.decisionDefinitionId(),
+          item.decisionDefinitionVersion(),
+          item.evaluationDate(),
+          item.processInstanceKey().matches("[1-9]\\d*") ? item.processInstanceKey() : "",
           rules.toString(),
-          failure.isEmpty() ? Output.text(item, "result") : "failed: " + failure);
+          failure.isEmpty() ? item.result() : "failed: " + failure);
     }
-    output.page(answer, table, "There are no such evaluations");
+    output.page(answer, answer.page(), table, "There are no such evaluations");
   }
 
   /// With all decisions that were evaluated together, each after those that it requires.
   private void show(String key) {
-    ArrayNode found =
+    var found =
         new Search("decision-instances")
             .where("decisionEvaluationKey", key.split("-", 2)[0])
-            .all(server);
+            .all(server, DecisionInstance::new);
     if (found.isEmpty())
       throw new Problem(
           "Expected an evaluation with the key %s, but there is none. 'skep decisions' lists them"
               .formatted(key));
-    ObjectNode answer = found.objectNode();
-    ArrayNode items = answer.putArray("items");
-    found.valueStream().sorted(Comparator.comparingInt(Decisions::number)).forEach(items::add);
+    var items = found.stream().sorted(Comparator.comparingInt(Decisions::number)).toList();
+    ObjectNode answer = Json.object().set("items", Json.array(items));
     items.forEach(this::addDetails);
     if (!output.tookJson(answer)) items.forEach(item -> DecisionReport.of(item, output));
   }
 
-  private static int number(JsonNode item) {
-    String key = Output.text(item, "decisionEvaluationInstanceKey");
+  private static int number(DecisionInstance item) {
+    String key = item.decisionEvaluationInstanceKey();
     return Integer.parseInt(key.substring(key.indexOf('-') + 1));
   }
 
   /// A search leaves out inputs and rules.
-  private void addDetails(JsonNode item) {
-    String path = "/decision-instances/" + Output.text(item, "decisionEvaluationInstanceKey");
+  private void addDetails(DecisionInstance item) {
+    String path = "/decision-instances/" + item.decisionEvaluationInstanceKey();
     try {
-      if (server.get(path) instanceof ObjectNode details) ((ObjectNode) item).setAll(details);
+      if (server.get(path) instanceof ObjectNode details)
+        ((ObjectNode) item.json()).setAll(details);
     } catch (Problem.Refusal e) {
       // It may have expired since the search.
       if (!e.isNotFound()) throw e;

@@ -1,7 +1,8 @@
 package io.skep.cli.definition;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.Multipart;
+import io.skep.api.model.Deployed;
+import io.skep.api.model.Deployment;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,14 +24,6 @@ import picocli.CommandLine.Parameters;
     description = "Deploys processes, decisions and forms, all of them or none.")
 public final class Deploy implements Runnable {
   private static final List<String> ENDINGS = List.of(".bpmn", ".dmn", ".form");
-
-  /// What a deployment may hold, the name of its key, and the name by which people know it.
-  private static final Map<String, String> KINDS =
-      Map.of(
-          "processDefinition", "processDefinitionId",
-          "decisionDefinition", "decisionDefinitionId",
-          "form", "formId",
-          "resource", "resourceId");
 
   @Parameters(
       arity = "1..*",
@@ -55,28 +47,31 @@ public final class Deploy implements Runnable {
             "Expected to read '%s', but %s".formatted(file, Problem.reason(e)));
       }
     }
-    JsonNode answer = server.upload("/deployments", upload);
+    var answer = new Deployment(server.upload("/deployments", upload));
     if (output.tookJson(answer)) return;
     var table = new Table("DEPLOYED", "VERSION", "KEY");
-    for (JsonNode one : answer.path("deployments"))
-      KINDS.forEach(
-          (kind, id) -> {
-            JsonNode made = one.path(kind);
-            if (!made.isObject()) return;
-            String version = made.path("processDefinitionVersion").asText("");
-            table.row(
-                made.path(id).asText(),
-                version.isEmpty() ? made.path("version").asText() : version,
-                made.path(kind + "Key").asText());
-          });
+    for (var one : answer.deployments()) addRow(table, one);
     output.table(table);
-    for (JsonNode warning : answer.path("warnings"))
+    for (var warning : answer.warnings())
       output.warn(
           "Warning: element %s of %s: %s"
-              .formatted(
-                  Output.text(warning, "elementId"),
-                  Output.text(warning, "processDefinitionId"),
-                  Output.text(warning, "message")));
+              .formatted(warning.elementId(), warning.processDefinitionId(), warning.message()));
+  }
+
+  private static void addRow(Table table, Deployed one) {
+    var process = one.processDefinition();
+    var decision = one.decisionDefinition();
+    var file = one.resource();
+    if (one.hasProcessDefinition())
+      table.row(
+          process.processDefinitionId(),
+          process.processDefinitionVersion(),
+          process.processDefinitionKey());
+    if (one.hasDecisionDefinition())
+      table.row(
+          decision.decisionDefinitionId(), decision.version(), decision.decisionDefinitionKey());
+    if (one.hasForm()) table.row(one.form().formId(), one.form().version(), one.form().formKey());
+    if (one.hasResource()) table.row(file.resourceId(), file.version(), file.resourceKey());
   }
 
   private List<Path> all() {

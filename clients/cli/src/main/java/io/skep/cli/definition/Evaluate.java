@@ -1,8 +1,9 @@
 package io.skep.cli.definition;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
+import io.skep.api.model.DecisionEvaluation;
+import io.skep.api.model.ExpressionEvaluation;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.argument.Values;
 import io.skep.cli.batch.Change;
@@ -27,35 +28,36 @@ public final class Evaluate implements Runnable {
 
   @Override
   public void run() {
-    ObjectNode body = JsonNodeFactory.instance.objectNode().put("tenantId", tenant.id());
+    ObjectNode body = Json.object().put("tenantId", tenant.id());
     body.set("variables", variables.read());
     if (what.startsWith("=")) expression(body);
     else decision(body);
   }
 
   private void expression(ObjectNode body) {
-    JsonNode answer = server.post("/expression/evaluation", body.put("expression", what));
+    var answer =
+        new ExpressionEvaluation(
+            server.post("/expression/evaluation", body.put("expression", what)));
     if (output.tookJson(answer)) return;
-    output.say("%s", answer.path("result").toPrettyString());
-    for (JsonNode warning : answer.path("warnings"))
-      output.warn("Warning: " + Output.text(warning, "message"));
+    output.say("%s", answer.result().toPrettyString());
+    for (var warning : answer.warnings()) output.warn("Warning: " + warning.message());
   }
 
   private void decision(ObjectNode body) {
     body.put(Change.isKey(what) ? "decisionDefinitionKey" : "decisionDefinitionId", what);
-    JsonNode answer;
+    DecisionEvaluation answer;
     try {
-      answer = server.post("/decision-definitions/evaluation", body);
+      answer = new DecisionEvaluation(server.post("/decision-definitions/evaluation", body));
     } catch (Problem.Refusal e) {
       if (what.matches("[\\p{L}\\w.-]+")) throw e;
       throw new Problem(e.getMessage() + ". An expression begins with =", e);
     }
-    String failed = Output.text(answer, "failedDecisionDefinitionId");
-    String failure = Output.text(answer, "failureMessage");
+    String failed = answer.failedDecisionDefinitionId();
+    String failure = answer.failureMessage();
     if (!output.tookJson(answer))
-      for (JsonNode decision : answer.path("evaluatedDecisions"))
-        if (!Output.text(decision, "decisionDefinitionId").equals(failed))
-          DecisionReport.of(decision, output);
+      for (var decision : answer.evaluatedDecisions())
+        if (!decision.decisionDefinitionId().equals(failed))
+          DecisionReport.of(decision, decision.output(), "", output);
     if (!failure.isEmpty()) throw new Problem(failure);
   }
 }

@@ -1,11 +1,10 @@
 package io.skep.cli.definition;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.Search;
+import io.skep.api.model.ProcessDefinitionPage;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,12 +27,15 @@ public final class Processes implements Runnable {
     var search =
         new Search("process-definitions").sorted("processDefinitionId", "ASC").limit(limit);
     if (!allVersions) search.where("isLatestVersion", true);
-    JsonNode answer = search.ask(server);
+    var answer = search.ask(server, ProcessDefinitionPage::new);
     var table = new Table("PROCESS", "VERSION", "NAME", "FILE", "KEY");
-    Output.fill(
-        table,
-        answer,
-        List.of("processDefinitionId", "version", "name", "resourceName", "processDefinitionKey"));
-    output.page(answer, table, "Nothing is deployed: skep deploy FILE");
+    for (var item : answer.items())
+      table.row(
+          item.processDefinitionId(),
+          item.version(),
+          item.name(),
+          item.resourceName(),
+          item.processDefinitionKey());
+    output.page(answer, answer.page(), table, "Nothing is deployed: skep deploy FILE");
   }
 }

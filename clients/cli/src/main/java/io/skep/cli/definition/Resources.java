@@ -1,7 +1,8 @@
 package io.skep.cli.definition;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.Search;
+import io.skep.api.model.DeployedFile;
+import io.skep.api.model.DeployedFilePage;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -70,28 +71,27 @@ public final class Resources implements Runnable {
     if (kind != null && !KINDS.contains(kind.toLowerCase(Locale.ROOT)))
       throw new Problem.Misuse(
           "Expected one of %s as --kind, but got '%s'".formatted(String.join(", ", KINDS), kind));
-    JsonNode answer =
+    var answer =
         new Search("deployed-files")
             .where("resourceId", id)
             .where("kind", kind == null ? null : kind.toUpperCase(Locale.ROOT))
             .newestFirst("resourceKey")
             .limit(limit)
-            .ask(server);
+            .ask(server, DeployedFilePage::new);
     var table = new Table("KIND", "ID", "VERSION", "STATE", "FILE", "DEPLOYED", "BY", "KEY");
-    Output.fill(
-        table,
-        answer,
-        List.of(
-            "kind",
-            "resourceId",
-            "version",
-            "state",
-            "resourceName",
-            "deploymentTime",
-            "deployedBy",
-            "resourceKey"));
+    for (var item : answer.items())
+      table.row(
+          item.kind(),
+          item.resourceId(),
+          item.version(),
+          item.state(),
+          item.resourceName(),
+          item.deploymentTime(),
+          item.deployedBy(),
+          item.resourceKey());
     output.page(
         answer,
+        answer.page(),
         table,
         id == null && kind == null
             ? "Nothing is deployed: skep deploy FILE"
@@ -99,10 +99,9 @@ public final class Resources implements Runnable {
   }
 
   private void download(String path) {
-    JsonNode found = server.get(path);
+    var found = new DeployedFile(server.get(path));
     Path place = to == null ? Path.of("") : to;
-    Path file =
-        Files.isDirectory(place) ? within(place, found.path("resourceName").asText()) : place;
+    Path file = Files.isDirectory(place) ? within(place, found.resourceName()) : place;
     byte[] content = server.file(path + "/content");
     try {
       Files.write(file, content, StandardOpenOption.CREATE_NEW);

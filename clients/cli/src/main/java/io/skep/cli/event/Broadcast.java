@@ -1,7 +1,7 @@
 package io.skep.cli.event;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.api.Json;
+import io.skep.api.model.BroadcastSignal;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.argument.Values;
 import io.skep.cli.connection.Server;
@@ -22,11 +22,11 @@ public final class Broadcast implements Runnable {
 
   @Override
   public void run() {
-    var body = JsonNodeFactory.instance.objectNode();
+    var body = Json.object();
     body.put("signalName", name);
     body.put("tenantId", tenant.id());
     body.set("variables", variables.read());
-    JsonNode answer = server.post("/signals/broadcast", body);
-    if (!output.tookJson(answer)) output.say("Broadcast %s", answer.path("signalKey").asText());
+    var answer = new BroadcastSignal(server.post("/signals/broadcast", body));
+    if (!output.tookJson(answer)) output.say("Broadcast %s", answer.signalKey());
   }
 }

@@ -1,7 +1,8 @@
 package io.skep.cli.event;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.api.Json;
+import io.skep.api.model.TriggeredTimer;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import picocli.CommandLine.Command;
@@ -15,9 +16,8 @@ public final class Fire implements Runnable {
 
   @Override
   public void run() {
-    JsonNode answer =
-        selection.apply("trigger", JsonNodeFactory.instance.objectNode(), "Fire", server, output);
+    JsonNode answer = selection.apply("trigger", Json.object(), "Fire", server, output);
     if (answer != null)
-      output.say("Fired the timer in instance %s", Output.text(answer, "processInstanceKey"));
+      output.say("Fired the timer in instance %s", new TriggeredTimer(answer).processInstanceKey());
   }
 }

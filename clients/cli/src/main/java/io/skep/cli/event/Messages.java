@@ -1,12 +1,13 @@
 package io.skep.cli.event;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.Search;
+import io.skep.api.model.MessageDiagnosis;
+import io.skep.api.model.MessagePage;
+import io.skep.api.model.MessageSubscriptionPage;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,85 +59,82 @@ public final class Messages implements Runnable {
     if (subscriptions && state != null)
       throw new Problem.Misuse(
           "Expected --state or --subscriptions, but there are both: only messages have these states");
-    if (why != null) explain(server.get("/messages/" + why + "/diagnosis"));
+    if (why != null) explain(new MessageDiagnosis(server.get("/messages/" + why + "/diagnosis")));
     else if (subscriptions) listSubscriptions();
     else listMessages();
   }
 
   private void listMessages() {
-    JsonNode answer =
+    var answer =
         new Search("messages")
             .where("name", name)
             .where("correlationKey", correlationKey)
             .where("state", state == null ? null : state.name())
             .newestFirst("publishDate")
             .limit(limit)
-            .ask(server);
+            .ask(server, MessagePage::new);
     var table =
         new Table("MESSAGE", "NAME", "CORRELATION KEY", "ID", "STATE", "PUBLISHED", "KEPT UNTIL");
-    Output.fill(
-        table,
-        answer,
-        List.of(
-            "messageKey",
-            "name",
-            "correlationKey",
-            "messageId",
-            "state",
-            "publishDate",
-            "deadline"));
-    output.page(answer, table, "There are no such messages");
+    for (var item : answer.items())
+      table.row(
+          item.messageKey(),
+          item.name(),
+          item.correlationKey(),
+          item.messageId(),
+          item.state(),
+          item.publishDate(),
+          item.deadline());
+    output.page(answer, answer.page(), table, "There are no such messages");
   }
 
   private void listSubscriptions() {
-    JsonNode answer =
+    var answer =
         new Search("message-subscriptions")
             .where("messageName", name)
             .where("correlationKey", correlationKey)
             .where("isOpen", true)
             .newestFirst("lastUpdatedDate")
             .limit(limit)
-            .ask(server);
+            .ask(server, MessageSubscriptionPage::new);
     var table = new Table("NAME", "CORRELATION KEY", "PROCESS", "ELEMENT", "INSTANCE", "SINCE");
-    Output.fill(
-        table,
-        answer,
-        List.of(
-            "messageName",
-            "correlationKey",
-            "processDefinitionId",
-            "elementId",
-            "processInstanceKey",
-            "lastUpdatedDate"));
-    output.page(answer, table, "No instance waits for such a message");
+    for (var item : answer.items())
+      table.row(
+          item.messageName(),
+          item.correlationKey(),
+          item.processDefinitionId(),
+          item.elementId(),
+          item.processInstanceKey(),
+          item.lastUpdatedDate());
+    output.page(answer, answer.page(), table, "No instance waits for such a message");
   }
 
-  private void explain(JsonNode answer) {
+  private void explain(MessageDiagnosis answer) {
     if (output.tookJson(answer)) return;
-    JsonNode message = answer.path("message");
+    var message = answer.message();
     output.say(
         "Message '%s' with correlation key '%s', published %s: %s",
-        message.path("name").asText(),
-        message.path("correlationKey").asText(),
-        Output.text(message, "publishDate"),
-        Output.text(message, "state"));
-    for (JsonNode each : answer.path("correlations")) output.say("Went to %s", place(each));
-    if (message.path("state").asText().equals("CORRELATED")) return;
-    JsonNode nearest = answer.path("nearest");
-    if (!nearest.isObject()) {
+        message.name(),
+        message.correlationKey(),
+        Output.text(message.publishDate()),
+        message.state());
+    for (var each : answer.correlations())
+      sayPlace("Went to", each.elementId(), each.processDefinitionId(), each.processInstanceKey());
+    if (message.state().equals("CORRELATED")) return;
+    var nearest = answer.nearest();
+    if (!answer.hasNearest()) {
       output.say("No subscription or start event has a similar name or this correlation key");
       return;
     }
-    output.say("Nearest is %s", place(nearest));
-    for (JsonNode difference : nearest.path("differences"))
-      output.say("  %s", difference.path("text").asText());
+    sayPlace(
+        "Nearest is",
+        nearest.elementId(),
+        nearest.processDefinitionId(),
+        nearest.processInstanceKey());
+    for (var difference : nearest.differences()) output.say("  %s", difference.text());
   }
 
-  private static String place(JsonNode item) {
-    String element =
-        "'%s' of '%s'"
-            .formatted(Output.text(item, "elementId"), Output.text(item, "processDefinitionId"));
-    String instance = Output.text(item, "processInstanceKey");
-    return instance.isEmpty() ? "the start event " + element : element + " in instance " + instance;
+  private void sayPlace(String lead, String element, String process, String instance) {
+    if (instance.isEmpty()) output.say("%s the start event '%s' of '%s'", lead, element, process);
+    else output.say("%s '%s' of '%s' in instance %s", lead, element, process, instance);
   }
 }

@@ -1,7 +1,7 @@
 package io.skep.cli.event;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.api.Json;
+import io.skep.api.model.PublishedMessage;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.argument.Values;
 import io.skep.cli.connection.Server;
@@ -45,14 +45,14 @@ public final class Publish implements Runnable {
 
   @Override
   public void run() {
-    var body = JsonNodeFactory.instance.objectNode();
+    var body = Json.object();
     body.put("name", name).put("correlationKey", correlationKey);
     body.put("timeToLive", keepSeconds * 1000);
     if (id != null) body.put("messageId", id);
     if (businessId != null) body.put("businessId", businessId);
     body.put("tenantId", tenant.id());
     body.set("variables", variables.read());
-    JsonNode answer = server.post("/messages/publication", body);
-    if (!output.tookJson(answer)) output.say("Published %s", answer.path("messageKey").asText());
+    var answer = new PublishedMessage(server.post("/messages/publication", body));
+    if (!output.tookJson(answer)) output.say("Published %s", answer.messageKey());
   }
 }

@@ -1,8 +1,9 @@
 package io.skep.cli.event;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
+import io.skep.api.model.RescheduledTimer;
 import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -37,11 +38,12 @@ public final class Reschedule implements Runnable {
   public void run() {
     JsonNode answer = selection.apply("rescheduling", change(), "Reschedule", server, output);
     if (answer != null)
-      output.say("Rescheduled the timer; its key is now %s", Output.text(answer, "timerKey"));
+      output.say(
+          "Rescheduled the timer; its key is now %s", new RescheduledTimer(answer).timerKey());
   }
 
   private ObjectNode change() {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    ObjectNode body = Json.object();
     if (to != null && by == null) return body.put("dueDate", TimerFilter.time("--to", to));
     if (by == null || to != null)
       throw new Problem.Misuse(

@@ -3,13 +3,11 @@ package io.skep.cli.event;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Search;
-import io.skep.cli.batch.Batch;
+import io.skep.api.model.TimerPage;
+import io.skep.cli.batch.Confirmation;
 import io.skep.cli.batch.FilterReading;
-import io.skep.cli.batch.Operation;
 import io.skep.cli.connection.Server;
-import io.skep.cli.output.Keyboard;
 import io.skep.cli.output.Output;
-import io.skep.cli.output.Problem;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,19 +32,7 @@ public final class TimerSelection {
   @Option(names = "--all", description = "All timers, in place of a key or a filter")
   private boolean all;
 
-  @Option(
-      names = {"--yes", "-y"},
-      description = "Does not ask before it acts by a filter; needed without a terminal")
-  private boolean yes;
-
-  @Option(names = "--detach", description = "Begins the operation and does not wait for its end")
-  private boolean detach;
-
-  private Keyboard keyboard = Keyboard.ofProcess();
-
-  public void use(Keyboard keyboard) {
-    this.keyboard = keyboard;
-  }
+  @Mixin private Confirmation confirmation;
 
   /// Changes them, and tells of it if they are selected by a filter.
   ///
@@ -57,31 +43,20 @@ public final class TimerSelection {
       String call, ObjectNode body, String verb, Server server, Output output) {
     ObjectNode conditions = filter.read(process);
     boolean hasFilter = all || !conditions.isEmpty();
-    if (hasFilter == (key != null))
-      throw new Problem.Misuse(
-          "Expected either a KEY or a filter such as --process ID or --all, but got "
-              + (hasFilter ? "both" : "neither"));
+    Confirmation.check("timers", key != null, hasFilter, !all && FilterReading.isOpen(conditions));
     if (key != null) {
       JsonNode answer = server.post("/timers/%d/%s".formatted(key, call), body);
       return output.tookJson(answer) ? null : answer;
     }
-    if (!all && Batch.isOpen(conditions))
-      throw new Problem.Misuse(
-          "Expected a filter that selects some timers, but it would take any. Add --all if that is meant");
-    JsonNode page = new Search("timers").matching(conditions).limit(1).ask(server).path("page");
-    long count = page.path("totalItems").asLong();
-    if (count == 0) {
-      if (!output.tookJson(body.objectNode().put("operationsTotalCount", 0)))
-        output.say("Nothing to do: the filter finds no timers");
-      FilterReading.print(conditions, output);
+    var page =
+        new Search("timers").matching(conditions).limit(1).ask(server, TimerPage::new).page();
+    if (page.totalItems() == 0) {
+      Confirmation.reportNone("timers", conditions, output);
       return null;
     }
-    String more = page.path("hasMoreTotalItems").asBoolean() ? "more than " : "";
-    String question = "%s %s%s".formatted(verb, more, Operation.counted(count, "timer"));
-    if (yes) FilterReading.print(conditions, output);
-    else Batch.confirm(question, conditions, keyboard, output);
+    confirmation.ask(() -> verb + " " + Confirmation.counted(page, "timer"), conditions, output);
     JsonNode begun = server.post("/timers/" + call, body.set("filter", conditions));
-    Batch.follow(begun, detach, server, output);
+    confirmation.follow(begun, server, output);
     return null;
   }
 }

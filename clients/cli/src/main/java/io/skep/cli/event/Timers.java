@@ -1,7 +1,8 @@
 package io.skep.cli.event;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.Search;
+import io.skep.api.model.Timer;
+import io.skep.api.model.TimerPage;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
@@ -39,33 +40,31 @@ public final class Timers implements Runnable {
 
   @Override
   public void run() {
-    JsonNode answer =
+    var answer =
         new Search("timers")
             .matching(filter.read(process))
             .sorted("dueDate", "ASC")
             .limit(limit)
-            .ask(server);
+            .ask(server, TimerPage::new);
     var table = new Table("DUE", "TYPE", "PROCESS", "ELEMENT", "INSTANCE", "FIRES", "KEY");
-    for (JsonNode timer : answer.path("items"))
+    for (var timer : answer.items())
       table.row(
-          Output.text(timer, "dueDate"),
-          Output.text(timer, "type"),
-          Output.text(timer, "processDefinitionId"),
-          Output.text(timer, "elementId"),
-          Output.text(timer, "processInstanceKey"),
+          timer.dueDate(),
+          timer.type(),
+          timer.processDefinitionId(),
+          timer.elementId(),
+          timer.processInstanceKey(),
           fires(timer),
-          Output.text(timer, "timerKey"));
-    output.page(answer, table, "There are no such timers");
+          timer.timerKey());
+    output.page(answer, answer.page(), table, "There are no such timers");
   }
 
-  private static String fires(JsonNode timer) {
-    long times = timer.path("repetitions").asLong();
+  private static String fires(Timer timer) {
+    long times = timer.repetitions();
     String often =
         times == 1
             ? "once"
-            : "%s (%s)"
-                .formatted(
-                    times < 0 ? "for ever" : times + " times", Output.text(timer, "interval"));
-    return timer.path("isSuspended").asBoolean() ? often + ", when resumed" : often;
+            : "%s (%s)".formatted(times < 0 ? "for ever" : times + " times", timer.interval());
+    return timer.isSuspended() ? often + ", when resumed" : often;
   }
 }

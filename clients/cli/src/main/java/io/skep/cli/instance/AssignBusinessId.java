@@ -1,6 +1,6 @@
 package io.skep.cli.instance;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.api.Json;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
@@ -23,7 +23,7 @@ public final class AssignBusinessId implements Runnable {
 
   @Override
   public void run() {
-    var body = JsonNodeFactory.instance.objectNode().put("businessId", businessId);
+    var body = Json.object().put("businessId", businessId);
     var answer = server.post("/process-instances/" + key + "/business-id-assignment", body);
     if (!output.tookJson(answer))
       output.say("Instance %d has the business id %s", key, Table.whole(businessId));

@@ -1,8 +1,12 @@
 package io.skep.cli.instance;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
+import io.skep.api.model.Erasure;
+import io.skep.api.model.ErasureExtent;
+import io.skep.api.model.ErasureStatus;
+import io.skep.api.model.UnerasedFile;
 import io.skep.cli.argument.Moments;
 import io.skep.cli.batch.Batch;
 import io.skep.cli.batch.FilterReading;
@@ -47,12 +51,16 @@ public final class Erase implements Runnable {
 
   @Override
   public void run() {
-    ObjectNode result = JsonNodeFactory.instance.objectNode();
+    ObjectNode result = Json.object();
     if (!status) {
-      ObjectNode body = JsonNodeFactory.instance.objectNode().set("filter", filter());
+      ObjectNode body = Json.object().set("filter", filter());
       if (dryRun) {
-        JsonNode extent = server.post(CALL + "/dry-run", body);
-        if (!output.tookJson(extent)) tell("Would erase " + instances(extent), extent);
+        var extent = extent(body);
+        if (!output.tookJson(extent))
+          tell(
+              "Would erase " + instances(extent),
+              extent.runningInstances(),
+              extent.sharedDocuments());
         FilterReading.print(conditions(body), output);
         return;
       }
@@ -61,16 +69,16 @@ public final class Erase implements Runnable {
       throw new Problem.Misuse(
           "Expected --status without instances or --dry-run: it is of all erasures");
     }
-    JsonNode left = readStatus();
-    if (!output.tookJson(result.setAll((ObjectNode) left))) tellStatus(left);
-    if (waits && !left.path("files").isEmpty())
+    ErasureStatus left = readStatus();
+    if (!output.tookJson(result.<JsonNode>setAll((ObjectNode) left.json()))) tellStatus(left);
+    if (waits && !left.files().isEmpty())
       throw new Problem(
           "Expected the values to have left all files by now, but see the list above");
   }
 
   private ObjectNode filter() {
     if (batch.isMeant(!keys.isEmpty())) return batch.filter().read();
-    ObjectNode filter = JsonNodeFactory.instance.objectNode();
+    ObjectNode filter = Json.object();
     var wanted = filter.putObject("processInstanceKey").putArray("$in");
     keys.forEach(key -> wanted.add(key.toString()));
     return filter;
@@ -82,96 +90,92 @@ public final class Erase implements Runnable {
   }
 
   private ObjectNode erase(ObjectNode body) {
-    batch.confirm(
-        () -> "Erase %s for good".formatted(instances(server.post(CALL + "/dry-run", body))),
-        conditions(body),
-        output);
-    JsonNode begun = server.post(CALL, body);
+    batch
+        .confirmation()
+        .ask(
+            () -> "Erase %s for good".formatted(instances(extent(body))), conditions(body), output);
+    var begun = new Erasure(server.post(CALL, body));
     if (!output.isJson()) {
       tell(
           "Erased %s and %s, by operation %s"
               .formatted(
-                  instances(begun),
-                  Operation.counted(begun.path("erasedDocuments").asLong(), "document"),
-                  Output.text(begun, "batchOperationKey")),
-          begun);
+                  Operation.counted(begun.erasedInstances(), "instance"),
+                  Operation.counted(begun.erasedDocuments(), "document"),
+                  begun.batchOperationKey()),
+          begun.runningInstances(),
+          begun.sharedDocuments());
     }
-    return (ObjectNode) begun;
+    return (ObjectNode) begun.json();
   }
 
-  private static String instances(JsonNode extent) {
-    return Operation.counted(extent.path("erasedInstances").asLong(), "instance");
+  private ErasureExtent extent(ObjectNode body) {
+    return new ErasureExtent(server.post(CALL + "/dry-run", body));
   }
 
-  private void tell(String what, JsonNode extent) {
+  private static String instances(ErasureExtent extent) {
+    return Operation.counted(extent.erasedInstances(), "instance");
+  }
+
+  private void tell(String what, long running, long shared) {
     output.say("%s", what);
-    long running = extent.path("runningInstances").asLong();
     if (running > 0)
       output.say(
           "Still running, and not erased: %s. Cancel them, and erase again",
           Operation.counted(running, "instance"));
-    long shared = extent.path("sharedDocuments").asLong();
+
     if (shared > 0)
       output.say(
           "Kept, as other instances or cluster variables refer to them: %s",
           Operation.counted(shared, "document"));
   }
 
-  private JsonNode readStatus() {
+  private ErasureStatus readStatus() {
     for (int looks = 1; ; looks++) {
-      JsonNode left = server.get("/personal-data/erasure");
+      var left = new ErasureStatus(server.get("/personal-data/erasure"));
       boolean isLate =
-          !left.hasNonNull("filesGoneBy")
-              || Instant.now().isAfter(Instant.parse(left.path("filesGoneBy").asText()));
-      if (!waits || isLate || left.path("files").isEmpty()) return left;
+          !left.hasFilesGoneBy() || Instant.now().isAfter(Instant.parse(left.filesGoneBy()));
+      if (!waits || isLate || left.files().isEmpty()) return left;
       Moments.pause(looks);
     }
   }
 
-  private void tellStatus(JsonNode left) {
-    JsonNode files = left.path("files");
-    if (!left.hasNonNull("erasedAt") && files.isEmpty()) {
+  private void tellStatus(ErasureStatus left) {
+    var files = left.files();
+    if (!left.hasErasedAt() && files.isEmpty()) {
       output.say("Nothing has been erased");
       return;
     }
     if (files.isEmpty()) {
       output.say(
-          "What was erased up to %s UTC is in no file of any broker",
-          Output.text(left, "erasedAt"));
+          "What was erased up to %s UTC is in no file of any broker", Output.text(left.erasedAt()));
     } else {
-      if (left.hasNonNull("filesGoneBy"))
+      if (left.hasFilesGoneBy())
         output.say(
             "The last log, state and record files with the values are gone by %s UTC, if all brokers run and exporters keep up",
-            Output.text(left, "filesGoneBy"));
+            Output.text(left.filesGoneBy()));
       if (status || waits) tellFiles(files);
       else output.say("'skep erase --status' tells what is left");
     }
     tellBackups(left);
   }
 
-  private void tellFiles(JsonNode files) {
+  private void tellFiles(List<UnerasedFile> files) {
     var table = new Table("BROKER", "PARTITION", "MAY STILL BE IN");
-    for (JsonNode each : files)
-      table.wholeRow(
-          Output.text(each, "brokerId"),
-          Output.text(each, "partitionId"),
-          Output.text(each, "what"));
+    for (var each : files) table.wholeRow(each.brokerId(), each.partitionId(), each.what());
     output.table(table);
   }
 
-  private void tellBackups(JsonNode left) {
+  private void tellBackups(ErasureStatus left) {
     String ids =
-        left.path("backups")
-            .valueStream()
-            .map(each -> Output.text(each, "backupId"))
+        left.backups().stream()
+            .map(each -> String.valueOf(each.backupId()))
             .collect(Collectors.joining(", "));
-    if (left.hasNonNull("backupsProblem"))
-      output.say("Backups cannot be listed: %s", Output.text(left, "backupsProblem"));
+    if (left.hasBackupsProblem()) output.say("Backups cannot be listed: %s", left.backupsProblem());
     else if (ids.isEmpty()) output.say("No backup has them");
-    else if (left.hasNonNull("backupsGoneBy"))
+    else if (left.hasBackupsGoneBy())
       output.say(
           "Backups that may have them: %s. The schedule deletes the last by %s UTC",
-          ids, Output.text(left, "backupsGoneBy"));
+          ids, Output.text(left.backupsGoneBy()));
     else
       output.say(
           "Backups that may have them: %s. No schedule deletes these: take a new one, then delete them",

@@ -1,10 +1,15 @@
 package io.skep.cli.instance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.api.Search;
+import io.skep.api.model.BatchOperationItem;
+import io.skep.api.model.ElementInstance;
+import io.skep.api.model.Incident;
+import io.skep.api.model.ProcessInstance;
+import io.skep.api.model.Variable;
+import io.skep.api.model.VariableValue;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
@@ -25,12 +30,14 @@ public final class History implements Runnable {
 
   @Override
   public void run() {
-    var timeline = new Timeline(server.get("/process-instances/" + key));
-    timeline.addElements(of("element-instances"));
-    timeline.addIncidents(of("incidents"));
-    timeline.addVariables(of("variables"), of("variable-values"));
-    timeline.addOperations(of("batch-operation-items"));
-    ObjectNode answer = JsonNodeFactory.instance.objectNode();
+    var timeline = new Timeline(new ProcessInstance(server.get("/process-instances/" + key)));
+    timeline.addElements(of("element-instances").all(server, ElementInstance::new));
+    timeline.addIncidents(of("incidents").all(server, Incident::new));
+    timeline.addVariables(
+        of("variables").all(server, Variable::new),
+        of("variable-values").all(server, VariableValue::new));
+    timeline.addOperations(of("batch-operation-items").all(server, BatchOperationItem::new));
+    ObjectNode answer = Json.object();
     ArrayNode items = answer.putArray("items");
     var table = new Table("TIME", "WHAT", "NAME", "DETAILS");
     for (Timeline.Entry entry : timeline.inOrder()) {
@@ -38,12 +45,12 @@ public final class History implements Runnable {
       item.put("time", entry.time().isEmpty() ? null : entry.time());
       item.put("kind", entry.kind()).put("name", entry.name()).put("details", entry.details());
       item.set("item", entry.item());
-      table.wholeRow(Output.text(item, "time"), entry.kind(), entry.name(), entry.details());
+      table.wholeRow(entry.time(), entry.kind(), entry.name(), entry.details());
     }
     if (!output.tookJson(answer)) output.table(table);
   }
 
-  private JsonNode of(String entity) {
-    return new Search(entity).where("processInstanceKey", key).all(server);
+  private Search of(String entity) {
+    return new Search(entity).where("processInstanceKey", key);
   }
 }

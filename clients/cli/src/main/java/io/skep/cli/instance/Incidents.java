@@ -1,11 +1,10 @@
 package io.skep.cli.instance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.Search;
+import io.skep.api.model.IncidentPage;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,26 +29,24 @@ public final class Incidents implements Runnable {
 
   @Override
   public void run() {
-    JsonNode answer =
+    var answer =
         new Search("incidents")
             .where("processDefinitionId", process)
             .where("processInstanceKey", instance)
             .where("state", all ? null : "ACTIVE")
             .newestFirst("creationTime")
             .limit(limit)
-            .ask(server);
+            .ask(server, IncidentPage::new);
     var table = new Table("KEY", "TYPE", "PROCESS", "ELEMENT", "INSTANCE", "SINCE", "MESSAGE");
-    Output.fill(
-        table,
-        answer,
-        List.of(
-            "incidentKey",
-            "errorType",
-            "processDefinitionId",
-            "elementId",
-            "processInstanceKey",
-            "creationTime",
-            "errorMessage"));
-    output.page(answer, table, "There are no incidents");
+    for (var item : answer.items())
+      table.row(
+          item.incidentKey(),
+          item.errorType(),
+          item.processDefinitionId(),
+          item.elementId(),
+          item.processInstanceKey(),
+          item.creationTime(),
+          item.errorMessage());
+    output.page(answer, answer.page(), table, "There are no incidents");
   }
 }

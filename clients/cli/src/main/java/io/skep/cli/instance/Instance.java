@@ -1,10 +1,13 @@
 package io.skep.cli.instance;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.api.Search;
+import io.skep.api.model.ElementInstance;
+import io.skep.api.model.Incident;
+import io.skep.api.model.ProcessInstance;
+import io.skep.api.model.Trace;
+import io.skep.api.model.Variable;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
@@ -41,132 +44,120 @@ public final class Instance implements Runnable {
 
   @Override
   public void run() {
-    JsonNode instance = server.get("/process-instances/" + key);
-    JsonNode active =
-        of("element-instances").where("state", "ACTIVE").sorted("startDate", "ASC").all(server);
-    JsonNode incidents =
-        new Search("process-instances/" + key + "/incidents").where("state", "ACTIVE").all(server);
-    JsonNode variables = variables();
-    JsonNode triggers = OtherTriggers.of(Long.toString(key), instance, active, server);
-    var all = JsonNodeFactory.instance.objectNode();
-    all.set("instance", instance);
-    all.set("activeElements", active);
-    all.set("incidents", incidents);
-    all.set("variables", variables);
-    all.set("otherTriggers", triggers);
+    var instance = new ProcessInstance(server.get("/process-instances/" + key));
+    var active =
+        of("element-instances")
+            .where("state", "ACTIVE")
+            .sorted("startDate", "ASC")
+            .all(server, ElementInstance::new);
+    var incidents =
+        new Search("process-instances/" + key + "/incidents")
+            .where("state", "ACTIVE")
+            .all(server, Incident::new);
+    List<Variable> variables = variables();
+    var triggers = OtherTriggers.of(Long.toString(key), instance, active, server);
+    var all = Json.object();
+    all.set("instance", instance.json());
+    all.set("activeElements", Json.array(active));
+    all.set("incidents", Json.array(incidents));
+    all.set("variables", Json.array(variables));
+    all.set("otherTriggers", Json.array(triggers));
     if (output.tookJson(all)) return;
     showHead(instance);
-    showFirst(
-        incidents.valueStream().toList(),
-        some -> some.forEach(each -> showIncident(each, variables)));
+    showFirst(incidents, some -> some.forEach(each -> showIncident(each, variables)));
     showWaits(instance, active, !incidents.isEmpty());
     showTable(
-        triggers.valueStream().toList(),
+        triggers,
         new Table("ALSO MOVED BY", "AT", "ON"),
-        item ->
-            List.of(
-                Output.text(item, "description"),
-                Output.text(item, "elementId"),
-                Output.text(item, "attachedTo")));
+        item -> List.of(item.description(), item.elementId(), item.attachedTo()));
     showVariables(variables, active);
   }
 
-  private JsonNode variables() {
-    ArrayNode variables = of("variables").sorted("name", "ASC").all(server);
-    for (JsonNode each : variables)
-      if (isAll && each.path("isTruncated").asBoolean()) {
-        JsonNode whole = server.get("/variables/" + Output.text(each, "variableKey"));
-        ((ObjectNode) each).put("isTruncated", false).set("value", whole.path("value"));
+  private List<Variable> variables() {
+    var variables = of("variables").sorted("name", "ASC").all(server, Variable::new);
+    for (var each : variables)
+      if (isAll && each.isTruncated()) {
+        var whole = new Variable(server.get("/variables/" + each.variableKey()));
+        ((ObjectNode) each.json()).put("isTruncated", false).put("value", whole.value());
       }
     return variables;
   }
 
-  private void showHead(JsonNode instance) {
-    String state = Output.words(instance, "state");
-    String end = Output.text(instance, "endDate");
+  private void showHead(ProcessInstance instance) {
+    String state = Output.words(instance.state());
+    String end = Output.text(instance.endDate());
     output.say(
         "%s, version %s: %s %s",
-        Table.whole(Output.text(instance, "processDefinitionId")),
-        Output.text(instance, "processDefinitionVersion"),
+        Table.whole(instance.processDefinitionId()),
+        instance.processDefinitionVersion(),
         state + (state.equals("suspended") ? ", started" : " since"),
-        end.isEmpty() ? Output.text(instance, "startDate") : end);
-    if (instance.hasNonNull("importSource"))
+        end.isEmpty() ? Output.text(instance.startDate()) : end);
+    if (instance.hasImportSource())
       output.say(
           "Imported from %s%s",
-          Table.whole(Output.text(instance, "importSource")),
-          instance.hasNonNull("importId")
-              ? ", as " + Table.whole(Output.text(instance, "importId"))
-              : "");
-    if (instance.hasNonNull("businessId"))
-      output.say("Business id: %s", Table.whole(Output.text(instance, "businessId")));
-    var tags = new StringJoiner(", ");
-    instance.path("tags").forEach(tag -> tags.add(tag.asText()));
-    if (tags.length() > 0) output.say("Tags: %s", Table.whole(tags.toString()));
-    if (instance.hasNonNull("traceId")) showTrace();
-    if (instance.hasNonNull("parentProcessInstanceKey"))
-      output.say("Called by instance %s", Output.text(instance, "parentProcessInstanceKey"));
+          Table.whole(instance.importSource()),
+          instance.hasImportId() ? ", as " + Table.whole(Output.text(instance.importId())) : "");
+    if (instance.hasBusinessId())
+      output.say("Business id: %s", Table.whole(Output.text(instance.businessId())));
+    if (!instance.tags().isEmpty())
+      output.say("Tags: %s", Table.whole(String.join(", ", instance.tags())));
+    if (instance.hasTraceId()) showTrace();
+    if (instance.hasParentProcessInstanceKey())
+      output.say("Called by instance %s", instance.parentProcessInstanceKey());
     if (state.equals("suspended")) output.say("Nothing moves it before 'skep resume %d'", key);
   }
 
   private void showTrace() {
-    JsonNode trace = server.get("/process-instances/" + key + "/trace");
-    String url = Output.text(trace, "url");
+    var trace = new Trace(server.get("/process-instances/" + key + "/trace"));
+    String url = trace.url();
     output.say(
         "Trace: %s%s",
-        Table.whole(Output.text(trace, "traceId")), url.isEmpty() ? "" : " at " + Table.whole(url));
+        Table.whole(trace.traceId()), url.isEmpty() ? "" : " at " + Table.whole(url));
   }
 
   /// The local variables say which item of a multi-instance it is.
-  private void showIncident(JsonNode incident, JsonNode variables) {
-    String in = Output.text(incident, "processInstanceKey");
+  private void showIncident(Incident incident, List<Variable> variables) {
+    String in = incident.processInstanceKey();
     output.say(
         "%nIncident %s at %s%s: %s since %s",
-        Output.text(incident, "incidentKey"),
-        Table.whole(Output.text(incident, "elementId")),
+        incident.incidentKey(),
+        Table.whole(incident.elementId()),
         in.equals(Long.toString(key)) ? "" : " in the called instance " + in,
-        Output.text(incident, "errorType"),
-        Output.text(incident, "creationTime"));
-    String scope = Output.text(incident, "elementInstanceKey");
+        incident.errorType(),
+        Output.text(incident.creationTime()));
+    String scope = incident.elementInstanceKey();
     var locals = new StringJoiner(", ");
-    for (JsonNode each : variables)
-      if (Output.text(each, "scopeKey").equals(scope) && !isOfProcess(each))
-        locals.add(Table.printable(Output.text(each, "name") + "=" + Output.text(each, "value")));
+    for (var each : variables)
+      if (each.scopeKey().equals(scope) && !isOfProcess(each))
+        locals.add(Table.printable(each.name() + "=" + each.value()));
     if (locals.length() > 0) output.say("  with %s", locals);
-    output.lines(2, Output.text(incident, "errorMessage"));
+    output.lines(2, incident.errorMessage());
   }
 
-  private void showWaits(JsonNode instance, JsonNode active, boolean hasIncidents) {
+  private void showWaits(
+      ProcessInstance instance, List<ElementInstance> active, boolean hasIncidents) {
     String instanceKey = Long.toString(key);
     var waits = new WaitDescriptions(server, instanceKey);
     var table = new Table("WAITS AT", "FOR", "SINCE", "KEY");
     String listener = waits.ofProcess();
     if (!listener.isEmpty())
-      table.wholeRow(
-          Output.text(instance, "processDefinitionId"),
-          listener,
-          Output.text(instance, "startDate"),
-          instanceKey);
-    List<JsonNode> elements =
-        active
-            .valueStream()
-            .filter(item -> !Output.text(item, "type").equals("PROCESS"))
-            .sorted(Comparator.comparing(item -> !item.path("hasIncident").asBoolean()))
+      table.wholeRow(instance.processDefinitionId(), listener, instance.startDate(), instanceKey);
+    var elements =
+        active.stream()
+            .filter(item -> !item.type().equals("PROCESS"))
+            .sorted(Comparator.comparing(item -> !item.hasIncident()))
             .toList();
     showTable(
         elements,
         table,
         item ->
-            List.of(
-                Output.text(item, "elementId"),
-                waits.of(item),
-                Output.text(item, "startDate"),
-                Output.text(item, "elementInstanceKey")));
+            List.of(item.elementId(), waits.of(item), item.startDate(), item.elementInstanceKey()));
     boolean hasReason =
         hasIncidents
             || waits.hasAny()
             || elements.stream().anyMatch(item -> !waits.of(item).isEmpty());
     // A token at a join is no element instance, so no wait state names it.
-    if (!hasReason && Output.text(instance, "state").equals("ACTIVE"))
+    if (!hasReason && instance.state().equals("ACTIVE"))
       output.say(
           "%nNo element waits. If it stays so, tokens wait at a joining gateway for a branch that does not come:%n"
               + "skep modify %s --activate GATEWAY stands in for that branch.",
@@ -174,43 +165,44 @@ public final class Instance implements Runnable {
   }
 
   /// Those of the process come first, and are all shown.
-  private void showVariables(JsonNode variables, JsonNode active) {
+  private void showVariables(List<Variable> variables, List<ElementInstance> active) {
     var running = new HashSet<String>();
-    active.forEach(item -> running.add(Output.text(item, "elementInstanceKey")));
-    Function<JsonNode, List<String>> row =
+    active.forEach(item -> running.add(item.elementInstanceKey()));
+    Function<Variable, List<String>> row =
         item -> {
-          String scope = Output.text(item, "scopeKey");
+          String scope = item.scopeKey();
           return List.of(
-              Output.text(item, "name"),
-              Output.text(item, "value")
-                  + (item.path("isTruncated").asBoolean() ? "… (--all shows the rest)" : ""),
+              item.name(),
+              item.value() + (item.isTruncated() ? "… (--all shows the rest)" : ""),
               isOfProcess(item) ? "" : running.contains(scope) ? scope : scope + " (ended)");
         };
     var table = new Table("VARIABLE", "VALUE", "SCOPE");
-    variables.valueStream().filter(this::isOfProcess).map(row).forEach(table::wholeRow);
-    showTable(variables.valueStream().filter(item -> !isOfProcess(item)).toList(), table, row);
+    variables.stream()
+        .filter(this::isOfProcess)
+        .forEach(item -> table.wholeRow(row.apply(item).toArray()));
+    showTable(variables.stream().filter(item -> !isOfProcess(item)).toList(), table, row);
   }
 
-  private boolean isOfProcess(JsonNode variable) {
-    return variable.path("scopeKey").asLong() == key;
+  private boolean isOfProcess(Variable variable) {
+    return variable.scopeKey().equals(Long.toString(key));
   }
 
   private Search of(String entity) {
     return new Search(entity).where("processInstanceKey", key);
   }
 
-  private void showTable(List<JsonNode> items, Table table, Function<JsonNode, List<String>> row) {
+  private <T> void showTable(List<T> items, Table table, Function<T, List<String>> row) {
     showFirst(
         items,
         some -> {
-          some.stream().map(row).forEach(table::wholeRow);
+          some.forEach(item -> table.wholeRow(row.apply(item).toArray()));
           if (table.isEmpty()) return;
           output.say("");
           output.table(table);
         });
   }
 
-  private void showFirst(List<JsonNode> items, Consumer<List<JsonNode>> show) {
+  private <T> void showFirst(List<T> items, Consumer<List<T>> show) {
     int shown = isAll ? items.size() : Math.min(items.size(), SHOWN_ROWS);
     show.accept(items.subList(0, shown));
     if (shown < items.size()) output.say("and %,d more; --all shows them", items.size() - shown);

@@ -1,8 +1,9 @@
 package io.skep.cli.instance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Search;
+import io.skep.api.model.ProcessInstance;
+import io.skep.api.model.ProcessInstancePage;
 import io.skep.cli.argument.InstanceFilter;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -10,6 +11,7 @@ import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,40 +53,41 @@ public final class Instances implements Runnable {
             && !conditions.has("businessId")
             && !conditions.has("traceId")
             && !conditions.has("endDate");
-    JsonNode answer =
+    var answer =
         new Search("process-instances")
             .matching(conditions)
             .where("processDefinitionId", process)
             .where("state", isOfActive ? "ACTIVE" : null)
             .newestFirst("startDate")
             .limit(limit)
-            .ask(server);
+            .ask(server, ProcessInstancePage::new);
     output.page(
         answer,
-        table(answer.path("items")),
+        answer.page(),
+        table(answer.items()),
         "There are no such instances"
             + (isOfActive ? " that are active; --state ALL looks among all" : ""));
   }
 
-  private static Table table(JsonNode items) {
+  private static Table table(List<ProcessInstance> items) {
     var headings =
         new ArrayList<>(
             List.of("KEY", "PROCESS", "VERSION", "STATE", "INCIDENT", "STARTED", "ENDED"));
-    if (items.valueStream().anyMatch(item -> item.hasNonNull("businessId")))
-      headings.add("BUSINESS ID");
+    if (items.stream().anyMatch(ProcessInstance::hasBusinessId)) headings.add("BUSINESS ID");
     var table = new Table(headings.toArray(String[]::new));
-    for (JsonNode item : items)
+    for (var item : items)
       table.row(
-          List.of(
-                  Output.text(item, "processInstanceKey"),
-                  Output.text(item, "processDefinitionId"),
-                  Output.text(item, "processDefinitionVersion"),
-                  Output.text(item, "state"),
-                  item.path("hasIncident").asBoolean() ? "yes" : "",
-                  Output.text(item, "startDate"),
-                  Output.text(item, "endDate"),
-                  Output.text(item, "businessId"))
-              .subList(0, headings.size()));
+          Stream.of(
+                  item.processInstanceKey(),
+                  item.processDefinitionId(),
+                  item.processDefinitionVersion(),
+                  item.state(),
+                  item.hasIncident() ? "yes" : "",
+                  item.startDate(),
+                  item.endDate(),
+                  item.businessId())
+              .limit(headings.size())
+              .toArray());
     return table;
   }
 }

@@ -1,10 +1,11 @@
 package io.skep.cli.instance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.api.Search;
+import io.skep.api.model.ProcessDefinition;
+import io.skep.api.model.ProcessInstance;
 import io.skep.cli.batch.Action;
 import io.skep.cli.batch.Change;
 import io.skep.cli.connection.Server;
@@ -51,24 +52,20 @@ public final class Migrate implements Runnable {
       throw new Problem.Misuse(
           "Expected --process without * and --version in the filter: a mapping is for one version");
     @SuppressWarnings("NullAway") // A batch has a process.
-    JsonNode source =
+    Model source =
         change.isBatch()
-            ? definition(change.process(), change.version(), change.tenant())
-            : server.get("/process-instances/" + change.key());
-    String sourceId = Output.text(source, "processDefinitionId");
-    JsonNode target =
-        definition(
-            toProcess == null ? sourceId : toProcess, toVersion, Output.text(source, "tenantId"));
-    Set<String> inTarget = elementsOf(target);
+            ? new Model(definition(change.process(), change.version(), change.tenant()))
+            : new Model(new ProcessInstance(server.get("/process-instances/" + change.key())));
+    ProcessDefinition target =
+        definition(toProcess == null ? source.id() : toProcess, toVersion, source.tenant());
+    Set<String> inTarget = elementsOf(new Model(target));
     for (String id : elementsOf(source))
       if (inTarget.contains(id) && !mappings.containsValue(id)) mappings.putIfAbsent(id, id);
 
     ObjectNode plan = plan(target, mappings);
     String how =
         " to %s, version %s"
-            .formatted(
-                Table.printable(Output.text(target, "processDefinitionId")),
-                Output.text(target, "version"));
+            .formatted(Table.printable(target.processDefinitionId()), target.version());
     ObjectNode body = change.isBatch() ? change.batch().set("migrationPlan", plan) : plan;
     change.send(Action.MIGRATE, body, how, server, output);
   }
@@ -78,28 +75,37 @@ public final class Migrate implements Runnable {
   }
 
   /// Finds a version of a process; the newest if it is `null`.
-  private JsonNode definition(String id, @Nullable Long version, String tenant) {
+  private ProcessDefinition definition(String id, @Nullable Long version, String tenant) {
     Search search =
         new Search("process-definitions")
             .where("processDefinitionId", id)
             .where("tenantId", tenant);
     if (version != null) search.whereNumber("version", version);
-    JsonNode found = search.newestFirst("version").limit(1).ask(server).path("items").path(0);
-    if (!found.isMissingNode()) return found;
+    var found = search.newestFirst("version").first(server, ProcessDefinition::new);
+    if (found != null) return found;
     throw new Problem(
         "Expected %sprocess '%s', but there is none. 'skep processes --all-versions' lists them"
             .formatted(version == null ? "a " : "version " + version + " of ", id));
   }
 
-  private Set<String> elementsOf(JsonNode definition) {
-    String key = Output.text(definition, "processDefinitionKey");
-    byte[] file = server.file("/process-definitions/" + key + "/xml");
-    return ElementIds.of(file, Output.text(definition, "processDefinitionId"));
+  private Set<String> elementsOf(Model model) {
+    return ElementIds.of(server.file("/process-definitions/" + model.key() + "/xml"), model.id());
   }
 
-  private static ObjectNode plan(JsonNode target, Map<String, String> mappings) {
-    ObjectNode plan = JsonNodeFactory.instance.objectNode();
-    plan.put("targetProcessDefinitionKey", Output.text(target, "processDefinitionKey"));
+  /// A version of a process.
+  private record Model(String key, String id, String tenant) {
+    Model(ProcessDefinition version) {
+      this(version.processDefinitionKey(), version.processDefinitionId(), version.tenantId());
+    }
+
+    Model(ProcessInstance instance) {
+      this(instance.processDefinitionKey(), instance.processDefinitionId(), instance.tenantId());
+    }
+  }
+
+  private static ObjectNode plan(ProcessDefinition target, Map<String, String> mappings) {
+    ObjectNode plan = Json.object();
+    plan.put("targetProcessDefinitionKey", target.processDefinitionKey());
     ArrayNode instructions = plan.putArray("mappingInstructions");
     mappings.forEach(
         (from, to) -> {

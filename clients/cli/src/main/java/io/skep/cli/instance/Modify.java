@@ -1,8 +1,8 @@
 package io.skep.cli.instance;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.cli.argument.Values;
 import io.skep.cli.batch.Action;
 import io.skep.cli.batch.Change;
@@ -65,7 +65,7 @@ public final class Modify implements Runnable {
   }
 
   private ObjectNode ofInstance() {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    ObjectNode body = Json.object();
     ArrayNode moved = body.putArray("moveInstructions");
     for (String each : moves) add(move(each), moved.addObject());
     ArrayNode activated = body.putArray("activateInstructions");

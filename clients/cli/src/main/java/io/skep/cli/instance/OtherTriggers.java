@@ -1,19 +1,25 @@
 package io.skep.cli.instance;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.api.Search;
+import io.skep.api.View;
+import io.skep.api.model.ElementInstance;
+import io.skep.api.model.MessageSubscription;
+import io.skep.api.model.ProcessInstance;
+import io.skep.api.model.Timer;
 import io.skep.cli.batch.Operation;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// What can move an instance beside what its elements wait for: the messages, timers, signals and
 /// conditions of boundary events and event sub-processes.
@@ -23,66 +29,74 @@ final class OtherTriggers {
 
   private OtherTriggers() {}
 
-  /// Each has `elementId` of its event, `attachedTo` and `description`; a message or a timer has
-  /// the fields of its search as well.
+  /// An event that can move the instance.
+  ///
+  /// @param json for `--json`; that of a message or a timer also has the fields of its search
+  record Trigger(String elementId, String attachedTo, String description, JsonNode json)
+      implements View {}
+
+  /// Lists the triggers of an instance.
   ///
   /// @param active the active element instances
-  static ArrayNode of(String key, JsonNode instance, JsonNode active, Server server) {
-    ArrayNode all = JsonNodeFactory.instance.arrayNode();
-    if (instance.hasNonNull("endDate")) return all;
-    String processId = Output.text(instance, "processDefinitionId");
+  static List<Trigger> of(
+      String key, ProcessInstance instance, List<ElementInstance> active, Server server) {
+    var all = new ArrayList<Trigger>();
+    if (instance.hasEndDate()) return all;
+    String processId = instance.processDefinitionId();
     var holders = new HashMap<>(Map.of(key, processId));
-    for (JsonNode element : active)
-      if (!OWN_WAITS.contains(Output.text(element, "type")))
-        holders.put(Output.text(element, "elementInstanceKey"), Output.text(element, "elementId"));
-    for (JsonNode timer : timers(key, server))
-      add(all, timer, holders, "the time " + Output.text(timer, "dueDate") + repeats(timer));
-    for (JsonNode message : messages(key, server))
-      add(all, message, holders, WaitDescriptions.message(message));
-    String definition = Output.text(instance, "processDefinitionKey");
+    for (var element : active)
+      if (!OWN_WAITS.contains(element.type()))
+        holders.put(element.elementInstanceKey(), element.elementId());
+    for (var timer : timers(key, server))
+      add(all, timer, timer.elementId(), holders.get(timer.elementInstanceKey()), words(timer));
+    for (var each : messages(key, server)) {
+      String words = WaitDescriptions.message(each.messageName(), each.correlationKey());
+      add(all, each, each.elementId(), holders.get(each.elementInstanceKey()), words);
+    }
+    String definition = instance.processDefinitionKey();
     if (definition.isEmpty()) return all;
     var model =
         new ModelTriggers(server.file("/process-definitions/" + definition + "/xml"), processId);
-    for (ModelTriggers.Trigger trigger : model.of(new HashSet<>(holders.values())))
-      all.addObject()
-          .put("elementId", trigger.event())
-          .put("attachedTo", trigger.holder())
-          .put("description", trigger.words());
+    for (var each : model.of(new HashSet<>(holders.values()))) {
+      ObjectNode json = Json.object().put("elementId", each.event());
+      json.put("attachedTo", each.holder()).put("description", each.words());
+      all.add(new Trigger(each.event(), each.holder(), each.words(), json));
+    }
     return all;
   }
 
-  private static void add(ArrayNode all, JsonNode item, Map<String, String> holders, String words) {
-    String holder = holders.get(Output.text(item, "elementInstanceKey"));
+  private static void add(
+      List<Trigger> all, View item, String event, @Nullable String holder, String words) {
     // A receive task holds its own message.
-    if (holder == null || holder.equals(Output.text(item, "elementId"))) return;
-    all.addObject().put("attachedTo", holder).put("description", words).setAll((ObjectNode) item);
+    if (holder == null || holder.equals(event)) return;
+    ObjectNode json = Json.object().put("attachedTo", holder).put("description", words);
+    all.add(new Trigger(event, holder, words, json.setAll((ObjectNode) item.json())));
   }
 
-  private static String repeats(JsonNode timer) {
-    long left = timer.path("repetitions").asLong(1);
-    if (left < 0) return ", again and again";
-    return left > 1 ? ", and %s more".formatted(Operation.counted(left - 1, "time")) : "";
+  private static String words(Timer timer) {
+    String time = "the time " + Output.text(timer.dueDate());
+    long left = timer.repetitions();
+    if (left < 0) return time + ", again and again";
+    return left > 1 ? time + ", and " + Operation.counted(left - 1, "time") + " more" : time;
   }
 
-  private static JsonNode messages(String key, Server server) {
-    ObjectNode open = JsonNodeFactory.instance.objectNode();
-    open.putObject("messageSubscriptionState").put("$neq", "DELETED");
+  private static List<MessageSubscription> messages(String key, Server server) {
     return new Search("message-subscriptions")
-        .matching(open)
+        .matching("messageSubscriptionState", Json.object().put("$neq", "DELETED"))
         .where("processInstanceKey", key)
-        .all(server);
+        .all(server, MessageSubscription::new);
   }
 
-  private static JsonNode timers(String key, Server server) {
+  private static List<Timer> timers(String key, Server server) {
     try {
       return new Search("timers")
           .where("processInstanceKey", key)
           .sorted("dueDate", "ASC")
-          .all(server);
+          .all(server, Timer::new);
     } catch (Problem.Refusal e) {
       // A gateway of an earlier version has no such search.
       if (!e.isNotFound()) throw e;
-      return MissingNode.getInstance();
+      return List.of();
     }
   }
 }

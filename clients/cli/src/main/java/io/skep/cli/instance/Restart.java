@@ -2,9 +2,11 @@ package io.skep.cli.instance;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.api.Search;
+import io.skep.api.model.ProcessInstance;
+import io.skep.api.model.Restarts;
 import io.skep.cli.argument.Values;
 import io.skep.cli.batch.Batch;
 import io.skep.cli.batch.FilterReading;
@@ -59,13 +61,14 @@ public final class Restart implements Runnable {
   public void run() {
     ObjectNode plan = plan();
     ArrayNode results = plan.arrayNode();
+    var answer = new Restarts(plan.objectNode().set("results", results));
     try {
       if (batch.isMeant(!keys.isEmpty())) restartFound(plan, results);
       else for (long key : keys) results.add(restart(key, plan));
     } finally {
-      show(results);
+      show(answer);
     }
-    long failed = results.valueStream().filter(result -> result.has("message")).count();
+    long failed = answer.results().stream().filter(result -> result.hasMessage()).count();
     if (failed > 0)
       throw new Problem(
           "Expected to restart %s, but %,d were not. The same command restarts none twice, unless it has --again"
@@ -73,7 +76,7 @@ public final class Restart implements Runnable {
   }
 
   private ObjectNode plan() {
-    ObjectNode plan = JsonNodeFactory.instance.objectNode().put("again", again);
+    ObjectNode plan = Json.object().put("again", again);
     for (String id : elementIds)
       plan.withArrayProperty("startInstructions").addObject().put("elementId", id);
     if (version != null) plan.put("processDefinitionVersion", version);
@@ -98,53 +101,49 @@ public final class Restart implements Runnable {
     ObjectNode filter = conditions.deepCopy();
     filter.putObject("parentProcessInstanceKey").put("$exists", false);
     filter.withObjectProperty("endDate").put("$exists", true);
-    List<String> found = keysOf(new Search("process-instances").matching(filter).all(server));
+    List<String> found =
+        keysOf(new Search("process-instances").matching(filter).all(server, ProcessInstance::new));
     if (found.isEmpty()) {
       if (!output.isJson())
         output.say("Nothing to do: the filter finds no root instances that have ended");
       FilterReading.print(conditions, output);
       return;
     }
-    batch.confirm(
-        () -> "Restart " + Operation.counted(found.size(), "instance"), conditions, output);
+    batch
+        .confirmation()
+        .ask(() -> "Restart " + Operation.counted(found.size(), "instance"), conditions, output);
     for (int from = 0; from < found.size(); from += AT_ONCE) {
       ObjectNode body = plan.deepCopy();
       ArrayNode some = body.putObject("filter").putObject("processInstanceKey").putArray("$in");
       found.subList(from, Math.min(found.size(), from + AT_ONCE)).forEach(some::add);
-      server.post("/process-instances/restart", body).path("results").forEach(results::add);
+      var answer = new Restarts(server.post("/process-instances/restart", body));
+      results.addAll(Json.array(answer.results()));
       if (found.size() > AT_ONCE)
         output.progress("%,d of %,d".formatted(results.size(), found.size()));
     }
   }
 
   /// Without the restarts of others among them, which an earlier run of the command has made.
-  private List<String> keysOf(JsonNode instances) {
+  private List<String> keysOf(List<ProcessInstance> instances) {
     Set<String> marks =
-        instances
-            .valueStream()
-            .map(each -> "restartOf:" + Output.text(each, "processInstanceKey"))
+        instances.stream()
+            .map(each -> "restartOf:" + each.processInstanceKey())
             .collect(Collectors.toSet());
-    return instances
-        .valueStream()
-        .filter(
-            each ->
-                again
-                    || each.path("tags")
-                        .valueStream()
-                        .noneMatch(tag -> marks.contains(tag.asText())))
-        .map(each -> Output.text(each, "processInstanceKey"))
+    return instances.stream()
+        .filter(each -> again || each.tags().stream().noneMatch(marks::contains))
+        .map(ProcessInstance::processInstanceKey)
         .toList();
   }
 
-  private void show(ArrayNode results) {
-    if (output.tookJson(results.objectNode().set("results", results)) || results.isEmpty()) return;
+  private void show(Restarts answer) {
+    if (output.tookJson(answer) || answer.results().isEmpty()) return;
     var table = new Table("ENDED", "NEW", "RESULT");
-    for (JsonNode result : results) {
-      String why = result.has("message") ? ": " + Output.text(result, "message") : "";
+    for (var result : answer.results()) {
+      String why = result.hasMessage() ? ": " + result.message() : "";
       table.wholeRow(
-          Output.text(result, "endedProcessInstanceKey"),
-          Output.text(result, "processInstanceKey"),
-          Output.words(result, "status") + why);
+          result.endedProcessInstanceKey(),
+          result.processInstanceKey(),
+          Output.words(result.status()) + why);
     }
     output.table(table);
   }

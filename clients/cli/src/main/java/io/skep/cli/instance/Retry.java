@@ -2,9 +2,12 @@ package io.skep.cli.instance;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.api.Json;
 import io.skep.api.Search;
+import io.skep.api.model.Incident;
+import io.skep.api.model.IncidentPage;
+import io.skep.api.model.Job;
+import io.skep.api.model.ProcessInstancePage;
 import io.skep.cli.argument.Moments;
 import io.skep.cli.batch.Action;
 import io.skep.cli.batch.Batch;
@@ -14,6 +17,7 @@ import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import java.time.Instant;
+import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -63,9 +67,9 @@ public final class Retry implements Runnable {
     if (operation == null) return;
     var again =
         new Search("process-instances")
-            .matching(Action.RETRY.within(JsonNodeFactory.instance.objectNode()))
+            .matching(Action.RETRY.within(Json.object()))
             .where("batchOperationKey", operation);
-    long count = again.limit(1).ask(server).at("/page/totalItems").asLong();
+    long count = again.limit(1).ask(server, ProcessInstancePage::new).page().totalItems();
     if (count > 0)
       throw new Problem(
           "It has failed again in %s: see 'skep incidents'"
@@ -73,11 +77,11 @@ public final class Retry implements Runnable {
   }
 
   private void retry(long key) {
-    JsonNode incidents = incidentsOf(key);
-    for (JsonNode incident : incidents) resolve(incident);
+    var incidents = incidentsOf(key);
+    for (var incident : incidents) resolve(incident);
     Instant deadline = Instant.now().plusSeconds(waitSeconds == null ? 0 : waitSeconds);
     var problems = new StringJoiner("\n");
-    for (JsonNode incident : incidents) {
+    for (var incident : incidents) {
       String problem = outcome(incident, deadline);
       if (problem != null) problems.add(problem);
     }
@@ -85,11 +89,13 @@ public final class Retry implements Runnable {
   }
 
   /// An instance without incidents of its own stands for those that it has called.
-  private JsonNode incidentsOf(long key) {
-    JsonNode found = active("incidents").where("incidentKey", key).all(server);
-    if (found.isEmpty()) found = active("incidents").where("processInstanceKey", key).all(server);
+  private List<Incident> incidentsOf(long key) {
+    var found = active("incidents").where("incidentKey", key).all(server, Incident::new);
+    if (found.isEmpty())
+      found = active("incidents").where("processInstanceKey", key).all(server, Incident::new);
     try {
-      if (found.isEmpty()) found = active("process-instances/" + key + "/incidents").all(server);
+      if (found.isEmpty())
+        found = active("process-instances/" + key + "/incidents").all(server, Incident::new);
     } catch (Problem.Refusal e) {
       if (!e.isNotFound()) throw e;
     }
@@ -98,37 +104,34 @@ public final class Retry implements Runnable {
         "Expected the key of an incident or of an instance that has one, but got " + key);
   }
 
-  private void resolve(JsonNode incident) {
-    String job = Output.text(incident, "jobKey");
+  private void resolve(Incident incident) {
+    String job = incident.jobKey();
     if (!job.isEmpty()) {
-      var body = JsonNodeFactory.instance.objectNode();
+      var body = Json.object();
       body.putObject("changeset").put("retries", retries == null ? 1 : retries);
       server.patch("/jobs/" + job, body);
     }
-    String path = "/incidents/" + Output.text(incident, "incidentKey") + "/resolution";
-    if (!output.tookJson(server.post(path, JsonNodeFactory.instance.objectNode())))
+    String path = "/incidents/" + incident.incidentKey() + "/resolution";
+    if (!output.tookJson(server.post(path, Json.object())))
       output.say(
           "Tried %s again in instance %s",
-          Table.printable(Output.text(incident, "elementId")),
-          Output.text(incident, "processInstanceKey"));
+          Table.printable(incident.elementId()), incident.processInstanceKey());
   }
 
   /// What needs no worker has been tried when the incident is resolved.
   ///
   /// @return what is wrong, `null` if nothing is
-  private @Nullable String outcome(JsonNode resolved, Instant deadline) {
-    String job = Output.text(resolved, "jobKey");
+  private @Nullable String outcome(Incident resolved, Instant deadline) {
+    String job = resolved.jobKey();
     for (int looks = 1; ; looks++) {
       // Asked first, so that an incident which follows the job's end is seen.
       boolean isAwaited = waitSeconds != null && !job.isEmpty() && isOpen(job);
       var atElement =
-          active("incidents")
-              .where("elementInstanceKey", Output.text(resolved, "elementInstanceKey"));
-      for (JsonNode incident : atElement.ask(server).path("items"))
-        if (!incident.path("incidentKey").equals(resolved.path("incidentKey")))
+          active("incidents").where("elementInstanceKey", resolved.elementInstanceKey());
+      for (var incident : atElement.ask(server, IncidentPage::new).items())
+        if (!incident.incidentKey().equals(resolved.incidentKey()))
           return "It has failed again, incident %s: %s"
-              .formatted(
-                  Output.text(incident, "incidentKey"), Output.text(incident, "errorMessage"));
+              .formatted(incident.incidentKey(), incident.errorMessage());
       if (!isAwaited) return null;
       if (!Instant.now().isBefore(deadline))
         return "Expected a worker to do job %s within %d s, but it is still open"
@@ -139,7 +142,7 @@ public final class Retry implements Runnable {
 
   private boolean isOpen(String job) {
     var open = new Search("jobs").where("jobKey", job).without("endTime");
-    return !open.ask(server).path("items").isEmpty();
+    return open.first(server, Job::new) != null;
   }
 
   private static Search active(String incidents) {

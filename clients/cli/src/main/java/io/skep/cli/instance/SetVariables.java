@@ -1,6 +1,6 @@
 package io.skep.cli.instance;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.api.Json;
 import io.skep.cli.argument.Values;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -26,7 +26,7 @@ public final class SetVariables implements Runnable {
   public void run() {
     if (variables.isEmpty())
       throw new Problem.Misuse("Expected what to set, such as -s amount=20, but there is nothing");
-    var body = JsonNodeFactory.instance.objectNode();
+    var body = Json.object();
     body.set("variables", variables.read());
     body.put("local", local);
     var answer = server.put("/element-instances/" + key + "/variables", body);

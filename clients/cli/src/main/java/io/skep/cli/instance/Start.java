@@ -1,7 +1,8 @@
 package io.skep.cli.instance;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.api.Json;
+import io.skep.api.model.CreatedProcessInstance;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.argument.Values;
 import io.skep.cli.connection.Server;
@@ -55,7 +56,7 @@ public final class Start implements Runnable {
   public void run() {
     if (version < 1 && version != -1)
       throw new Problem.Misuse("Expected a version from 1 on, but got " + version);
-    var body = JsonNodeFactory.instance.objectNode();
+    var body = Json.object();
     body.put("processDefinitionId", process);
     if (version > 0) body.put("processDefinitionVersion", version);
     body.put("tenantId", tenant.id());
@@ -68,15 +69,15 @@ public final class Start implements Runnable {
       body.put("awaitCompletion", true);
       body.put("requestTimeout", waitSeconds * 1000L);
     }
-    JsonNode answer = create(body);
+    var answer = new CreatedProcessInstance(create(body));
     if (output.tookJson(answer)) return;
     output.say(
         "%s %s of %s, version %d",
         waitSeconds == null ? "Started" : "Ended",
-        answer.path("processInstanceKey").asText(),
+        answer.processInstanceKey(),
         process,
-        answer.path("processDefinitionVersion").asInt());
-    if (waitSeconds != null) output.say("%s", answer.path("variables").toPrettyString());
+        answer.processDefinitionVersion());
+    if (waitSeconds != null) output.say("%s", answer.variables().toPrettyString());
   }
 
   /// In `--wait order` the word is the process.

@@ -1,32 +1,38 @@
 package io.skep.cli.instance;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.skep.api.Search;
+import io.skep.api.model.ElementInstance;
+import io.skep.api.model.Job;
+import io.skep.api.model.UserTask;
+import io.skep.api.model.WaitState;
+import io.skep.api.model.WaitStateDetails;
 import io.skep.cli.connection.Server;
 import io.skep.cli.job.JobControls;
 import io.skep.cli.output.Output;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Describes the wait states of an instance's elements as text.
 final class WaitDescriptions {
   private final Map<String, String> byElement = new HashMap<>();
   private final String instance;
   private final JobControls controls;
-  private final Map<String, JsonNode> jobs;
-  private final Map<String, JsonNode> tasks;
+  private final Map<String, Job> jobs = new HashMap<>();
+  private final Map<String, UserTask> tasks = new HashMap<>();
 
   WaitDescriptions(Server server, String instance) {
     this.instance = instance;
     controls = new JobControls(server);
-    jobs = byKey(of("jobs", instance).without("endTime"), "jobKey", server);
-    tasks = byKey(of("user-tasks", instance).without("completionDate"), "userTaskKey", server);
-    for (JsonNode state : of("element-instances/wait-states", instance).all(server)) {
-      String words = words(state.path("details"));
+    for (var job : of("jobs", instance).without("endTime").all(server, Job::new))
+      jobs.put(job.jobKey(), job);
+    for (var task : of("user-tasks", instance).without("completionDate").all(server, UserTask::new))
+      tasks.put(task.userTaskKey(), task);
+    for (var state : of("element-instances/wait-states", instance).all(server, WaitState::new)) {
+      String words = words(state.details());
       if (!words.isEmpty())
-        byElement.merge(Output.text(state, "elementInstanceKey"), words, (a, b) -> a + "; " + b);
+        byElement.merge(state.elementInstanceKey(), words, (a, b) -> a + "; " + b);
     }
   }
 
@@ -41,57 +47,52 @@ final class WaitDescriptions {
   }
 
   /// Empty if the element is just there for others.
-  String of(JsonNode element) {
-    String known = byElement.get(Output.text(element, "elementInstanceKey"));
-    if (element.path("hasIncident").asBoolean())
+  String of(ElementInstance element) {
+    String known = byElement.get(element.elementInstanceKey());
+    if (element.hasIncident())
       return "its incident to be resolved" + (known == null ? "" : "; " + known);
     if (known != null) return known;
-    boolean isCall = Output.text(element, "type").equals("CALL_ACTIVITY");
+    boolean isCall = element.type().equals("CALL_ACTIVITY");
     return isCall ? "the instance that it has called" : "";
   }
 
-  private String words(JsonNode details) {
-    return switch (Output.text(details, "waitStateType")) {
-      case "JOB" -> "job " + Output.text(details, "jobType") + job(find(jobs, details, "jobKey"));
-      case "USER_TASK" -> task(find(tasks, details, "taskKey"));
-      case "MESSAGE" -> message(details);
-      case "TIMER" -> "the time " + Output.time(details.path("dueDate").asLong());
-      case "SIGNAL" -> "signal " + Output.text(details, "signalName");
-      case "CONDITION" -> ("condition " + Output.text(details, "expression")).strip();
+  private String words(WaitStateDetails details) {
+    return switch (details.waitStateType()) {
+      case "JOB" -> "job " + details.jobType() + job(jobs.get(details.jobKey()));
+      case "USER_TASK" -> task(tasks.get(details.taskKey()));
+      case "MESSAGE" -> message(details.messageName(), details.correlationKey());
+      case "TIMER" -> "the time " + Output.time(details.dueDate().asLong());
+      case "SIGNAL" -> "signal " + details.signalName();
+      case "CONDITION" -> ("condition " + details.expression()).strip();
       case "AD_HOC_ACTIVATION" -> "somebody to activate one of its activities";
       default -> "";
     };
   }
 
-  static String message(JsonNode subscription) {
-    return "message %s with key %s"
-        .formatted(
-            Output.text(subscription, "messageName"), Output.text(subscription, "correlationKey"));
+  static String message(String name, String correlationKey) {
+    return "message %s with key %s".formatted(name, Output.text(correlationKey));
   }
 
-  private String job(JsonNode job) {
+  private String job(@Nullable Job job) {
+    if (job == null) return "";
     return jobState(job)
-        + (job.hasNonNull("nextRetryTime")
-            ? "; next try at " + Output.text(job, "nextRetryTime")
-            : "")
-        + (job.path("isLeased").asBoolean() ? "; only workers with leases get it" : "");
+        + (job.hasNextRetryTime() ? "; next try at " + Output.text(job.nextRetryTime()) : "")
+        + (job.isLeased() ? "; only workers with leases get it" : "");
   }
 
   /// A job keeps its last worker and deadline when it fails, and its state when it is activated
   /// again. So nothing tells whether a worker has one that has failed.
-  private String jobState(JsonNode job) {
-    if (job.isMissingNode()) return "";
-    String state = Output.text(job, "state");
-    String worker = Output.text(job, "worker");
-    int retries = job.path("retries").asInt();
+  private String jobState(Job job) {
+
+    String state = job.state();
+    String worker = job.worker();
+    long retries = job.retries();
     if (state.equals("ERROR_THROWN")) return ", which has thrown an error";
     if (retries == 0) return ", which has no retries left";
     boolean isWithinDeadline =
-        job.path("deadline").isTextual()
-            && Instant.parse(job.get("deadline").textValue()).isAfter(Instant.now());
+        job.hasDeadline() && Instant.parse(job.deadline()).isAfter(Instant.now());
     boolean hasFailed =
-        state.equals("FAILED")
-            || (state.equals("RETRIES_UPDATED") && job.hasNonNull("errorMessage"));
+        state.equals("FAILED") || (state.equals("RETRIES_UPDATED") && job.hasErrorMessage());
     if (hasFailed)
       return ", which has failed and has %d %s left"
           .formatted(retries, retries == 1 ? "retry" : "retries");
@@ -105,20 +106,10 @@ final class WaitDescriptions {
   }
 
   /// Empty while its listeners run, whose jobs are what is waited for then.
-  private static String task(JsonNode task) {
-    if (!Output.text(task, "state").equals("CREATED")) return "";
-    String assignee = Output.text(task, "assignee");
+  private static String task(@Nullable UserTask task) {
+    if (task == null || !task.state().equals("CREATED")) return "";
+    String assignee = task.assignee();
     return assignee.isEmpty() ? "somebody to take the task" : assignee + " to do the task";
-  }
-
-  private static JsonNode find(Map<String, JsonNode> byKey, JsonNode details, String key) {
-    return byKey.getOrDefault(Output.text(details, key), MissingNode.getInstance());
-  }
-
-  private static Map<String, JsonNode> byKey(Search search, String key, Server server) {
-    var byKey = new HashMap<String, JsonNode>();
-    for (JsonNode item : search.all(server)) byKey.put(Output.text(item, key), item);
-    return byKey;
   }
 
   private static Search of(String entity, String instance) {

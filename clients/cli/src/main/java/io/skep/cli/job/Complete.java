@@ -1,9 +1,10 @@
 package io.skep.cli.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.api.Search;
+import io.skep.api.model.Task;
 import io.skep.cli.argument.Values;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -32,7 +33,7 @@ public final class Complete implements Runnable {
 
   @Override
   public void run() {
-    var body = JsonNodeFactory.instance.objectNode();
+    var body = Json.object();
     body.set("variables", variables.read());
     try {
       JsonNode answer = user != null || isListed() ? completeTask(body) : completeUnlisted(body);
@@ -48,7 +49,7 @@ public final class Complete implements Runnable {
 
   private boolean isListed() {
     try {
-      return !new Search("tasks").where("userTaskKey", key).ask(server).path("items").isEmpty();
+      return new Search("tasks").where("userTaskKey", key).first(server, Task::new) != null;
     } catch (Problem.Refusal _) {
       // The server keeps no history, or is of a version without this search.
       return false;

@@ -1,9 +1,10 @@
 package io.skep.cli.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.api.Search;
+import io.skep.api.model.IncidentPage;
 import io.skep.cli.argument.Values;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -58,10 +59,8 @@ public final class Fail implements Runnable {
     if (errorCode == null) output.say("Failed job %d; retries left: %d", key, retriesLeft());
     else output.say("Job %d has thrown the error %s", key, Table.whole(errorCode));
     var raised = new Search("incidents").where("jobKey", key).where("state", "ACTIVE");
-    for (JsonNode incident : raised.ask(server).path("items"))
-      output.say(
-          "Incident %s: %s",
-          Output.text(incident, "incidentKey"), Output.text(incident, "errorMessage"));
+    for (var incident : raised.ask(server, IncidentPage::new).items())
+      output.say("Incident %s: %s", incident.incidentKey(), incident.errorMessage());
   }
 
   private int retriesLeft() {
@@ -69,7 +68,7 @@ public final class Fail implements Runnable {
   }
 
   private ObjectNode body() {
-    ObjectNode body = JsonNodeFactory.instance.objectNode().put("errorMessage", message);
+    ObjectNode body = Json.object().put("errorMessage", message);
     body.set("variables", variables.read());
     if (errorCode != null) {
       if (retries != null || backoffSeconds != null)

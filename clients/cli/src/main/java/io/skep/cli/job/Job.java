@@ -1,7 +1,6 @@
 package io.skep.cli.job;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -31,13 +30,13 @@ public final class Job implements Runnable {
 
   private void retry() {
     String path = "/jobs/%d/retry".formatted(key);
-    if (!output.tookJson(server.post(path, JsonNodeFactory.instance.objectNode())))
+    if (!output.tookJson(server.post(path, Json.object())))
       output.say("Job %d waits for a worker", key);
   }
 
   private void show() {
-    JsonNode job = new Search("jobs").where("jobKey", key).ask(server).path("items").path(0);
-    if (job.isMissingNode())
+    var job = new Search("jobs").where("jobKey", key).first(server, io.skep.api.model.Job::new);
+    if (job == null)
       throw new Problem(
           "Expected a job with the key %d, but there is none. 'skep jobs' lists them"
               .formatted(key));
@@ -45,24 +44,23 @@ public final class Job implements Runnable {
     output.say(
         "Job %d of type %s at %s in instance %s: %s, %s retries left",
         key,
-        Table.printable(Output.text(job, "type")),
-        Table.printable(Output.text(job, "elementId")),
-        Output.text(job, "processInstanceKey"),
-        Output.words(job, "state"),
-        Output.text(job, "retries"));
-    if (job.hasNonNull("nextRetryTime"))
-      output.say("Next try at %s", Output.text(job, "nextRetryTime"));
-    JsonNode failures = job.path("failures");
+        Table.printable(job.type()),
+        Table.printable(job.elementId()),
+        job.processInstanceKey(),
+        Output.words(job.state()),
+        job.retries());
+    if (job.hasNextRetryTime()) output.say("Next try at %s", Output.text(job.nextRetryTime()));
+    var failures = job.failures();
     if (failures.isEmpty()) return;
     var table = new Table("FAILURE", "TIME", "RETRIES", "ERROR");
-    long number = job.path("failureCount").asLong() - failures.size();
-    for (JsonNode failure : failures)
+    long number = job.failureCount() - failures.size();
+    for (var failure : failures)
       table.wholeRow(
-          Long.toString(++number),
-          Output.text(failure, "time"),
-          Output.text(failure, "retries"),
+          ++number,
+          failure.time(),
+          failure.retries(),
           // Clients send stack traces, which --json has.
-          Output.text(failure, "message").strip().lines().findFirst().orElse(""));
+          failure.message().strip().lines().findFirst().orElse(""));
     output.say("");
     output.table(table);
   }

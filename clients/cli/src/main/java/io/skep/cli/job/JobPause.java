@@ -1,7 +1,7 @@
 package io.skep.cli.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.api.Json;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -59,8 +59,7 @@ public abstract class JobPause implements Runnable {
   }
 
   private void change(boolean pauses, String path, String what) {
-    JsonNode answer =
-        pauses ? server.put(path, JsonNodeFactory.instance.objectNode()) : server.delete(path);
+    JsonNode answer = pauses ? server.put(path, Json.object()) : server.delete(path);
     if (!output.tookJson(answer))
       output.say("%s the jobs of %s", pauses ? "Paused" : "Resumed", Table.printable(what));
   }

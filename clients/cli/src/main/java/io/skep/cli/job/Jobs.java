@@ -1,11 +1,10 @@
 package io.skep.cli.job;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.Search;
+import io.skep.api.model.JobPage;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
-import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -34,14 +33,14 @@ public final class Jobs implements Runnable {
 
   @Override
   public void run() {
-    JsonNode answer =
+    var answer =
         new Search("jobs")
             .where("type", type)
             .where("state", state == null ? null : state.toUpperCase(Locale.ROOT))
             .where("processInstanceKey", instance)
             .newestFirst("jobKey")
             .limit(limit)
-            .ask(server);
+            .ask(server, JobPage::new);
     var table =
         new Table(
             "KEY",
@@ -53,19 +52,17 @@ public final class Jobs implements Runnable {
             "INSTANCE",
             "ERROR",
             "NEXT TRY");
-    Output.fill(
-        table,
-        answer,
-        List.of(
-            "jobKey",
-            "type",
-            "state",
-            "retries",
-            "worker",
-            "elementId",
-            "processInstanceKey",
-            "errorMessage",
-            "nextRetryTime"));
-    output.page(answer, table, "There are no such jobs");
+    for (var item : answer.items())
+      table.row(
+          item.jobKey(),
+          item.type(),
+          item.state(),
+          item.retries(),
+          item.worker(),
+          item.elementId(),
+          item.processInstanceKey(),
+          item.errorMessage(),
+          item.nextRetryTime());
+    output.page(answer, answer.page(), table, "There are no such jobs");
   }
 }

@@ -1,8 +1,9 @@
 package io.skep.cli.job;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
+import io.skep.api.model.JobTypeSetting;
+import io.skep.api.model.JobTypeSettings;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.connection.Server;
@@ -73,7 +74,7 @@ public final class Limit implements Runnable {
   }
 
   private ObjectNode limit() {
-    ObjectNode limit = JsonNodeFactory.instance.objectNode();
+    ObjectNode limit = Json.object();
     if (maxActive != null) limit.put("maxActive", maxActive);
     if (rate != null) limit.put("rate", rate);
     if (period != null) limit.put("period", TimeSpans.parse("--period", period));
@@ -90,41 +91,39 @@ public final class Limit implements Runnable {
   }
 
   private void list() {
-    JsonNode all = server.get("/job-types");
-    ObjectNode answer = JsonNodeFactory.instance.objectNode();
-    answer.put("isComplete", all.path("isComplete").asBoolean());
+    var all = new JobTypeSettings(server.get("/job-types"));
+    ObjectNode answer = Json.object();
+    answer.put("isComplete", all.isComplete());
     var items = answer.putArray("items");
-    var processes = answer.putArray("pausedProcesses");
+    answer.set("pausedProcesses", Json.array(all.pausedProcesses()));
     var table = new Table("TYPE", "TENANT", "STATE", "LIMIT", "ACTIVE", "IN PERIOD", "WAITING");
-    for (JsonNode item : all.path("items")) {
-      boolean isSet = item.hasNonNull("limit") || item.path("isPaused").asBoolean();
-      if (!isSet || (type != null && !type.equals(item.path("jobType").asText()))) continue;
-      items.add(item);
+    for (var item : all.items()) {
+      boolean isSet = item.hasLimit() || item.isPaused();
+      if (!isSet || (type != null && !type.equals(item.jobType()))) continue;
+      items.add(item.json());
       table.wholeRow(
-          Output.text(item, "jobType"),
-          Output.text(item, "tenantId"),
+          item.jobType(),
+          item.tenantId(),
           state(item),
-          JobControls.words(item.path("limit")),
-          Output.text(item, "active"),
-          Output.text(item, "recent"),
-          Output.text(item, "waiting"));
+          JobControls.words(item.limit()),
+          item.hasActive() ? item.active() : "",
+          item.hasRecent() ? item.recent() : "",
+          item.waiting());
     }
-    all.path("pausedProcesses").forEach(processes::add);
+
     if (output.tookJson(answer)) return;
-    output.page(answer, table, "No such job type is limited or paused");
-    if (!all.path("isComplete").asBoolean())
-      output.say("The counts lack a partition that does not answer");
-    for (JsonNode process : processes)
+    output.table(table, "No such job type is limited or paused");
+    if (!all.isComplete()) output.say("The counts lack a partition that does not answer");
+    for (var process : all.pausedProcesses())
       output.say(
           "The jobs of process %s (%s) are paused",
-          Table.printable(Output.text(process, "processDefinitionId")),
-          Table.printable(Output.text(process, "tenantId")));
+          Table.printable(process.processDefinitionId()), Table.printable(process.tenantId()));
   }
 
-  private static String state(JsonNode item) {
-    if (item.path("isPaused").asBoolean()) return "paused";
-    if (item.path("isHeldBack").asBoolean()) return "at its limit";
-    long keys = item.path("heldBackKeys").asLong();
+  private static String state(JobTypeSetting item) {
+    if (item.isPaused()) return "paused";
+    if (item.isHeldBack()) return "at its limit";
+    long keys = item.heldBackKeys();
     return keys == 0 ? "open" : "keys at their limit: " + keys;
   }
 }

@@ -1,8 +1,8 @@
 package io.skep.cli.job;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
+import io.skep.api.model.JobTypeSettings;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.connection.Server;
@@ -75,7 +75,7 @@ public final class RetryPolicies implements Runnable {
   }
 
   private ObjectNode policy() {
-    ObjectNode policy = JsonNodeFactory.instance.objectNode();
+    ObjectNode policy = Json.object();
     if (!backoffs.isEmpty())
       policy.put(
           "backoff",
@@ -101,24 +101,24 @@ public final class RetryPolicies implements Runnable {
   }
 
   private void list() {
-    ObjectNode answer = JsonNodeFactory.instance.objectNode();
+    ObjectNode answer = Json.object();
     var items = answer.putArray("items");
     var table =
         new Table("TYPE", "TENANT", "BACKOFF", "MULTIPLIER", "MAX", "JITTER", "NO RETRY ON");
-    for (JsonNode item : server.get("/job-types").path("items")) {
-      JsonNode policy = item.path("retryPolicy");
-      if (!policy.isObject() || (type != null && !type.equals(item.path("jobType").asText())))
-        continue;
-      items.add(item);
+    for (var item : new JobTypeSettings(server.get("/job-types")).items()) {
+      var policy = item.retryPolicy();
+      if (!item.hasRetryPolicy() || (type != null && !type.equals(item.jobType()))) continue;
+      items.add(item.json());
       table.wholeRow(
-          Output.text(item, "jobType"),
-          Output.text(item, "tenantId"),
-          Output.text(policy, "backoff"),
-          Output.text(policy, "multiplier"),
-          Output.text(policy, "maxBackoff"),
-          Output.text(policy, "jitter"),
-          String.join("\n", policy.path("noRetryOn").valueStream().map(JsonNode::asText).toList()));
+          item.jobType(),
+          item.tenantId(),
+          policy.backoff(),
+          policy.multiplier(),
+          policy.maxBackoff(),
+          policy.jitter(),
+          String.join("\n", policy.noRetryOn()));
     }
-    output.page(answer, table, "There are no such policies; models may have their own");
+    if (!output.tookJson(answer))
+      output.table(table, "There are no such policies; models may have their own");
   }
 }

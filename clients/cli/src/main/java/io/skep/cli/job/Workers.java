@@ -1,6 +1,7 @@
 package io.skep.cli.job;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.JobTypeWorkers;
+import io.skep.api.model.Poller;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
@@ -39,9 +40,9 @@ public final class Workers implements Runnable {
   @Override
   public void run() {
     String only = type == null ? "" : "&jobType=" + URLEncoder.encode(type, StandardCharsets.UTF_8);
-    JsonNode answer = server.get("/workers?minutes=" + minutes + only);
+    var answer = new io.skep.api.model.Workers(server.get("/workers?minutes=" + minutes + only));
     if (output.tookJson(answer)) return;
-    JsonNode items = answer.path("items");
+    var items = answer.items();
     if (items.isEmpty()) {
       output.say("There are no such jobs, and nobody asks for any");
       return;
@@ -57,86 +58,78 @@ public final class Workers implements Runnable {
             "FAILED",
             "WORKERS",
             "LAST SEEN");
-    for (JsonNode item : items) table.row(row(item));
+    for (var item : items) addRow(table, item);
     output.table(table);
     if (type != null) showPollers(items);
-    for (JsonNode item : items)
-      if (item.path("leased").asLong() > 0)
+    for (var item : items)
+      if (item.leased() > 0)
         output.say(
-            "Jobs of '%s' that wait for a worker with leases: %d",
-            name(item), item.path("leased").asLong());
+            "Jobs of '%s' that wait for a worker with leases: %d", name(item), item.leased());
     var controls = new JobControls(server);
-    for (JsonNode item : items) {
-      String control =
-          controls.ofType(item.path("jobType").asText(), item.path("tenantId").asText());
+    for (var item : items) {
+      String control = controls.ofType(item.jobType(), item.tenantId());
       if (!control.isEmpty()) output.say("'%s' is %s", name(item), control);
     }
-    if (!answer.path("isComplete").asBoolean()) {
+    if (!answer.isComplete()) {
       output.say("Not all workers are known: there are too many, or a broker is away");
       return;
     }
-    for (JsonNode item : items)
-      if (lacksWorker(item))
-        output.say("Nobody asks for '%s'%s", name(item), nearest(item.path("nearest")));
+    for (var item : items)
+      if (lacksWorker(item)) output.say("Nobody asks for '%s'%s", name(item), nearest(item));
   }
 
   /// The jobs of user tasks wait for people.
-  private static boolean lacksWorker(JsonNode item) {
-    return item.path("backlog").asLong() > 0
-        && !item.path("isAskedFor").asBoolean()
-        && !item.path("jobType").asText().equals("io.camunda.zeebe:userTask");
+  private static boolean lacksWorker(JobTypeWorkers item) {
+    return item.backlog() > 0
+        && !item.isAskedFor()
+        && !item.jobType().equals("io.camunda.zeebe:userTask");
   }
 
-  private List<String> row(JsonNode item) {
+  private void addRow(Table table, JobTypeWorkers item) {
     var workers = new LinkedHashSet<String>();
-    for (JsonNode poller : item.path("pollers")) workers.add(worker(poller));
-    return List.of(
+    for (var poller : item.pollers()) workers.add(worker(poller));
+    table.row(
         name(item),
-        Output.text(item, "backlog"),
-        age(item.path("oldestCreationTime")),
-        Output.text(item, "active"),
-        Output.text(item, "incidents"),
-        String.format(Locale.ROOT, "%.1f", item.path("completed").asDouble() / minutes),
-        Output.text(item, "failed"),
+        item.backlog(),
+        age(item.oldestCreationTime()),
+        item.active(),
+        item.incidents(),
+        String.format(Locale.ROOT, "%.1f", (double) item.completed() / minutes),
+        item.failed(),
         String.join(", ", workers),
-        Output.text(item.path("pollers").path(0), "lastSeen"));
+        item.pollers().isEmpty() ? "" : item.pollers().getFirst().lastSeen());
   }
 
-  private void showPollers(JsonNode items) {
+  private void showPollers(List<JobTypeWorkers> items) {
     var table = new Table("WORKER", "TYPE", "ASKS BY", "OPEN", "LAST SEEN");
-    for (JsonNode item : items)
-      for (JsonNode poller : item.path("pollers"))
-        table.row(
-            worker(poller),
-            name(item),
-            Output.text(poller, "kind"),
-            Output.text(poller, "open"),
-            Output.text(poller, "lastSeen"));
+    for (var item : items)
+      for (var poller : item.pollers())
+        table.row(worker(poller), name(item), poller.kind(), poller.open(), poller.lastSeen());
     if (table.isEmpty()) return;
     output.say("");
     output.table(table);
   }
 
-  private static String worker(JsonNode poller) {
-    String name = poller.path("worker").asText();
-    return name.isEmpty() ? "(unnamed)" : name;
+  private static String worker(Poller poller) {
+    return poller.worker().isEmpty() ? "(unnamed)" : poller.worker();
   }
 
-  private static String name(JsonNode item) {
-    String tenant = item.path("tenantId").asText();
-    return item.path("jobType").asText() + (tenant.equals("<default>") ? "" : " (" + tenant + ")");
+  private static String name(JobTypeWorkers item) {
+    return name(item.jobType(), item.tenantId());
   }
 
-  private static String nearest(JsonNode nearest) {
-    return nearest.isObject()
-        ? "; the nearest type that somebody asks for is '%s'".formatted(name(nearest))
-        : "";
+  private static String name(String type, String tenant) {
+    return type + (tenant.equals("<default>") ? "" : " (" + tenant + ")");
   }
 
-  private static String age(JsonNode time) {
-    if (!time.isTextual()) return "";
-    long seconds =
-        Math.max(0, Duration.between(Instant.parse(time.asText()), Instant.now()).toSeconds());
+  private static String nearest(JobTypeWorkers item) {
+    String name = name(item.nearest().jobType(), item.nearest().tenantId());
+    return item.hasNearest() ? "; the nearest type that somebody asks for is '" + name + "'" : "";
+  }
+
+  private static String age(String time) {
+    if (time.isEmpty()) return "";
+    long seconds = Math.max(0, Duration.between(Instant.parse(time), Instant.now()).toSeconds());
     if (seconds < 120) return seconds + " s";
     if (seconds < 7_200) return seconds / 60 + " min";
     return seconds < 172_800 ? seconds / 3_600 + " h" : seconds / 86_400 + " d";

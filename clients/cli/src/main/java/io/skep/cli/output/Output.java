@@ -2,9 +2,10 @@ package io.skep.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.errorprone.annotations.FormatMethod;
+import io.skep.api.View;
+import io.skep.api.model.FoundPage;
 import java.io.PrintWriter;
 import java.time.Instant;
-import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -25,6 +26,10 @@ public final class Output {
     return true;
   }
 
+  public boolean tookJson(View answer) {
+    return tookJson(answer.json());
+  }
+
   @FormatMethod
   public void say(String line, Object... values) {
     print(line.formatted(values));
@@ -41,18 +46,19 @@ public final class Output {
     table.print(out());
   }
 
+  /// Prints a table, or the text `none` if it has no rows.
+  public void table(Table table, String none) {
+    if (table.isEmpty()) print(none);
+    else table(table);
+  }
+
   /// A page of a search, or the words for none.
-  public void page(JsonNode answer, Table table, String none) {
+  public void page(View answer, FoundPage page, Table table, String none) {
     if (tookJson(answer)) return;
-    int shown = answer.path("items").size();
-    if (shown == 0) {
-      print(none);
-      return;
-    }
-    table(table);
-    long total = answer.path("page").path("totalItems").asLong(shown);
-    String more = answer.path("page").path("hasMoreTotalItems").asBoolean() ? "more than " : "";
-    if (total > shown || !more.isEmpty()) say("%d of %s%d; --limit shows more", shown, more, total);
+    table(table, none);
+    String more = page.hasMoreTotalItems() ? "more than " : "";
+    if (!table.isEmpty() && (page.totalItems() > table.size() || !more.isEmpty()))
+      say("%d of %s%d; --limit shows more", table.size(), more, page.totalItems());
   }
 
   /// For people, beside a result that a program may read.
@@ -80,33 +86,21 @@ public final class Output {
     return command.commandLine().getOut();
   }
 
-  /// The fields of each item, by their names in the API.
-  public static void fill(Table table, JsonNode answer, List<String> fields) {
-    for (JsonNode item : answer.path("items"))
-      table.row(fields.stream().map(field -> text(item, field)).toList());
-  }
-
-  /// Empty if there is no value. Times without their fraction of a second.
-  public static String text(JsonNode item, String field) {
-    JsonNode value = item.path(field);
-    if (value.isMissingNode() || value.isNull()) return "";
-    if (value.isContainerNode()) return value.toString();
-    return shortened(value.asText());
+  /// A value as text. Times lose their fraction of a second.
+  public static String text(Object value) {
+    String text = value.toString();
+    return text.matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z")
+        ? text.substring(0, 10) + " " + text.substring(11, 19)
+        : text;
   }
 
   /// A constant of the API, such as `SERVICE_TASK`, as words.
-  public static String words(JsonNode item, String field) {
-    return text(item, field).toLowerCase(Locale.ROOT).replace('_', ' ');
+  public static String words(String constant) {
+    return constant.toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
   /// Epoch milliseconds, as [#text] gives times.
   public static String time(long epochMs) {
-    return shortened(Instant.ofEpochMilli(epochMs).toString());
-  }
-
-  private static String shortened(String text) {
-    return text.matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z")
-        ? text.substring(0, 10) + " " + text.substring(11, 19)
-        : text;
+    return text(Instant.ofEpochMilli(epochMs));
   }
 }

@@ -3,6 +3,7 @@ package io.skep.cli.output;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A text table: columns under headings, each as wide as it has to be.
 public final class Table {
@@ -10,32 +11,28 @@ public final class Table {
   private static final int MAX_WIDTH = 80;
 
   private final List<List<String>> rows = new ArrayList<>();
+  private int size;
 
   public Table(String... headings) {
     rows.add(List.of(headings));
   }
 
-  public void row(List<String> cells) {
-    rows.add(cells.stream().map(Table::printable).toList());
-  }
-
-  public void row(String... cells) {
-    row(List.of(cells));
+  /// Adds a row of values, each written by [Output#text].
+  public void row(Object... cells) {
+    size++;
+    rows.add(Stream.of(cells).map(Output::text).map(Table::printable).toList());
   }
 
   /// A row of which nothing is cut: a text that is long or has several lines goes on below.
-  public void wholeRow(List<String> cells) {
-    List<List<String>> columns = cells.stream().map(Table::lines).toList();
+  public void wholeRow(Object... cells) {
+    size++;
+    List<List<String>> columns = Stream.of(cells).map(Output::text).map(Table::lines).toList();
     int height = columns.stream().mapToInt(List::size).max().orElse(0);
     for (int i = 0; i < Math.max(1, height); i++) {
       var row = new ArrayList<String>();
       for (List<String> lines : columns) row.add(i < lines.size() ? lines.get(i) : "");
       rows.add(row);
     }
-  }
-
-  public void wholeRow(String... cells) {
-    wholeRow(List.of(cells));
   }
 
   /// Broken at blanks where there are any.
@@ -58,7 +55,12 @@ public final class Table {
 
   /// Whether there are headings and nothing else.
   public boolean isEmpty() {
-    return rows.size() == 1;
+    return size == 0;
+  }
+
+  /// The number of added rows, however many lines each takes.
+  int size() {
+    return size;
   }
 
   public void print(PrintWriter out) {

@@ -1,12 +1,14 @@
 package io.skep.cli.statistics;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.View;
+import io.skep.api.model.ElementFigures;
+import io.skep.api.model.TimeFigures;
+import io.skep.api.model.VersionFigures;
 import io.skep.cli.argument.TimeFilter;
 import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -29,37 +31,36 @@ public final class Durations implements Runnable {
   @Override
   public void run() {
     TimeFilter.Period period = filter.period();
-    JsonNode answer =
-        server.post(
-            "/process-definitions/statistics/durations", filter.request(server, process, period));
+    var request = filter.request(server, process, period);
+    var answer =
+        new io.skep.api.model.Durations(
+            server.post("/process-definitions/statistics/durations", request));
     if (output.tookJson(answer)) return;
     output.say("From %s to %s UTC", Output.time(period.fromMs()), Output.time(period.toMs()));
-    TimeFilter.tellCoverage(answer, period, output);
+    TimeFilter.tellCoverage(answer.isIncomplete(), answer.oldestEndDate(), period, output);
     output.say("");
-    output.table(versions(answer));
-    if (answer.path("elements").isEmpty()) return;
+    output.table(versions(answer.versions(), answer.instances()));
+    if (answer.elements().isEmpty()) return;
     output.say("");
-    output.table(elements(answer.path("elements")));
+    output.table(elements(answer.elements()));
   }
 
-  private static Table versions(JsonNode answer) {
-    JsonNode versions = answer.path("versions");
-    boolean hasTenants = versions.findValuesAsText("tenantId").stream().distinct().count() > 1;
+  private static Table versions(List<VersionFigures> versions, TimeFigures all) {
+    boolean hasTenants = versions.stream().map(VersionFigures::tenantId).distinct().count() > 1;
     Table table = table("VERSION");
-    for (JsonNode version : versions) {
-      String tenant = hasTenants ? " of " + Output.text(version, "tenantId") : "";
-      table.row(cells(Output.text(version, "version") + tenant, version));
+    for (var version : versions) {
+      String tenant = hasTenants ? " of " + version.tenantId() : "";
+      add(table, (version.hasVersion() ? version.version() : "") + tenant, version);
     }
-    if (versions.size() != 1) table.row(cells("all", answer.path("instances")));
+    if (versions.size() != 1) add(table, "all", all);
     return table;
   }
 
-  private static Table elements(JsonNode elements) {
-    var sorted = new ArrayList<JsonNode>();
-    elements.forEach(sorted::add);
-    sorted.sort(Comparator.comparingLong(element -> -element.path("medianMs").asLong(-1)));
+  private static Table elements(List<ElementFigures> elements) {
     Table table = table("ELEMENT");
-    for (JsonNode element : sorted) table.row(cells(Output.text(element, "elementId"), element));
+    elements.stream()
+        .sorted(Comparator.comparingLong(each -> each.hasMedianMs() ? -each.medianMs() : 1))
+        .forEach(each -> add(table, each.elementId(), each));
     return table;
   }
 
@@ -67,12 +68,17 @@ public final class Durations implements Runnable {
     return new Table(first, "COMPLETED", "CANCELED", "ACTIVE", "INCIDENTS", "MEDIAN", "P95", "MAX");
   }
 
-  private static List<String> cells(String first, JsonNode figures) {
-    var cells = new ArrayList<>(List.of(first));
-    for (String count : List.of("completed", "canceled", "active", "incidents"))
-      cells.add(Output.text(figures, count));
-    for (String span : List.of("medianMs", "p95Ms", "maxMs"))
-      cells.add(figures.hasNonNull(span) ? TimeSpans.text(figures.get(span).asLong()) : "");
-    return cells;
+  /// @param item has the properties of [TimeFigures], as versions and elements do
+  private static void add(Table table, String first, View item) {
+    var figures = new TimeFigures(item.json());
+    table.row(
+        first,
+        figures.completed(),
+        figures.canceled(),
+        figures.active(),
+        figures.incidents(),
+        figures.hasMedianMs() ? TimeSpans.text(figures.medianMs()) : "",
+        figures.hasP95Ms() ? TimeSpans.text(figures.p95Ms()) : "",
+        figures.hasMaxMs() ? TimeSpans.text(figures.maxMs()) : "");
   }
 }

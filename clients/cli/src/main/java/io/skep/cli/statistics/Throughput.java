@@ -1,12 +1,11 @@
 package io.skep.cli.statistics;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ThroughputBucket;
 import io.skep.cli.argument.TimeFilter;
 import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +18,6 @@ import picocli.CommandLine.Parameters;
     name = "throughput",
     description = "Shows how many instances have started and ended, and incidents, over time.")
 public final class Throughput implements Runnable {
-  private static final List<String> COUNTS =
-      List.of("started", "completed", "canceled", "incidents");
 
   /// What a terminal shows without scrolling.
   private static final int USUAL_ROWS = 31;
@@ -44,13 +41,13 @@ public final class Throughput implements Runnable {
     long bucketMs = every == null ? roundMs(period) : TimeSpans.parse("--every", every);
     if (!filter.hasStart())
       period = new TimeFilter.Period(period.fromMs() / bucketMs * bucketMs, period.toMs());
-    JsonNode answer =
-        server.post(
-            "/process-definitions/statistics/throughput",
-            filter.request(server, process, period).put("bucketMs", bucketMs));
+    var request = filter.request(server, process, period).put("bucketMs", bucketMs);
+    var answer =
+        new io.skep.api.model.Throughput(
+            server.post("/process-definitions/statistics/throughput", request));
     if (output.tookJson(answer)) return;
-    output.table(table(answer.path("buckets")));
-    TimeFilter.tellCoverage(answer, period, output);
+    output.table(table(answer.buckets()));
+    TimeFilter.tellCoverage(answer.isIncomplete(), answer.oldestEndDate(), period, output);
   }
 
   private static long roundMs(TimeFilter.Period period) {
@@ -63,17 +60,16 @@ public final class Throughput implements Runnable {
         .orElse(Math.ceilDiv(leastMs, dayMs) * dayMs);
   }
 
-  private static Table table(JsonNode buckets) {
+  private static Table table(List<ThroughputBucket> buckets) {
     var table = new Table("FROM (UTC)", "STARTED", "COMPLETED", "CANCELED", "INCIDENTS");
-    for (JsonNode bucket : buckets) {
-      var cells = new ArrayList<>(List.of(Output.text(bucket, "from")));
-      for (String count : COUNTS) cells.add(Output.text(bucket, count));
-      table.row(cells);
-    }
-    var sums = new ArrayList<>(List.of("all"));
-    for (String count : COUNTS)
-      sums.add(Long.toString(buckets.findValues(count).stream().mapToLong(JsonNode::asLong).sum()));
-    table.row(sums);
+    for (var each : buckets)
+      table.row(each.from(), each.started(), each.completed(), each.canceled(), each.incidents());
+    table.row(
+        "all",
+        buckets.stream().mapToLong(ThroughputBucket::started).sum(),
+        buckets.stream().mapToLong(ThroughputBucket::completed).sum(),
+        buckets.stream().mapToLong(ThroughputBucket::canceled).sum(),
+        buckets.stream().mapToLong(ThroughputBucket::incidents).sum());
     return table;
   }
 }

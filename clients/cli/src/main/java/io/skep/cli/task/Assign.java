@@ -1,6 +1,6 @@
 package io.skep.cli.task;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.api.Json;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import picocli.CommandLine.Command;
@@ -20,7 +20,7 @@ public final class Assign implements Runnable {
 
   @Override
   public void run() {
-    var body = JsonNodeFactory.instance.objectNode().put("assignee", user);
+    var body = Json.object().put("assignee", user);
     var answer = TaskChange.run(server, key, path -> server.post(path + "/assignment", body));
     if (!output.tookJson(answer)) output.say("%s has it", user);
   }

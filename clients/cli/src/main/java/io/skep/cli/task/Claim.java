@@ -1,6 +1,6 @@
 package io.skep.cli.task;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.skep.api.Json;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
@@ -25,7 +25,7 @@ public final class Claim implements Runnable {
 
   @Override
   public void run() {
-    var body = JsonNodeFactory.instance.objectNode();
+    var body = Json.object();
     body.put("assignee", user).put("allowOverride", force);
     var answer = TaskChange.run(server, key, path -> server.post(path + "/assignment", body));
     if (!output.tookJson(answer)) output.say("%s has it", Table.printable(user));

@@ -1,11 +1,11 @@
 package io.skep.cli.task;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
+import io.skep.api.model.TaskDocumentation;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
-import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,7 +36,7 @@ public final class Task implements Runnable {
 
   @Override
   public void run() {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    ObjectNode body = Json.object();
     ObjectNode changes = body.putObject("changeset");
     if (due != null) changes.put("dueDate", time("--due", due));
     if (followUp != null) changes.put("followUpDate", time("--follow-up", followUp));
@@ -54,29 +54,30 @@ public final class Task implements Runnable {
   }
 
   private void show() {
-    var task = (ObjectNode) server.get("/tasks/" + key);
-    JsonNode documentation = server.get("/tasks/" + key + "/documentation").path("documentation");
-    if (output.tookJson(task.set("documentation", documentation))) return;
-    output.say("%s: %s", name(task), Output.text(task, "state"));
-    fact("Process", Output.text(task, "processDefinitionId"));
-    fact("Instance", Output.text(task, "processInstanceKey"));
-    fact("Business id", Output.text(task, "businessId"));
-    fact("Assignee", Output.text(task, "assignee"));
-    fact("Groups", names(task.path("candidateGroups")));
-    fact("Users", names(task.path("candidateUsers")));
-    fact("Priority", Output.text(task, "priority"));
-    fact("Created", Output.text(task, "creationDate"));
-    fact("Follow-up", Output.text(task, "followUpDate"));
-    fact("Due", Output.text(task, "dueDate"));
-    fact("Ended", Output.text(task, "completionDate"));
-    fact("Completed by", Output.text(task, "completedBy"));
-    if (documentation.isTextual()) section("Documentation", documentation.asText());
-    JsonNode entered = task.path("completionVariables");
+    var task = new io.skep.api.model.Task(server.get("/tasks/" + key));
+    var about = new TaskDocumentation(server.get("/tasks/" + key + "/documentation"));
+    if (output.tookJson(((ObjectNode) task.json()).<ObjectNode>setAll((ObjectNode) about.json())))
+      return;
+    output.say("%s: %s", name(task), task.state());
+    fact("Process", task.processDefinitionId());
+    fact("Instance", task.processInstanceKey());
+    fact("Business id", task.businessId());
+    fact("Assignee", task.assignee());
+    fact("Groups", String.join(", ", task.candidateGroups()));
+    fact("Users", String.join(", ", task.candidateUsers()));
+    fact("Priority", task.priority());
+    fact("Created", task.creationDate());
+    fact("Follow-up", task.followUpDate());
+    fact("Due", task.dueDate());
+    fact("Ended", task.completionDate());
+    fact("Completed by", task.completedBy());
+    if (about.hasDocumentation()) section("Documentation", about.documentation());
+    JsonNode entered = task.completionVariables();
     if (entered.isObject()) section("Entered", entered.toPrettyString());
   }
 
-  private void fact(String name, String value) {
-    if (!value.isEmpty()) output.say("  %-13s %s", name, value);
+  private void fact(String name, Object value) {
+    if (!value.equals("")) output.say("  %-13s %s", name, Output.text(value));
   }
 
   private void section(String heading, String text) {
@@ -86,14 +87,7 @@ public final class Task implements Runnable {
   }
 
   /// What people call a task.
-  static String name(JsonNode task) {
-    String name = Output.text(task, "name");
-    return name.isEmpty() ? Output.text(task, "elementId") : name;
-  }
-
-  static String names(JsonNode array) {
-    var names = new StringJoiner(", ");
-    array.forEach(one -> names.add(one.asText()));
-    return names.toString();
+  static String name(io.skep.api.model.Task task) {
+    return task.name().isEmpty() ? task.elementId() : task.name();
   }
 }

@@ -2,6 +2,7 @@ package io.skep.cli.task;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.Search;
+import io.skep.api.model.TaskPage;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Problem;
 import java.util.function.Function;
@@ -26,7 +27,7 @@ final class TaskChange {
   private static boolean hasJob(Server server, long key) {
     var search = new Search("tasks").where("userTaskKey", key).where("implementation", "JOB");
     try {
-      return !search.ask(server).path("items").isEmpty();
+      return !search.ask(server, TaskPage::new).items().isEmpty();
     } catch (Problem.Refusal _) {
       // Without a history the first refusal is all that is known.
       return false;

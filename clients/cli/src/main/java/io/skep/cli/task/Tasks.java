@@ -1,17 +1,23 @@
 package io.skep.cli.task;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.api.Search;
+import io.skep.api.model.TaskPage;
+import io.skep.api.model.TaskVariables;
 import io.skep.cli.argument.VariableFilter;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,15 +68,25 @@ public final class Tasks implements Runnable {
 
   @Override
   public void run() {
-    JsonNode answer = search().ask(server);
-    if (!shown.isEmpty()) addVariables(answer.path("items"));
+    var answer = search().ask(server, TaskPage::new);
+    Map<String, ObjectNode> variables = shown.isEmpty() ? Map.of() : addVariables(answer);
     var headings = new ArrayList<>(List.of("KEY", "TASK", "ASSIGNEE", "GROUPS", "PRIORITY"));
     headings.addAll(completed ? List.of("COMPLETED", "BY") : List.of("SINCE", "DUE"));
     headings.addAll(List.of("INSTANCE", "BUSINESS ID"));
     shown.forEach(name -> headings.add(Table.printable(name)));
     var table = new Table(headings.toArray(String[]::new));
-    for (JsonNode item : answer.path("items")) table.row(cells(item));
-    output.page(answer, table, "There are no such tasks");
+    for (var task : answer.items()) {
+      var cells = new ArrayList<Object>();
+      Collections.addAll(cells, task.userTaskKey(), Task.name(task), task.assignee());
+      Collections.addAll(cells, String.join(", ", task.candidateGroups()), task.priority());
+      if (completed) Collections.addAll(cells, task.completionDate(), task.completedBy());
+      else Collections.addAll(cells, task.creationDate(), task.dueDate());
+      Collections.addAll(cells, task.processInstanceKey(), task.businessId());
+      for (String name : shown)
+        cells.add(requireNonNull(variables.get(task.userTaskKey())).path(name).asText(""));
+      table.row(cells.toArray());
+    }
+    output.page(answer, answer.page(), table, "There are no such tasks");
   }
 
   private Search search() {
@@ -88,42 +104,25 @@ public final class Tasks implements Runnable {
     if (!where.isEmpty()) search.matching("variables", where.read());
     if (dueBefore != null) {
       String time = TaskTime.read("--due-before", dueBefore);
-      search.matching("dueDate", JsonNodeFactory.instance.objectNode().put("$lte", time));
+      search.matching("dueDate", Json.object().put("$lte", time));
     }
     return completed ? search.newestFirst("completionDate") : search.sorted("creationDate", "ASC");
   }
 
-  /// Gives each task `variables`: their values as JSON texts, by name.
-  private void addVariables(JsonNode tasks) {
-    for (int from = 0; from < tasks.size(); from += TASKS_AT_ONCE) {
-      ObjectNode body = JsonNodeFactory.instance.objectNode();
+  /// Gives each task `variables`: their values as JSON texts, by name. Returns them by task key.
+  private Map<String, ObjectNode> addVariables(TaskPage page) {
+    var byKey = new HashMap<String, ObjectNode>();
+    for (var tasks : page.items().stream().gather(Gatherers.windowFixed(TASKS_AT_ONCE)).toList()) {
+      ObjectNode body = Json.object();
       shown.forEach(body.putArray("names")::add);
-      ArrayNode keys = body.putArray("userTaskKeys");
-      ObjectNode byKey = body.objectNode();
-      for (int i = from; i < Math.min(tasks.size(), from + TASKS_AT_ONCE); i++) {
-        String key = tasks.get(i).path("userTaskKey").asText();
-        keys.add(key);
-        byKey.set(key, ((ObjectNode) tasks.get(i)).putObject("variables"));
+      for (var task : tasks) {
+        body.withArrayProperty("userTaskKeys").add(task.userTaskKey());
+        byKey.put(task.userTaskKey(), ((ObjectNode) task.json()).putObject("variables"));
       }
-      for (JsonNode each : server.post("/tasks/variables", body).path("items")) {
-        if (byKey.get(each.path("userTaskKey").asText()) instanceof ObjectNode its)
-          its.set(each.path("name").asText(), each.path("value"));
-      }
+      for (var each : new TaskVariables(server.post("/tasks/variables", body)).items())
+        if (byKey.get(each.userTaskKey()) instanceof ObjectNode its)
+          its.put(each.name(), each.value());
     }
-  }
-
-  private List<String> cells(JsonNode task) {
-    var cells = new ArrayList<String>();
-    cells.add(Output.text(task, "userTaskKey"));
-    cells.add(Task.name(task));
-    cells.add(Output.text(task, "assignee"));
-    cells.add(Task.names(task.path("candidateGroups")));
-    cells.add(Output.text(task, "priority"));
-    cells.add(Output.text(task, completed ? "completionDate" : "creationDate"));
-    cells.add(Output.text(task, completed ? "completedBy" : "dueDate"));
-    cells.add(Output.text(task, "processInstanceKey"));
-    cells.add(Output.text(task, "businessId"));
-    for (String name : shown) cells.add(Output.text(task.path("variables"), name));
-    return cells;
+    return byKey;
   }
 }
