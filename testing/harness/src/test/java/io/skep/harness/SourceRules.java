@@ -4,6 +4,7 @@ import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.BreakTree;
 import com.sun.source.tree.EnhancedForLoopTree;
 import com.sun.source.tree.ForLoopTree;
+import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ReturnTree;
@@ -98,7 +99,7 @@ final class SourceRules {
           @Override
           public Void scan(Tree tree, Void unused) {
             if (tree == null) return null;
-            if (!entersLambdas && tree.getKind() == Tree.Kind.LAMBDA_EXPRESSION) return null;
+            if (!entersLambdas && tree instanceof LambdaExpressionTree) return null;
             found.add(tree);
             return super.scan(tree, null);
           }
