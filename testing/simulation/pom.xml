@@ -29,6 +29,11 @@
       <artifactId>gateway</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>adapters-bpmn</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.google.dagger</groupId>
       <artifactId>dagger</artifactId>
     </dependency>

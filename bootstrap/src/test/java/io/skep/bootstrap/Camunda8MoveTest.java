@@ -3,6 +3,9 @@ package io.skep.bootstrap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.engine.BpmnWriter;
+import io.skep.domain.engine.ModelGenerator;
+import io.skep.domain.engine.PortableProfile;
 import io.skep.mover.Outcome;
 import io.skep.mover.http.Refusal;
 import java.io.IOException;
@@ -53,6 +56,10 @@ class Camunda8MoveTest {
     String processId() {
       return "p" + seed;
     }
+
+    String bpmn() {
+      return BpmnWriter.write(ModelGenerator.portable(processId(), new SplittableRandom(seed)));
+    }
   }
 
   @Test
@@ -89,8 +96,7 @@ class Camunda8MoveTest {
       MovingBroker byRecords,
       MovingBroker bySearches)
       throws IOException {
-    for (Run run : runs)
-      source.deploy(Map.of(run.processId() + ".bpmn", DrawnModel.of(run.seed, run.processId())));
+    for (Run run : runs) source.deploy(Map.of(run.processId() + ".bpmn", run.bpmn()));
     for (int step = 0; step < MAX_STEPS; step++) {
       long nowMs = BEGIN_MS + step * STEP_MS;
       front.noteClock(nowMs);
@@ -108,7 +114,7 @@ class Camunda8MoveTest {
 
   /// The deployment may still be on its way to the partition.
   private static DrivenInstance create(MovingBroker source, Run run) {
-    String body = "{'processDefinitionId':'%s','variables':" + DrawnModel.VARIABLES + "}";
+    String body = "{'processDefinitionId':'%s','variables':" + PortableProfile.VARIABLES + "}";
     var key = new String[1];
     MovingBroker.await(
         () -> {

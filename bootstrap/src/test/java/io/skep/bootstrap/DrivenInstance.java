@@ -2,6 +2,7 @@ package io.skep.bootstrap;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.domain.engine.ModelGenerator;
 import io.skep.mover.http.Refusal;
 import io.skep.mover.skep.SkepApi;
 import java.time.Instant;
@@ -116,7 +117,7 @@ final class DrivenInstance {
     } else if (n < 12) {
       broker.post(path + "/failure", "{'retries':%d}", n % 2);
     } else if (n < 18 && isWork) {
-      broker.post(path + "/error", "{'errorCode':'wrong'}");
+      broker.post(path + "/error", "{'errorCode':'%s'}", ModelGenerator.ERROR);
     } else {
       broker.post(
           path + "/completion", isWork ? "{'variables':{'last':%d,'result':%<d}}" : "{}", n);

@@ -160,7 +160,7 @@ final class Cues {
     switch (script.of(at.element().id())) {
       case Chosen chosen -> choose(chosen, job, at, actions);
       case Last(String scopeId, boolean throwsError) -> {
-        var error = new ThrowError(job.key(), Script.ERROR, "", json("{}"));
+        var error = new ThrowError(job.key(), ModelGenerator.ERROR, "", json("{}"));
         if (isStill(endedBy(at, scopeId), job.key()))
           actions.add(new Action(throwsError ? error : complete, ""));
       }

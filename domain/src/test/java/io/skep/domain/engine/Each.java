@@ -51,7 +51,13 @@ public record Each(
             item,
             results,
             result,
-            result == null ? "" : result.text().split("\\.", -1)[0],
+            resultVariable(),
             completion);
+  }
+
+  /// The variable that the result is read from, as the BPMN reader finds it; empty for none.
+  private String resultVariable() {
+    String name = result == null ? "" : result.text().split("\\.", -1)[0];
+    return name.matches("\\w+") ? name : "";
   }
 }

@@ -23,12 +23,12 @@ class RandomChangesTest {
     // given
     var partitions = new Partitions(1);
     if (random.nextBoolean()) partitions.get(1).limitFollowUps(1 + random.nextInt(20));
-    var ids = List.of("one", RandomModel.CALLED);
+    var ids = List.of("one", OpenProfile.CALLED);
     for (String id : ids) {
       long model = random.nextLong();
       // Two versions that are the same.
-      partitions.deploy(RandomModel.draw(id, new SplittableRandom(model)));
-      partitions.deploy(RandomModel.draw(id, new SplittableRandom(model)));
+      partitions.deploy(ModelGenerator.open(id, new SplittableRandom(model)));
+      partitions.deploy(ModelGenerator.open(id, new SplittableRandom(model)));
     }
     var client = new RandomClient(random, partitions, 1, ids);
     client.changesInstances();

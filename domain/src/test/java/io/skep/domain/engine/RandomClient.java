@@ -164,7 +164,7 @@ final class RandomClient {
       case 9 -> jobCommand();
       case 10 -> new ResolveIncident(incident());
       case 11 -> new SetVariables(element(), variables(), random.nextBoolean());
-      case 12 -> new SetVariables(element(), json(RandomModel.REPAIR), false);
+      case 12 -> new SetVariables(element(), json(OpenProfile.REPAIR), false);
       case 13, 14, 15 -> publish();
       case 16 -> new BroadcastSignal(anyName(), variables(), TENANT);
       case 17 -> begin();
@@ -189,7 +189,7 @@ final class RandomClient {
   }
 
   private Command retryPolicy() {
-    String type = RandomModel.JOB_TYPES.get(random.nextInt(RandomModel.JOB_TYPES.size()));
+    String type = OpenProfile.JOB_TYPES.get(random.nextInt(OpenProfile.JOB_TYPES.size()));
     RetryPolicy policy = RetryPolicy.parse("PT1S", "2", "PT20S", "0.5", List.of());
     return new SetRetryPolicy(TENANT, type, random.nextInt(4) == 0 ? null : policy);
   }
@@ -210,7 +210,7 @@ final class RandomClient {
         new GlobalListener(
             "all",
             List.of(random.nextBoolean() ? TaskStep.ALL : TaskStep.CANCELING),
-            RandomModel.JOB_TYPES.getFirst(),
+            OpenProfile.JOB_TYPES.getFirst(),
             2,
             random.nextBoolean(),
             50,
@@ -264,7 +264,7 @@ final class RandomClient {
     return adHoc.definition().model().elements().stream()
         .filter(element -> element.node().scope() == inner)
         .map(Element::id)
-        .filter(id -> id.startsWith(RandomModel.ACTIVITY))
+        .filter(id -> id.startsWith(ModelGenerator.ACTIVITY))
         .toList();
   }
 
@@ -277,16 +277,16 @@ final class RandomClient {
 
   private String anyName() {
     return switch (random.nextInt(5)) {
-      case 0 -> RandomModel.STARTING;
-      case 1, 2 -> RandomModel.AWAITED.get(random.nextInt(RandomModel.AWAITED.size()));
-      default -> RandomModel.BESIDES.get(random.nextInt(RandomModel.BESIDES.size()));
+      case 0 -> OpenProfile.STARTING;
+      case 1, 2 -> OpenProfile.AWAITED.get(random.nextInt(OpenProfile.AWAITED.size()));
+      default -> OpenProfile.BESIDES.get(random.nextInt(OpenProfile.BESIDES.size()));
     };
   }
 
   private Command create() {
     String process = processes.get(random.nextInt(processes.size()));
     ResultRequest result = random.nextInt(4) == 0 ? new ResultRequest(List.of()) : null;
-    var variables = json("{\"u\":1,\"%s\":\"%s\"}".formatted(RandomModel.KEY, key()));
+    var variables = json("{\"u\":1,\"%s\":\"%s\"}".formatted(OpenProfile.KEY, key()));
     return new CreateProcessInstance(process, -1, -1, variables, result, TENANT);
   }
 
@@ -295,7 +295,7 @@ final class RandomClient {
   }
 
   private Command activate() {
-    String type = RandomModel.JOB_TYPES.get(random.nextInt(RandomModel.JOB_TYPES.size()));
+    String type = OpenProfile.JOB_TYPES.get(random.nextInt(OpenProfile.JOB_TYPES.size()));
     long timeoutMs = 1 + random.nextInt(60_000);
     List<String> fetch = random.nextBoolean() ? List.of() : List.of("u", "ok");
     int maxBytes = random.nextInt(4) == 0 ? 290 : 1_000_000;
@@ -314,7 +314,7 @@ final class RandomClient {
 
   private Command jobCommand() {
     return switch (random.nextInt(5)) {
-      case 0 -> new ThrowError(job(), RandomModel.ERROR, "text", variables(), Leases.ANY);
+      case 0 -> new ThrowError(job(), ModelGenerator.ERROR, "text", variables(), Leases.ANY);
       case 4 -> JobChanges.NONE.withPriority(random.nextInt(-1, 3)).of(job(), "");
       case 1 -> new YieldJobs(List.of(activation(), activation()));
       case 2 -> new UpdateJobRetries(job(), random.nextInt(4));
@@ -365,7 +365,7 @@ final class RandomClient {
   void workOff() {
     partition.settle();
     repair();
-    for (String type : RandomModel.JOB_TYPES) {
+    for (String type : OpenProfile.JOB_TYPES) {
       for (ActivatedJob job : partition.activateAny(type)) {
         if (job.kind() != JobKind.AD_HOC_SUB_PROCESS) partition.complete(job, "{}");
         else partition.process(choice(job.key(), true));
@@ -401,7 +401,7 @@ final class RandomClient {
       var element = partition.state().elements().get(key);
       for (long subscription : element.parts(PartKind.MESSAGE_SUBSCRIPTION)) {
         var found = partition.state().processSubscriptions().get(subscription);
-        if (RandomModel.AWAITED.contains(found.start().messageName())) awaited.add(found);
+        if (OpenProfile.AWAITED.contains(found.start().messageName())) awaited.add(found);
       }
     }
     return awaited;
@@ -413,7 +413,7 @@ final class RandomClient {
       var element = partition.state().elements().get(key);
       for (long subscription : element.parts(PartKind.SIGNAL_SUBSCRIPTION)) {
         var found = partition.state().signalSubscriptions().get(subscription);
-        if (RandomModel.AWAITED.contains(found.start().signalName()))
+        if (OpenProfile.AWAITED.contains(found.start().signalName()))
           awaited.add(found.start().signalName());
       }
     }
@@ -431,7 +431,7 @@ final class RandomClient {
 
   private void repair() {
     for (IncidentCreated incident : partition.incidents()) {
-      partition.setVariables(incident.place().processInstanceKey(), RandomModel.REPAIR);
+      partition.setVariables(incident.place().processInstanceKey(), OpenProfile.REPAIR);
       // An instance that an event has started may have no key.
       partition.setVariables(incident.place().processInstanceKey(), "{\"k\":\"p\"}");
       if (incident.jobKey() != 0) partition.process(new UpdateJobRetries(incident.jobKey(), 1));
@@ -446,7 +446,7 @@ final class RandomClient {
     // Some want to say something before a task ends.
     for (int round = 0; round < 5; round++) {
       repair();
-      for (String type : RandomModel.JOB_TYPES)
+      for (String type : OpenProfile.JOB_TYPES)
         partition.activateAny(type).forEach(job -> partition.complete(job, "{}"));
       partition.settle();
     }

@@ -42,7 +42,7 @@ class RandomModificationsTest {
 
     Run(SplittableRandom random) {
       this.random = random;
-      var drawn = new ScriptedModel(random.nextLong(), true, false, new AtomicInteger());
+      var drawn = new ScriptedProfile(random.nextLong(), true, false, new AtomicInteger());
       cues = new Cues(drawn.script());
       if (random.nextInt(3) == 0) engine.limitFollowUps(1 + random.nextInt(4));
       var file = resources.file("drawn.bpmn", drawn.processes().toArray(ProcessModel[]::new));
@@ -50,7 +50,7 @@ class RandomModificationsTest {
     }
 
     void play() {
-      Answer created = process(EngineFixture.createCommand(ScriptedModel.ROOT, "{}"));
+      Answer created = process(EngineFixture.createCommand(ScriptedProfile.ROOT, "{}"));
       for (int i = 0; i < ACTIONS && !all().isEmpty(); i++) {
         if (random.nextInt(4) == 0) modify();
         else if (!engine.hasBacklog()) act(cues.allowed(engine.state()));

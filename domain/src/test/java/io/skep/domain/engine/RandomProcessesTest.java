@@ -32,8 +32,8 @@ class RandomProcessesTest {
         new Partitions(random.nextInt(3) == 0 ? 2 + random.nextInt(2) : 1, fingerprints(random));
     int bound = 1 + random.nextInt(20);
     boolean limited = random.nextBoolean();
-    var ids = List.of("one", RandomModel.CALLED);
-    for (String id : ids) partitions.deploy(RandomModel.draw(id, random));
+    var ids = List.of("one", OpenProfile.CALLED);
+    for (String id : ids) partitions.deploy(ModelGenerator.open(id, random));
     var clients = new ArrayList<RandomClient>();
     for (int id = 1; id <= partitions.count(); id++) {
       if (limited) partitions.get(id).limitFollowUps(bound);

@@ -13,11 +13,11 @@ public final class RandomTraffic {
   /// Gives the partition to a watcher before anything happens in it.
   public RandomTraffic(SplittableRandom random, Consumer<EngineFixture> watch) {
     watch.accept(partition());
-    var ids = List.of("one", RandomModel.CALLED);
+    var ids = List.of("one", OpenProfile.CALLED);
     for (String id : ids) {
       long model = random.nextLong();
-      partitions.deploy(RandomModel.draw(id, new SplittableRandom(model)));
-      partitions.deploy(RandomModel.draw(id, new SplittableRandom(model)));
+      partitions.deploy(ModelGenerator.open(id, new SplittableRandom(model)));
+      partitions.deploy(ModelGenerator.open(id, new SplittableRandom(model)));
     }
     client = new RandomClient(random, partitions, 1, ids);
     client.changesInstances();

@@ -30,7 +30,7 @@ class RandomTransfersTest {
   private static final int EXPORTS = 6;
   private static final int MUTANTS = 30;
   private static final Duration JOB_DEADLINES = Duration.ofHours(1);
-  private static final List<String> IDS = List.of("one", RandomModel.CALLED);
+  private static final List<String> IDS = List.of("one", OpenProfile.CALLED);
   private static final ImportOptions AGAIN =
       new ImportOptions(ImportOptions.Suspension.AS_WRITTEN, true, false);
 
@@ -112,7 +112,7 @@ class RandomTransfersTest {
     var partitions = new Partitions(partitionCount);
     for (String id : IDS)
       for (int version = 1; version <= 2; version++)
-        partitions.deploy(RandomModel.draw(id, new SplittableRandom(models + id.length())));
+        partitions.deploy(ModelGenerator.open(id, new SplittableRandom(models + id.length())));
     return partitions;
   }
 

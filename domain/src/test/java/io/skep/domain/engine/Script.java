@@ -4,16 +4,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The schedule of external actions on the instances of a [ScriptedModel], by the ids of elements.
-/// Every cue waits for a state that the instance keeps until the cue is given, so nothing races.
+/// The schedule of external actions on the instances of a [ScriptedProfile], by the ids of
+/// elements. Every cue waits for a state that the instance keeps until the cue is given, so nothing
+/// races.
 final class Script {
   /// Elements whose ids begin so wait until something terminates them.
   static final String STUCK = "stuck";
 
   /// Elements whose ids begin so may or may not run: they are no part of the outcome.
   static final String MAYBE = "maybe";
-
-  static final String ERROR = "code";
 
   private final Map<String, Cue> cues = new HashMap<>();
 

@@ -55,7 +55,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// One instance of a [ScriptedModel] from its start to its end, in an order drawn from a seed.
+/// One instance of a [ScriptedProfile] from its start to its end, in an order drawn from a seed.
 final class ScriptedRun {
   private static final int MAX_COMMANDS = 50_000;
 
@@ -111,12 +111,12 @@ final class ScriptedRun {
     maxFollowUps = has(Interference.SHORT_TURNS) ? random.nextInt(1, 5) : Engine.MAX_FOLLOW_UPS;
     found(1);
     var names = new AtomicInteger();
-    var first = new ScriptedModel(modelSeed, has(Interference.LISTENERS), false, names);
+    var first = new ScriptedProfile(modelSeed, has(Interference.LISTENERS), false, names);
     cues = new Cues(first.script());
     deploy(first);
     if (has(Interference.MIGRATION))
       deploy(
-          new ScriptedModel(
+          new ScriptedProfile(
               modelSeed,
               has(Interference.LISTENERS) != has(Interference.OTHER_LISTENERS),
               true,
@@ -144,7 +144,7 @@ final class ScriptedRun {
     return fresh;
   }
 
-  private void deploy(ScriptedModel drawn) {
+  private void deploy(ScriptedProfile drawn) {
     var file = resources.file("drawn.bpmn", drawn.processes().toArray(ProcessModel[]::new));
     files.add(file);
     process(new DeployResources(List.of(file), TENANT));
@@ -154,7 +154,7 @@ final class ScriptedRun {
   /// @throws AssertionError if a command is refused or the instance stands still
   Map<String, Integer> play() {
     if (has(Interference.TRACES)) process(new ConfigureTracing(Sampling.of(true, 1)));
-    process(EngineFixture.createCommand(ScriptedModel.ROOT, "{}"));
+    process(EngineFixture.createCommand(ScriptedProfile.ROOT, "{}"));
     while (engine.state().elements().size() > 0 || engine.hasBacklog()) {
       interfere();
       if (engine.hasBacklog()) process(new ContinueFollowUps());

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.PortableProfile;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.deployment.Resource;
@@ -81,7 +83,10 @@ final class Clients {
   private DeployResources deployment(List<String> ids) {
     var files = new ArrayList<Resource>();
     for (String id : ids) files.add(cluster.models().file(id));
-    if (ids.containsAll(Models.DRAWN)) files.add(cluster.models().decisionFile());
+    if (ids.containsAll(Models.DRAWN)) {
+      files.add(cluster.models().decisionFile());
+      if (cluster.models().hasBpmn()) files.add(cluster.models().bpmnFile());
+    }
     return new DeployResources(files, TENANT);
   }
 
@@ -111,6 +116,9 @@ final class Clients {
   void createDrawn(SplittableRandom random) {
     String id = Models.DRAWN.get(random.nextInt(3) == 0 ? 1 : 0);
     create(id, random.nextInt(3) == 0 ? JsonObject.empty() : Operators.REPAIR, random);
+    if (!cluster.models().hasBpmn()) return;
+    String variables = PortableProfile.VARIABLES.formatted("p").replace('\'', '"');
+    create(Models.FROM_BPMN, EngineFixture.json(variables), random);
   }
 
   private void create(String id, JsonObject variables, SplittableRandom random) {

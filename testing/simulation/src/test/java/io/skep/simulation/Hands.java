@@ -67,7 +67,7 @@ final class Hands {
           job.key(), nothing, new JobResult(List.of(), true, mood == 3), job.leaseToken(), "");
     // What handles an error has nobody to handle its own.
     boolean mayThrow =
-        Models.DRAWN.contains(job.bpmnProcessId())
+        Models.isGenerated(job.bpmnProcessId())
             || (job.bpmnProcessId().equals(Models.HANDLED) && !job.elementId().equals("repair"));
     return mood == 3 && mayThrow
         ? new ThrowError(job.key(), "code", "", nothing, job.leaseToken())

@@ -25,7 +25,7 @@ final class Limits {
 
   private static Grants grants(int furtherIds) {
     var grants = new Grants.Builder();
-    Stream.of(Models.ids(), Models.DRAWN)
+    Stream.of(Models.ids(), Models.DRAWN, List.of(Models.FROM_BPMN))
         .flatMap(List::stream)
         .forEach(id -> grants.on(CommandPermits.UPDATE_INSTANCE, id));
     for (int i = 0; i < furtherIds; i++) grants.on(CommandPermits.UPDATE_INSTANCE, "unknown" + i);

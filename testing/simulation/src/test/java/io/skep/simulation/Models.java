@@ -1,13 +1,18 @@
 package io.skep.simulation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.adapter.bpmn.model.BpmnFile;
+import io.skep.domain.engine.BpmnWriter;
 import io.skep.domain.engine.Each;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.FakeDecisions;
 import io.skep.domain.engine.FakeResources;
 import io.skep.domain.engine.ListView;
 import io.skep.domain.engine.ModelBuilder;
-import io.skep.domain.engine.RandomModel;
-import io.skep.domain.engine.RandomModel.Surroundings;
+import io.skep.domain.engine.ModelGenerator;
+import io.skep.domain.engine.ModelGenerator.Surroundings;
+import io.skep.domain.engine.OpenProfile;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.engine.process.job.JobKind;
@@ -59,7 +64,10 @@ final class Models implements ProcessReader {
   static final String JOB_TYPE = "work";
 
   /// Those that each seed draws anew, of all elements. The first may call the other.
-  static final List<String> DRAWN = List.of("one", RandomModel.CALLED);
+  static final List<String> DRAWN = List.of("one", OpenProfile.CALLED);
+
+  /// One that some seeds generate as BPMN. It calls the second of [#DRAWN].
+  static final String FROM_BPMN = "portable";
 
   private static final String DECISION = "decision";
   private static final Surroundings SURROUNDINGS = new Surroundings(List.of(JOB_TYPE), 4, DECISION);
@@ -76,14 +84,41 @@ final class Models implements ProcessReader {
   private final Map<ProcessModel, String> ids = new IdentityHashMap<>();
   private final long seed;
 
+  /// What the BPMN reader made of [#FROM_BPMN]; `null` if this seed has no such process.
+  private final Reading bpmn;
+
   /// @param seed of those that are drawn
   Models(long seed) {
     this.seed = seed;
+    var random = new SplittableRandom(~seed);
+    // Parsing takes time, so most runs do without.
+    bpmn = random.nextInt(4) == 0 ? generateBpmn(random) : null;
+  }
+
+  private static Reading generateBpmn(SplittableRandom random) {
+    var models = ModelGenerator.portable(FROM_BPMN, random, JOB_TYPE, OpenProfile.CALLED);
+    Reading reading = BpmnFile.read(BpmnWriter.write(models).getBytes(UTF_8));
+    if (reading instanceof Unreadable(String problems)) throw new AssertionError(problems);
+    return reading;
+  }
+
+  boolean hasBpmn() {
+    return bpmn != null;
+  }
+
+  /// A new version of [#FROM_BPMN].
+  Resource bpmnFile() {
+    return resources.file(FROM_BPMN + ".bpmn", bpmn);
+  }
+
+  /// Whether a process is generated, and so need not end by itself.
+  static boolean isGenerated(String id) {
+    return DRAWN.contains(id) || id.equals(FROM_BPMN);
   }
 
   private ModelBuilder model(String id) {
     if (DRAWN.contains(id))
-      return RandomModel.draw(id, new SplittableRandom(seed + DRAWN.indexOf(id)), SURROUNDINGS);
+      return ModelGenerator.open(id, new SplittableRandom(seed + DRAWN.indexOf(id)), SURROUNDINGS);
     ModelBuilder process = ModelBuilder.process(id).start("start");
     if (CREATABLE.indexOf(id) % 2 == 0) process.retrying(id, Waits.OF_MODELS);
     return switch (id) {
@@ -214,6 +249,7 @@ final class Models implements ProcessReader {
 
   /// The same model, that lists flows in another order.
   ProcessModel reversed(ProcessModel model) {
+    if (!ids.containsKey(model)) return model;
     return model(ids.get(model))
         .build(
             new ListView() {

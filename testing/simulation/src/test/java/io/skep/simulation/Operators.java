@@ -4,7 +4,8 @@ import static io.skep.domain.engine.EngineFixture.json;
 import static io.skep.simulation.Clients.TENANT;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.RandomModel;
+import io.skep.domain.engine.ModelGenerator;
+import io.skep.domain.engine.OpenProfile;
 import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
 import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchType;
@@ -42,7 +43,7 @@ final class Operators {
 
   /// All that the expressions and the decision of drawn processes need.
   static final JsonObject REPAIR =
-      json("{\"ok\":true,\"x\":1,\"%s\":\"%s\"}".formatted(RandomModel.KEY, CORRELATION_KEY));
+      json("{\"ok\":true,\"x\":1,\"%s\":\"%s\"}".formatted(OpenProfile.KEY, CORRELATION_KEY));
 
   private final Cluster cluster;
   private final Clients clients;
@@ -72,7 +73,7 @@ final class Operators {
   /// Does what drawn processes wait for, and something that may happen beside.
   String attend(SplittableRandom random) {
     attendAll(random);
-    String name = random.nextInt(4) == 0 ? RandomModel.STARTING : one(RandomModel.BESIDES, random);
+    String name = random.nextInt(4) == 0 ? OpenProfile.STARTING : one(OpenProfile.BESIDES, random);
     send(random.nextBoolean() ? message(name, random.nextInt(3_000)) : signal(name), random);
     List<Place> drawn = drawn();
     if (!drawn.isEmpty()) stir(one(drawn, random), random);
@@ -83,7 +84,7 @@ final class Operators {
     for (long task : living.userTasks())
       send(new CompleteUserTask(task, JsonObject.empty(), ""), random);
     if (drawn().isEmpty()) return;
-    String name = one(RandomModel.AWAITED, random);
+    String name = one(OpenProfile.AWAITED, random);
     send(message(name, 0), random);
     send(signal(name), random);
   }
@@ -96,7 +97,7 @@ final class Operators {
       if (place.element().type() != ElementType.AD_HOC_SUB_PROCESS) continue;
       List<String> ids =
           ids(place.definition()).stream()
-              .filter(id -> id.startsWith(RandomModel.ACTIVITY))
+              .filter(id -> id.startsWith(ModelGenerator.ACTIVITY))
               .toList();
       var activity = new Activity(one(ids, random), JsonObject.empty());
       send(new ActivateActivities(place.key(), List.of(activity), false), random);
@@ -193,7 +194,7 @@ final class Operators {
   }
 
   private static boolean isDrawn(Place place) {
-    return Models.DRAWN.contains(place.definition().bpmnProcessId());
+    return Models.isGenerated(place.definition().bpmnProcessId());
   }
 
   /// Of all elements but the process itself.
