@@ -70,6 +70,8 @@ final class DrivenInstance {
         members.put(each.getKey(), picture(each.getKey(), each.getValue()));
     // An active element keeps the place of its last start listener, and has no use for it.
     if (json.has("elementId") && !json.has("state")) members.remove("listener");
+    // The mover omits the counters of a terminating loop, which starts and completes no more items.
+    if (json.path("state").asText().equals("TERMINATING")) members.remove("multiInstance");
     if (name.equals("job")) members.put("headers", json.at("/headers/a").toString());
     return members.toString();
   }
