@@ -9,7 +9,6 @@ import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jose.util.DefaultResourceRetriever;
 import com.nimbusds.jose.util.JSONObjectUtils;
-import io.skep.adapter.access.AccessSettings.IdentityProvider;
 import io.skep.port.out.Clock;
 import java.io.IOException;
 import java.net.URI;
@@ -62,11 +61,6 @@ final class ProviderKeys implements JWKSource<SecurityContext> {
   private record Fetched(JWKSet keys, long atMs) {}
 
   private record Outage(String why, long sinceMs, long warnedAtMs) {}
-
-  /// Of the provider's first place.
-  ProviderKeys(IdentityProvider provider, Clock clock) {
-    this(provider.issuerName(), provider.keys(), clock);
-  }
 
   /// @param place of the keys; `null` to ask the issuer
   ProviderKeys(String issuer, @Nullable URI place, Clock clock) {

@@ -109,10 +109,6 @@ final class PartitionRecords {
     thread = Thread.ofPlatform().daemon().name("records-" + partitionId).start(this::run);
   }
 
-  RecordFiles files() {
-    return files;
-  }
-
   /// Why records do not reach the disk, empty if they do.
   String problem() {
     if (incomplete)

@@ -20,12 +20,8 @@ public record ResultMapping(String resultVariable, String resultExpression) {
 
   /// The variables. The expression sees the result as `response`, and its members by themselves.
   ///
+  /// @param functions in addition to those of FEEL, such as [ConnectorFunctions]
   /// @throws InputException if the expression fails, or gives neither a context nor null
-  public ObjectNode variables(JsonNode result, JsonFeel feel) {
-    return variables(result, feel, _ -> List.of());
-  }
-
-  /// The same with more functions, such as [ConnectorFunctions].
   public ObjectNode variables(
       JsonNode result, JsonFeel feel, Function<String, List<HostFunction>> functions) {
     ObjectNode variables = Trees.object();

@@ -95,10 +95,6 @@ public final class PartitionExporters {
     return late;
   }
 
-  List<ExporterRun> working() {
-    return working;
-  }
-
   /// There is more to read, or another phase.
   public void wake() {
     for (ExporterRun run : working) run.wake();

@@ -39,10 +39,6 @@ public final class Row {
     this.numbers = new long[table.columns().size()];
   }
 
-  Table table() {
-    return table;
-  }
-
   public long id() {
     return id;
   }

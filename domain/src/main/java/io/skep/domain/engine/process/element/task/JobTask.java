@@ -28,11 +28,6 @@ public record JobTask(
     Expression priority)
     implements Element {
 
-  /// A task whose worker needs no files.
-  public JobTask(Node node, Expression jobType, Expression retries, JsonObject headers) {
-    this(node, jobType, retries, headers, List.of(), null);
-  }
-
   @Override
   public void enter(ElementInstance self, Turn turn) {
     Jobs.Offer offer = linked.isEmpty() ? Jobs.offer(self, this, turn) : offerWithFiles(self, turn);
