@@ -2,6 +2,7 @@ package io.skep.bootstrap;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.domain.engine.ModelGenerator;
 import io.skep.mover.http.Refusal;
 import io.skep.mover.skep.SkepApi;
 import java.time.Instant;
@@ -69,6 +70,8 @@ final class DrivenInstance {
         members.put(each.getKey(), picture(each.getKey(), each.getValue()));
     // An active element keeps the place of its last start listener, and has no use for it.
     if (json.has("elementId") && !json.has("state")) members.remove("listener");
+    // The mover omits the counters of a terminating loop, which starts and completes no more items.
+    if (json.path("state").asText().equals("TERMINATING")) members.remove("multiInstance");
     if (name.equals("job")) members.put("headers", json.at("/headers/a").toString());
     return members.toString();
   }
@@ -116,7 +119,7 @@ final class DrivenInstance {
     } else if (n < 12) {
       broker.post(path + "/failure", "{'retries':%d}", n % 2);
     } else if (n < 18 && isWork) {
-      broker.post(path + "/error", "{'errorCode':'wrong'}");
+      broker.post(path + "/error", "{'errorCode':'%s'}", ModelGenerator.ERROR);
     } else {
       broker.post(
           path + "/completion", isWork ? "{'variables':{'last':%d,'result':%<d}}" : "{}", n);
