@@ -88,8 +88,8 @@ public final class StubServer implements AutoCloseable {
   }
 
   private Handler handlerOf(Request request) {
-    for (Rule rule : singleUse)
-      if (request.matches(rule.route()) && singleUse.remove(rule)) return rule.handler();
+    for (int i = 0; i < singleUse.size(); i++)
+      if (request.matches(singleUse.get(i).route())) return singleUse.remove(i).handler();
     return rules.stream()
         .filter(rule -> request.matches(rule.route()))
         .findFirst()

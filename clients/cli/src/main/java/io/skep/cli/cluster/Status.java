@@ -56,7 +56,7 @@ public final class Status implements Runnable {
           String.join(", ", leaderless));
     else if (isAnyUnhealthy)
       output.say("Some replicas are unhealthy. Run 'skep cluster' for details.");
-    long away = answer.clusterSize() - answer.brokers().size();
+    int away = answer.clusterSize() - answer.brokers().size();
     if (away > 0)
       output.say(
           "%d %s away: skep cluster tells more", away, away == 1 ? "broker is" : "brokers are");

@@ -120,8 +120,7 @@ public final class Tasks implements Runnable {
         byKey.put(task.userTaskKey(), ((ObjectNode) task.json()).putObject("variables"));
       }
       for (var each : new TaskVariables(server.post("/tasks/variables", body)).items())
-        if (byKey.get(each.userTaskKey()) instanceof ObjectNode its)
-          its.put(each.name(), each.value());
+        byKey.getOrDefault(each.userTaskKey(), Json.object()).put(each.name(), each.value());
     }
     return byKey;
   }
