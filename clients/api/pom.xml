@@ -27,6 +27,27 @@
   <build>
     <plugins>
       <plugin>
+        <!-- The generator's parser fails on a path with a space and takes minutes for a URI, so it gets relative paths. -->
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>${generatorPhase}</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <property name="restDescription" relative="true" basedir="${user.dir}"
+                          location="${project.basedir}/../../adapters-rest/src/main/resources/io/skep/adapter/rest/openapi.yaml"/>
+                <property name="monitoringDescription" relative="true" basedir="${user.dir}"
+                          location="${project.basedir}/src/main/openapi/monitoring.yaml"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.openapitools</groupId>
         <artifactId>openapi-generator-maven-plugin</artifactId>
         <version>7.27.0</version>
@@ -52,7 +73,7 @@
               <goal>generate</goal>
             </goals>
             <configuration>
-              <inputSpec>${project.basedir}/../../adapters-rest/src/main/resources/io/skep/adapter/rest/openapi.yaml</inputSpec>
+              <inputSpec>${restDescription}</inputSpec>
               <output>${project.build.directory}/generated-sources/rest</output>
             </configuration>
           </execution>
@@ -63,7 +84,7 @@
               <goal>generate</goal>
             </goals>
             <configuration>
-              <inputSpec>${project.basedir}/src/main/openapi/monitoring.yaml</inputSpec>
+              <inputSpec>${monitoringDescription}</inputSpec>
               <output>${project.build.directory}/generated-sources/monitoring</output>
             </configuration>
           </execution>
