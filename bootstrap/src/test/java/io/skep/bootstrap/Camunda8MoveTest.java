@@ -3,11 +3,11 @@ package io.skep.bootstrap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.api.Refusal;
 import io.skep.domain.engine.BpmnWriter;
 import io.skep.domain.engine.ModelGenerator;
 import io.skep.domain.engine.PortableProfile;
 import io.skep.mover.Outcome;
-import io.skep.mover.http.Refusal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

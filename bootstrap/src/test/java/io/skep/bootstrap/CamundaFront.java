@@ -4,9 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.http.Refusal;
-import io.skep.mover.source.Json;
+import io.skep.api.Endpoint;
+import io.skep.api.Json;
+import io.skep.api.Refusal;
+import io.skep.api.Request;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -56,7 +57,8 @@ final class CamundaFront implements AutoCloseable {
     try {
       if (path.endsWith("/xml")) body = broker.bytes(path);
       else if (status == 200 && request.length == 0) body = told(broker.get(path));
-      else if (status == 200) body = told(broker.send("POST", path, "application/json", request));
+      else if (status == 200)
+        body = told(broker.send(Request.of("POST", path, "application/json", request)));
     } catch (Refusal e) {
       status = e.status();
       body = Json.MAPPER.writeValueAsBytes(e.body());

@@ -2,8 +2,8 @@ package io.skep.bootstrap;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Refusal;
 import io.skep.domain.engine.ModelGenerator;
-import io.skep.mover.http.Refusal;
 import io.skep.mover.skep.SkepApi;
 import java.time.Instant;
 import java.util.ArrayList;

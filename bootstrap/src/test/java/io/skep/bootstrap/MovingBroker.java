@@ -3,6 +3,8 @@ package io.skep.bootstrap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.Endpoint;
+import io.skep.api.Request;
 import io.skep.domain.cluster.Routing;
 import io.skep.harness.Await;
 import io.skep.harness.ClusterSpec;
@@ -12,7 +14,7 @@ import io.skep.mover.Observer;
 import io.skep.mover.Outcome;
 import io.skep.mover.Sources;
 import io.skep.mover.Target;
-import io.skep.mover.http.Endpoint;
+import io.skep.mover.http.SourceEndpoint;
 import io.skep.mover.source.Settings;
 import io.skep.mover.source.Source;
 import java.io.IOException;
@@ -46,14 +48,14 @@ final class MovingBroker implements AutoCloseable {
     if (writesRecords)
       spec = spec.with("skep.broker.recordLog.file=" + directory.resolve("log.jsonl"));
     cluster = new InJvmCluster(spec).start();
-    api = Endpoint.ofSource("127.0.0.1:" + cluster.restPort(0) + "/v2", Map.of());
+    api = SourceEndpoint.open("127.0.0.1:" + cluster.restPort(0) + "/v2", Map.of());
   }
 
   /// @param body has ' for "
   @SuppressWarnings("AnnotateFormatMethod") // Its annotation is not on the class path.
   JsonNode send(String method, String path, String body, Object... values) {
     byte[] json = body.formatted(values).replace('\'', '"').getBytes(UTF_8);
-    return api.send(method, path, "application/json", json);
+    return api.send(Request.of(method, path, "application/json", json));
   }
 
   JsonNode post(String path, String body, Object... values) {
@@ -73,7 +75,8 @@ final class MovingBroker implements AutoCloseable {
                 "--part\r\ncontent-disposition: form-data; name=\"resources\"; filename=\"%s\"\r\n\r\n%s\r\n"
                     .formatted(name, content)));
     byte[] body = (form + "--part--\r\n").getBytes(UTF_8);
-    JsonNode answer = api.send("POST", "/deployments", "multipart/form-data; boundary=part", body);
+    JsonNode answer =
+        api.send(Request.of("POST", "/deployments", "multipart/form-data; boundary=part", body));
     return answer.path("deployments");
   }
 

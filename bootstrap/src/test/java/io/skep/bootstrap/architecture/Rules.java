@@ -271,17 +271,6 @@ record Rules(String root) {
   /// command builds is an `ObjectNode`, and `FilterReading` describes such a request. `connection`
   /// reads the responses of identity providers and of servers that are not Skep.
   ArchRule commandsReadNoFieldByName() {
-    DescribedPredicate<JavaAccess<?>> readsByName =
-        DescribedPredicate.describe(
-            "a JSON field is read by its name",
-            access ->
-                access.getTargetOwner().isEquivalentTo(JsonNode.class)
-                    && access
-                        .getName()
-                        .matches("path|get|at|has.*|find.*|optional|required.*|with.*")
-                    && access.getTarget() instanceof CodeUnitAccessTarget method
-                    && method.getRawParameterTypes().stream()
-                        .anyMatch(type -> type.isEquivalentTo(String.class)));
     return noClasses()
         .that()
         .resideInAPackage(in("cli.."))
@@ -290,7 +279,29 @@ record Rules(String root) {
         .and()
         .doNotHaveSimpleName("FilterReading")
         .should()
-        .accessTargetWhere(readsByName);
+        .accessTargetWhere(readsByName());
+  }
+
+  /// The same for the mover. Exempt is what `openapi.yaml` does not describe: other engines, the
+  /// instance format, and the mover's own files.
+  ArchRule moverReadsNoFieldByName() {
+    return noClasses()
+        .that()
+        .resideInAnyPackage(in("mover"), in("mover.deploy.."), in("mover.skep.."))
+        .and(not(nameMatching(".*\\.(Comparison|Renaming|Handover|Contents)")))
+        .should()
+        .accessTargetWhere(readsByName());
+  }
+
+  private static DescribedPredicate<JavaAccess<?>> readsByName() {
+    return DescribedPredicate.describe(
+        "a JSON field is read by its name",
+        access ->
+            access.getTargetOwner().isEquivalentTo(JsonNode.class)
+                && access.getName().matches("path|get|at|has.*|find.*|optional|required.*|with.*")
+                && access.getTarget() instanceof CodeUnitAccessTarget method
+                && method.getRawParameterTypes().stream()
+                    .anyMatch(type -> type.isEquivalentTo(String.class)));
   }
 
   /// It reads and writes by the public APIs, so it works with a cluster of another version.
@@ -302,6 +313,27 @@ record Rules(String root) {
         .dependOnClassesThat(
             resideInAnyPackage(root + "..")
                 .and(not(resideInAnyPackage(in("api.."), in("mover.."), in("converter..")))));
+  }
+
+  ArchRule apiClientKnowsNothingOfTheRest() {
+    return noClasses()
+        .that()
+        .resideInAPackage(in("api.."))
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage(root + "..").and(not(resideInAnyPackage(in("api..")))));
+  }
+
+  /// Credentials, retries and timeouts are implemented once, in `clients/api`.
+  ArchRule commandLineAndMoverShareOneClient() {
+    return noClasses()
+        .that()
+        .resideInAnyPackage(in("cli.."), in("mover.."))
+        .should()
+        .dependOnClassesThat(
+            assignableTo(java.net.http.HttpClient.class)
+                .or(assignableTo(java.net.URLConnection.class))
+                .or(assignableTo(java.net.Socket.class)));
   }
 
   /// A broker loads none of its classes.
@@ -518,6 +550,9 @@ record Rules(String root) {
     rules.put("commandLineKnowsNothingOfTheRest", commandLineKnowsNothingOfTheRest());
     rules.put("commandsReadNoFieldByName", commandsReadNoFieldByName());
     rules.put("moverKnowsNothingOfTheRest", moverKnowsNothingOfTheRest());
+    rules.put("moverReadsNoFieldByName", moverReadsNoFieldByName());
+    rules.put("apiClientKnowsNothingOfTheRest", apiClientKnowsNothingOfTheRest());
+    rules.put("commandLineAndMoverShareOneClient", commandLineAndMoverShareOneClient());
     rules.put("onlyTheCommandLineKnowsTheMover", onlyTheCommandLineKnowsTheMover());
     rules.put("converterKnowsNothingOfTheRest", converterKnowsNothingOfTheRest());
     rules.put("partitionHasNoCycles", partitionHasNoCycles());

@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.Json;
+import io.skep.api.Multipart;
 import io.skep.cli.Terminal;
-import io.skep.mover.http.Multipart;
-import io.skep.mover.source.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -270,7 +270,8 @@ class MoveBetweenSkepsTest {
             "filed",
             "<userTask id='a'><extensionElements><zeebe:userTask/><zeebe:formDefinition formId='sheet'/></extensionElements></userTask>"));
     JsonNode scan =
-        new Multipart().file("file", "a.txt", "scan".getBytes(UTF_8)).post(old.api, "/documents");
+        old.api.send(
+            new Multipart().file("file", "a.txt", "scan".getBytes(UTF_8)).postTo("/documents"));
     old.start("filed", Json.object().set("scan", scan));
     old.deploy(form.formatted(2));
     Path file = directory.resolve("all.jsonl.gz");

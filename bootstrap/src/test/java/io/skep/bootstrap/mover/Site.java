@@ -3,11 +3,13 @@ package io.skep.bootstrap.mover;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.Endpoint;
+import io.skep.api.Json;
+import io.skep.api.Multipart;
+import io.skep.api.Request;
 import io.skep.bootstrap.InJvmCluster;
 import io.skep.harness.ClusterSpec;
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.http.Multipart;
-import io.skep.mover.source.Json;
+import io.skep.mover.http.SourceEndpoint;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +23,7 @@ final class Site implements AutoCloseable {
   Site(Path directory, int partitions) {
     cluster = new InJvmCluster(ClusterSpec.in(directory).partitions(partitions).inMemory()).start();
     address = "http://127.0.0.1:" + cluster.restPort(0);
-    api = Endpoint.ofSource(address + "/v2", Map.of());
+    api = SourceEndpoint.open(address + "/v2", Map.of());
   }
 
   /// A process that begins with the element `a`.
@@ -59,11 +61,12 @@ final class Site implements AutoCloseable {
       body.file(
           "resources", id + (isForm ? ".form" : ".bpmn"), file.replace('\'', '"').getBytes(UTF_8));
     }
-    body.post(api, "/deployments");
+    api.send(body.postTo("/deployments"));
   }
 
   JsonNode post(String path, String body) {
-    return api.send("POST", path, "application/json", body.replace('\'', '"').getBytes(UTF_8));
+    return api.send(
+        Request.of("POST", path, "application/json", body.replace('\'', '"').getBytes(UTF_8)));
   }
 
   String start(String process) {

@@ -9,15 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.access.UserLine;
+import io.skep.api.Endpoint;
+import io.skep.api.Json;
+import io.skep.api.Multipart;
+import io.skep.api.Refusal;
 import io.skep.bootstrap.EmbeddedBroker;
 import io.skep.bootstrap.InJvmCluster;
 import io.skep.cli.Terminal;
 import io.skep.harness.ClusterSpec;
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.http.Multipart;
-import io.skep.mover.http.Refusal;
+import io.skep.mover.http.SourceEndpoint;
 import io.skep.mover.source.DocumentReferences;
-import io.skep.mover.source.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -65,10 +66,12 @@ class TenantDocumentsTest {
                 "zeebe.broker.gateway.multiTenancy.enabled=true");
     broker = new InJvmCluster(spec).start().embedded();
     for (String tenant : TENANTS)
-      new Multipart()
-          .text("tenantId", "text/plain", tenant)
-          .file("resources", "sign.bpmn", MODEL.getBytes(UTF_8))
-          .post(as(ADMIN), "/deployments");
+      as(ADMIN)
+          .send(
+              new Multipart()
+                  .text("tenantId", "text/plain", tenant)
+                  .file("resources", "sign.bpmn", MODEL.getBytes(UTF_8))
+                  .postTo("/deployments"));
   }
 
   @AfterAll
@@ -192,10 +195,12 @@ class TenantDocumentsTest {
   }
 
   private static JsonNode upload(String user, String path, String metadata) {
-    return new Multipart()
-        .text("metadata", "application/json", metadata)
-        .file("file", "a.txt", "text".getBytes(UTF_8))
-        .post(as(user), path);
+    return as(user)
+        .send(
+            new Multipart()
+                .text("metadata", "application/json", metadata)
+                .file("file", "a.txt", "text".getBytes(UTF_8))
+                .postTo(path));
   }
 
   private static List<String> readers(String id) {
@@ -259,6 +264,6 @@ class TenantDocumentsTest {
   private static Endpoint as(String user) {
     var credentials = Map.of("SKEP_SOURCE_USERNAME", user, "SKEP_SOURCE_PASSWORD", PASSWORD);
     return apis.computeIfAbsent(
-        user, _ -> Endpoint.ofSource("127.0.0.1:" + broker.restPort() + "/v2", credentials));
+        user, _ -> SourceEndpoint.open("127.0.0.1:" + broker.restPort() + "/v2", credentials));
   }
 }

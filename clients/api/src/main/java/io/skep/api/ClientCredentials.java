@@ -1,9 +1,6 @@
 package io.skep.api;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
-import java.net.URLEncoder;
 import java.util.HashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -38,8 +35,7 @@ public record ClientCredentials(
     form.put("audience", audience);
     form.put("scope", scope);
     form.put("resource", resource);
-    String header =
-        Credentials.basic(URLEncoder.encode(id, UTF_8), URLEncoder.encode(secret, UTF_8));
+    String header = Credentials.basic(Endpoint.encoded(id), Endpoint.encoded(secret));
     Request inHeader = Request.form(form).with("Authorization", header);
     form.put("client_id", id);
     form.put("client_secret", secret);

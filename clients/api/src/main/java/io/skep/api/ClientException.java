@@ -27,7 +27,7 @@ public class ClientException extends RuntimeException {
   }
 
   /// A server, its credentials or a file cannot be used at all, so further calls would fail too.
-  public static class Unavailable extends ClientException {
+  public static final class Unavailable extends ClientException {
     private static final long serialVersionUID = 1L;
 
     public Unavailable(String message, @Nullable Throwable cause) {

@@ -19,7 +19,7 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /// Sends requests with credentials to one server, for any number of threads. It follows no
-/// redirects, so credentials go to one address only.
+/// redirects, so credentials go to one address only. [Endpoint] adds retries.
 public final class Connection implements AutoCloseable {
   private final URI base;
   private final Credentials credentials;

@@ -31,7 +31,14 @@ public final class Search {
 
   /// @param entity as the API has it, such as `jobs`
   public Search(String entity) {
-    path = "/" + entity + "/search";
+    this(entity, "");
+  }
+
+  /// A search with parameters in its URL.
+  ///
+  /// @param query empty, or beginning with `?`
+  public Search(String entity, String query) {
+    path = "/" + entity + "/search" + query;
   }
 
   /// Nothing is asked for if there is no value.
@@ -157,8 +164,11 @@ public final class Search {
             JsonNode response = ask(client);
             var page = new FoundPage(response.path("page"));
             rest = response.path("items").iterator();
-            fetched += response.path("items").size();
-            boolean isAtTotal = !page.hasMoreTotalItems() && fetched >= page.totalItems();
+            int size = response.path("items").size();
+            fetched += size;
+            // The total may be that of a capped search, so a full page is never the last.
+            boolean isAtTotal =
+                size < PAGE && !page.hasMoreTotalItems() && fetched >= page.totalItems();
             isOver = !rest.hasNext() || !page.hasEndCursor() || (endsAtTotal && isAtTotal);
             request.put("after", page.endCursor());
           }

@@ -2,13 +2,13 @@ package io.skep.mover;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.http.Multipart;
-import io.skep.mover.http.Refusal;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
+import io.skep.api.ClientException;
+import io.skep.api.Endpoint;
+import io.skep.api.Json;
+import io.skep.api.Multipart;
+import io.skep.api.Refusal;
+import io.skep.api.model.DocumentMetadata;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -59,10 +59,10 @@ final class DocumentPlaces {
   ///
   /// @param metadata as its reference has them
   /// @return its id at the target
-  /// @throws MoveException if the tenant has other content under the id, or the target refuses it
-  String store(String id, String tenantId, JsonNode metadata, byte[] content) {
+  /// @throws ClientException if the tenant has other content under the id, or the target refuses it
+  String store(String id, String tenantId, DocumentMetadata metadata, byte[] content) {
     if (support() == Support.MISSING)
-      throw new MoveException(
+      throw new ClientException(
           "Expected to store document '%s' for tenant '%s' only, but this version of the cluster would give it to all of your tenants. Upgrade the cluster first"
               .formatted(id, tenantId));
     String hash = hash(content);
@@ -78,10 +78,10 @@ final class DocumentPlaces {
         return each;
       }
     } catch (Refusal e) {
-      throw new MoveException(
+      throw new ClientException(
           "Expected to store document '%s', but: %s".formatted(id, e.detail()), e);
     }
-    throw new MoveException(
+    throw new ClientException(
         "Expected to store document '%s' for tenant '%s', but that id and '%s' are taken by documents that you cannot read in that tenant"
             .formatted(id, tenantId, copyId));
   }
@@ -97,16 +97,18 @@ final class DocumentPlaces {
   }
 
   /// @return false if the id is taken
-  private boolean upload(String id, String tenantId, JsonNode given, byte[] content) {
+  private boolean upload(String id, String tenantId, DocumentMetadata given, byte[] content) {
     ObjectNode metadata = Json.object();
-    for (String name : METADATA) if (given.hasNonNull(name)) metadata.set(name, given.get(name));
+    if (given.json() instanceof ObjectNode all) metadata.setAll(all);
+    metadata.retain(METADATA).removeNulls();
     // An older gateway refuses a field that it does not know, but would ignore a query parameter.
     if (support() == Support.TENANTS) metadata.put("tenantId", tenantId);
     try {
-      new Multipart()
-          .text("metadata", "application/json", metadata.toString())
-          .file("file", given.path("fileName").asText(id), content)
-          .post(api, "/documents?documentId=" + Endpoint.encoded(id));
+      api.send(
+          new Multipart()
+              .text("metadata", "application/json", metadata.toString())
+              .file("file", given.hasFileName() ? given.fileName() : id, content)
+              .postTo("/documents?documentId=" + Endpoint.encoded(id)));
       return true;
     } catch (Refusal e) {
       if (e.status() == 409) return false;
@@ -119,11 +121,11 @@ final class DocumentPlaces {
     return read(id, "") == null && reserved.computeIfAbsent(id, _ -> tenantId).equals(tenantId);
   }
 
-  /// @throws MoveException if the tenant has other content under the id
+  /// @throws ClientException if the tenant has other content under the id
   private boolean has(String id, String tenantId, String hash) {
     byte[] content = read(id, tenantId);
     if (content == null || hash(content).equals(hash)) return content != null;
-    throw new MoveException(
+    throw new ClientException(
         "Expected to store document '%s', but one with other content has that id here"
             .formatted(id));
   }

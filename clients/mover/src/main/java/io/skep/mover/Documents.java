@@ -2,8 +2,9 @@ package io.skep.mover;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.ClientException;
+import io.skep.api.model.DocumentReference;
 import io.skep.mover.source.DocumentReferences;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Notes;
 import io.skep.mover.source.Source;
 import java.io.IOException;
@@ -44,9 +45,9 @@ final class Documents {
     try (InputStream in = source.document(reference, tenantId)) {
       return in == null ? null : in.readAllBytes();
     } catch (IOException e) {
-      throw new MoveException(
+      throw new ClientException(
           "Expected to read document '%s', but that failed: %s"
-              .formatted(reference.path("documentId").asText(), e.getMessage()),
+              .formatted(DocumentReferences.id(reference), e.getMessage()),
           e);
     }
   }
@@ -54,10 +55,10 @@ final class Documents {
   /// Stores the documents that a value refers to, and updates the references in it.
   ///
   /// @param tenantId of the value, at the source
-  /// @throws MoveException if one cannot be stored for that tenant
+  /// @throws ClientException if one cannot be stored for that tenant
   void bring(JsonNode value, String tenantId, Notes notes) {
     for (ObjectNode reference : DocumentReferences.within(value)) {
-      String id = reference.path("documentId").asText();
+      String id = DocumentReferences.id(reference);
       var use = new Use(tenantId, id);
       Stored here = stored.containsKey(use) ? stored.get(use) : store(use, reference);
       if (here == null) {
@@ -71,7 +72,8 @@ final class Documents {
             "Document '%s' has the id '%s' here, since another tenant has its id"
                 .formatted(id, here.id));
       reference.put("documentId", here.id).put("storeId", STORE).put("contentHash", here.hash);
-      if (reference.get("metadata") instanceof ObjectNode metadata) metadata.put("size", here.size);
+      if (new DocumentReference(reference).metadata().json() instanceof ObjectNode metadata)
+        metadata.put("size", here.size);
     }
   }
 
@@ -93,7 +95,9 @@ final class Documents {
       byte[] content = content(source, reference, use.tenantId);
       if (content == null) return null;
       String tenantId = target.tenant(use.tenantId);
-      String id = places.store(use.documentId, tenantId, reference.path("metadata"), content);
+      String id =
+          places.store(
+              use.documentId, tenantId, new DocumentReference(reference).metadata(), content);
       var here = new Stored(id, DocumentPlaces.hash(content), content.length);
       stored.put(use, here);
       return here;

@@ -63,7 +63,7 @@ public final class Export {
   /// Writes the whole file, and leaves the writer open.
   ///
   /// @param total of the candidates; -1 if it is not known
-  /// @throws io.skep.mover.source.MoveException if the source is lost. The file then lacks its end
+  /// @throws io.skep.api.ClientException if the source is lost. The file then lacks its end
   public static Result run(
       Source source,
       Stream<Candidate> candidates,
@@ -109,7 +109,7 @@ public final class Export {
 
   private void writeDocuments(ObjectNode instance) {
     for (ObjectNode reference : DocumentReferences.within(instance)) {
-      String id = reference.path("documentId").asText();
+      String id = DocumentReferences.id(reference);
       var use = new Documents.Use(InstanceTree.tenantOf(instance), id);
       if (documentIds.contains(id) || missingDocuments.contains(use)) continue;
       byte[] content = Documents.content(source, reference, use.tenantId());

@@ -2,6 +2,9 @@ package io.skep.mover;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.ClientException;
+import io.skep.api.Json;
+import io.skep.api.model.InstanceImportResult;
 import io.skep.mover.MoveOptions.Flag;
 import io.skep.mover.journal.Journal;
 import io.skep.mover.journal.KeyTable;
@@ -10,8 +13,6 @@ import io.skep.mover.skep.SkepSource;
 import io.skep.mover.source.Candidate;
 import io.skep.mover.source.Control;
 import io.skep.mover.source.InstanceTree;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Reading;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -88,27 +89,28 @@ final class Handover {
   Passage resumeMove(String id, JsonNode entry) {
     var passage = new Passage(new Candidate(id, () -> null));
     passage.result =
-        Json.object().put("status", "IMPORTED").set("processInstanceKey", entry.path("key"));
+        new InstanceImportResult(
+            Json.object().put("status", "IMPORTED").set("processInstanceKey", entry.path("key")));
     passage.attempt(() -> finish(id, entry));
     return passage;
   }
 
   /// The steps after the comparison.
   ///
-  /// @throws MoveException if the source refuses to delete. The instance runs here all the same
+  /// @throws ClientException if the source refuses to delete. The instance runs here all the same
   private void finish(String id, JsonNode entry) {
-    MoveException undeleted = null;
+    ClientException undeleted = null;
     try {
       if (options.has(Flag.DELETE_SOURCE)) there.delete(id);
-    } catch (MoveException.Unavailable e) {
+    } catch (ClientException.Unavailable e) {
       throw e;
-    } catch (MoveException e) {
+    } catch (ClientException e) {
       undeleted = e;
     }
     texts(entry, "resume").forEach(here::resume);
     journal.remove(KIND, id);
     if (undeleted != null)
-      throw new MoveException(
+      throw new ClientException(
           "Expected to delete it at the source, but it is still there, suspended. It runs here. "
               + undeleted.getMessage(),
           undeleted);
@@ -131,7 +133,7 @@ final class Handover {
       List<String> running = InstanceTree.of(passage.instance).running();
       if (running.isEmpty()) return;
       if (passage.instance.path("state").asText().equals("TERMINATING"))
-        throw new MoveException(
+        throw new ClientException(
             "Expected to suspend it at the source, but it is canceled there, perhaps by --delete-source, and waits for a listener. Complete that job there");
       held.addAll(running);
       ObjectNode entry = Json.object();
@@ -139,7 +141,7 @@ final class Handover {
       journal.put(KIND, passage.candidate.id(), entry);
       running.forEach(there::suspend);
     }
-    throw new MoveException("Expected to suspend it at the source, but it goes on there");
+    throw new ClientException("Expected to suspend it at the source, but it goes on there");
   }
 
   /// @param read as the source has told it
@@ -149,7 +151,7 @@ final class Handover {
     if (passage.wasHereBefore() && (copy == null || !isUntouched(passage, copy))) {
       // It has gone on here. That is as it should be if it has stood still there.
       if (held.isEmpty() && (copy != null || here.isCompleted(key))) return;
-      throw new MoveException(
+      throw new ClientException(
           copy == null
               ? "Expected to install it, but an earlier import has, as %s, which has ended here. It stays at the source; --again installs it again"
                   .formatted(key)
@@ -158,18 +160,18 @@ final class Handover {
     }
     try {
       if (copy == null)
-        throw new MoveException("Expected it here as " + key + ", but it has ended");
+        throw new ClientException("Expected it here as " + key + ", but it has ended");
       List<String> missing = Comparison.missing(passage.instance, copy);
       if (!missing.isEmpty())
-        throw new MoveException(
+        throw new ClientException(
             "Expected it to be here as it was read, but this differs: "
                 + String.join(", ", missing));
       Reading again = passage.candidate.read();
       if (again == null || !Comparison.isSame(read, again.instance()))
-        throw new MoveException("Expected it to stand still at the source, but it has changed");
-    } catch (MoveException.Unavailable e) {
+        throw new ClientException("Expected it to stand still at the source, but it has changed");
+    } catch (ClientException.Unavailable e) {
       throw e;
-    } catch (MoveException e) {
+    } catch (ClientException e) {
       throw discard(key, e);
     }
   }
@@ -178,17 +180,17 @@ final class Handover {
   private @Nullable ObjectNode copyOf(Passage passage) {
     try {
       return here.export(passage.key(), SkepSource.USUAL_NAME);
-    } catch (MoveException.Unavailable e) {
+    } catch (ClientException.Unavailable e) {
       throw e;
-    } catch (MoveException e) {
-      var unread = new MoveException("Expected to compare its copy, but: " + e.getMessage(), e);
+    } catch (ClientException e) {
+      var unread = new ClientException("Expected to compare its copy, but: " + e.getMessage(), e);
       throw passage.wasHereBefore() ? unread : discard(passage.key(), unread);
     }
   }
 
-  private MoveException discard(String key, MoveException reason) {
+  private ClientException discard(String key, ClientException reason) {
     here.delete(key);
-    return new MoveException(
+    return new ClientException(
         reason.getMessage() + ". Its copy here is canceled; --again installs it again", reason);
   }
 

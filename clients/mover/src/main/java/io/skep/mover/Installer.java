@@ -2,13 +2,16 @@ package io.skep.mover;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.ClientException;
+import io.skep.api.Endpoint;
+import io.skep.api.Refusal;
+import io.skep.api.Request;
+import io.skep.api.model.InstanceImportFinding;
+import io.skep.api.model.InstanceImportResult;
+import io.skep.api.model.InstanceImportResults;
 import io.skep.mover.MoveOptions.Flag;
 import io.skep.mover.Outcome.Fault;
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.http.Refusal;
 import io.skep.mover.source.InstanceTree;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Notes;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
@@ -89,9 +92,12 @@ final class Installer {
       rest = send(rest);
       if (rest.isEmpty()) return;
       if (tries == MAX_TRIES)
-        throw new MoveException.Unavailable(
+        throw new ClientException.Unavailable(
             "Expected the cluster to take instances, but: "
-                + rest.getFirst().passage.result.at("/faults/0/message").asText(),
+                + rest.getFirst().passage.result.faults().stream()
+                    .findFirst()
+                    .map(InstanceImportFinding::message)
+                    .orElse(""),
             null);
       LockSupport.parkNanos(
           Math.min(MAX_PAUSE.toNanos(), Duration.ofMillis(20L << tries).toNanos()));
@@ -100,13 +106,14 @@ final class Installer {
 
   /// @return those that have to be sent again
   private List<Sent> send(List<Sent> batch) {
-    JsonNode results;
+    List<InstanceImportResult> results;
     try {
       String path = "/process-instances/import" + (isDryRun ? "/dry-run" : "");
-      results = api.send("POST", path, "application/json", body(batch)).path("results");
+      var request = Request.of("POST", path, "application/json", body(batch));
+      results = new InstanceImportResults(api.send(request)).results();
     } catch (Refusal e) {
       if (e.status() != 400 && e.status() != 413)
-        throw new MoveException.Unavailable(
+        throw new ClientException.Unavailable(
             "Expected %s to take instances, but: %s".formatted(api.base(), e.detail()), e);
       // One of them is beyond a limit of requests, or all together are.
       if (batch.size() == 1) batch.getFirst().passage.refuse(e.detail());
@@ -114,24 +121,23 @@ final class Installer {
       return List.of();
     }
     if (results.size() != batch.size())
-      throw new MoveException.Unavailable(
+      throw new ClientException.Unavailable(
           "Expected %d results from %s, but got %d"
               .formatted(batch.size(), api.base(), results.size()),
           null);
     var failed = new ArrayList<Sent>();
     for (int i = 0; i < batch.size(); i++) {
       batch.get(i).passage.result = results.get(i);
-      if (results.get(i).path("status").asText().equals("FAILED")) failed.add(batch.get(i));
+      if (results.get(i).status().equals("FAILED")) failed.add(batch.get(i));
       else take(batch.get(i).passage, results.get(i));
     }
     return failed;
   }
 
-  private static void take(Passage passage, JsonNode result) {
-    for (JsonNode each : result.path("workedOut"))
-      passage.notes.workedOut(each.path("path").asText(), each.path("message").asText());
-    for (JsonNode each : result.path("faults")) {
-      var fault = new Fault(each.path("path").asText(""), each.path("message").asText());
+  private static void take(Passage passage, InstanceImportResult result) {
+    for (var each : result.workedOut()) passage.notes.workedOut(each.path(), each.message());
+    for (var each : result.faults()) {
+      var fault = new Fault(each.path(), each.message());
       boolean isOfModel = fault.path().matches(".*\\.(process|form)(\\.\\w+)?");
       if (!(passage.lacksModel && isOfModel)) passage.faults.add(fault);
     }

@@ -1,9 +1,9 @@
 package io.skep.mover;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.mover.http.Refusal;
+import io.skep.api.Json;
+import io.skep.api.Refusal;
 import io.skep.mover.source.BufferedMessage;
-import io.skep.mover.source.Json;
 import java.time.Instant;
 
 /// Has the target keep the messages that the source has kept.

@@ -1,5 +1,7 @@
 package io.skep.mover;
 
+import io.skep.api.ClientException;
+import io.skep.api.Refusal;
 import io.skep.mover.MoveOptions.Flag;
 import io.skep.mover.deploy.Deployer;
 import io.skep.mover.deploy.Name;
@@ -7,7 +9,6 @@ import io.skep.mover.deploy.Needs;
 import io.skep.mover.deploy.Placement;
 import io.skep.mover.deploy.StartTimers;
 import io.skep.mover.deploy.Version;
-import io.skep.mover.http.Refusal;
 import io.skep.mover.journal.Journal;
 import io.skep.mover.journal.KeyTable;
 import io.skep.mover.skep.SkepApi;
@@ -16,7 +17,6 @@ import io.skep.mover.source.BufferedMessage;
 import io.skep.mover.source.Candidate;
 import io.skep.mover.source.Control;
 import io.skep.mover.source.Deployment;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Notes;
 import io.skep.mover.source.Scope;
 import io.skep.mover.source.Source;
@@ -59,16 +59,16 @@ public final class Move {
 
   /// If the source or the target is lost on the way, that is among the summary's problems.
   ///
-  /// @throws MoveException.Misuse if the source cannot be changed as the options ask for, or is the
-  ///   target
+  /// @throws ClientException.Misuse if the source cannot be changed as the options ask for, or is
+  ///   the target
   public Summary run() {
     Control control = options.changesSource() ? source.control() : null;
     if (options.changesSource() && control == null)
-      throw new MoveException.Misuse(
+      throw new ClientException.Misuse(
           "Expected a source whose instances can be suspended, but those of %s cannot. Stop its workers and senders, and leave the option out"
               .formatted(source.name()));
     if (source instanceof SkepSource skep && skep.isSameAs(target.api()))
-      throw new MoveException.Misuse(
+      throw new ClientException.Misuse(
           "Expected another cluster as the source, but %s is the one at %s, or a restored copy of it. --address names the cluster to move into"
               .formatted(source.name(), target.api().base()));
     try (Journal journal = journal();
@@ -76,9 +76,9 @@ public final class Move {
             isDryRun || options.table() == null ? null : KeyTable.at(options.table())) {
       try {
         run(control, journal, table == null ? _ -> {} : table::add);
-      } catch (MoveException.Misuse e) {
+      } catch (ClientException.Misuse e) {
         throw e;
-      } catch (MoveException e) {
+      } catch (ClientException e) {
         summary.problems.add(String.valueOf(e.getMessage()));
       }
       int open = journal.entries(Handover.KIND).size();
@@ -207,9 +207,9 @@ public final class Move {
           if (!notes.of(Notes.Kind.LOST).isEmpty()) withoutDocuments++;
           if (!isDryRun) Messages.bring(message, target);
           observer.progress("Moving messages", ++summary.messages, -1);
-        } catch (MoveException.Unavailable e) {
+        } catch (ClientException.Unavailable e) {
           throw e;
-        } catch (MoveException e) {
+        } catch (ClientException e) {
           String reason = e instanceof Refusal refusal ? refusal.detail() : e.getMessage();
           if (++refused <= MAX_TOLD_MESSAGES)
             summary.problems.add(

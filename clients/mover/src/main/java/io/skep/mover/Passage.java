@@ -1,15 +1,15 @@
 package io.skep.mover;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.ClientException;
+import io.skep.api.Json;
+import io.skep.api.model.InstanceImportResult;
 import io.skep.mover.Outcome.Fault;
 import io.skep.mover.Outcome.State;
 import io.skep.mover.journal.KeyTable;
 import io.skep.mover.source.Candidate;
 import io.skep.mover.source.InstanceTree;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Notes;
 import io.skep.mover.source.Reading;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class Passage {
   boolean lacksModel;
 
   /// What the target has answered; missing until then.
-  JsonNode result = MissingNode.getInstance();
+  InstanceImportResult result = new InstanceImportResult(MissingNode.getInstance());
 
   private String processId = "";
   private Map<String, Integer> counts = Map.of();
@@ -47,8 +47,9 @@ final class Passage {
     if (reading == null) return;
     instance = reading.instance();
     notes = reading.notes();
-    processId = instance.path("process").path("id").asText("");
-    counts = InstanceTree.of(instance).counts();
+    InstanceTree tree = InstanceTree.of(instance);
+    processId = tree.parts().getFirst().processId();
+    counts = tree.counts();
   }
 
   /// Runs a step unless the passage is over. A failure that is about this instance becomes its
@@ -57,9 +58,9 @@ final class Passage {
     if (!isOpen()) return;
     try {
       step.run();
-    } catch (MoveException.Unavailable e) {
+    } catch (ClientException.Unavailable e) {
       throw e;
-    } catch (MoveException e) {
+    } catch (ClientException e) {
       refuse(String.valueOf(e.getMessage()));
     }
   }
@@ -73,25 +74,18 @@ final class Passage {
   }
 
   boolean wasHereBefore() {
-    return result.path("status").asText().equals("ALREADY_IMPORTED");
+    return result.status().equals("ALREADY_IMPORTED");
   }
 
   /// Empty if it has none.
   String key() {
-    return result.path("processInstanceKey").asText("");
+    return result.processInstanceKey();
   }
 
   /// Those of all that has an id at the source.
   List<KeyTable.Row> keys() {
-    return result
-        .path("keys")
-        .valueStream()
-        .map(
-            each ->
-                new KeyTable.Row(
-                    each.path("kind").asText(),
-                    each.path("id").asText(),
-                    each.path("key").asText()))
+    return result.keys().stream()
+        .map(each -> new KeyTable.Row(each.kind(), each.id(), each.key()))
         .toList();
   }
 
@@ -110,7 +104,7 @@ final class Passage {
   private State state() {
     if (!faults.isEmpty()) return State.REFUSED;
     if (hasEnded) return State.ENDED;
-    return switch (result.path("status").asText()) {
+    return switch (result.status()) {
       case "IMPORTED" -> State.MOVED;
       case "ALREADY_IMPORTED" -> State.ALREADY_HERE;
       case "IMPORTABLE" -> State.WOULD_MOVE;

@@ -1,7 +1,7 @@
 package io.skep.mover;
 
+import io.skep.api.ClientException;
 import io.skep.mover.source.Candidate;
-import io.skep.mover.source.MoveException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -57,7 +57,7 @@ record Pipeline(int batchSize, int atOnce) {
       return batch.result.get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new MoveException.Unavailable("Interrupted", e);
+      throw new ClientException.Unavailable("Interrupted", e);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof Error error) throw error;
       throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);

@@ -59,7 +59,7 @@ final class Renaming {
     Outline model =
         outlines.computeIfAbsent(
             version, _ -> Outline.of(placed.file().name(), placed.file().content()));
-    String id = part.node().path("elementId").asText("");
+    String id = part.elementId();
     if (model.find(id.replace("#innerInstance", "")) == null)
       passage.faults.add(
           new Fault(
@@ -98,7 +98,7 @@ final class Renaming {
       passage.lacksModel |= isMissing(placed);
     } else if (form.remove("version") != null) {
       passage.notes.workedOut(
-          part.node().path("elementId").asText(""),
+          part.elementId(),
           "The task has the newest version of its form, as %s has not come along"
               .formatted(version));
     }

@@ -1,10 +1,10 @@
 package io.skep.mover;
 
+import io.skep.api.ClientException;
 import io.skep.mover.camunda8.records.RecordKinds;
 import io.skep.mover.camunda8.search.SearchKind;
 import io.skep.mover.operaton.OperatonKind;
 import io.skep.mover.skep.SkepKind;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.SourceKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +32,11 @@ public final class Sources {
 
   /// The kind with one of its names, in any case.
   ///
-  /// @throws MoveException.Misuse if there is none of that name
+  /// @throws ClientException.Misuse if there is none of that name
   public static SourceKind named(String name) {
     for (SourceKind kind : all())
       if (kind.names().contains(name.toLowerCase(Locale.ROOT))) return kind;
-    throw new MoveException.Misuse(
+    throw new ClientException.Misuse(
         "Expected one of %s behind --from, but got '%s'"
             .formatted(
                 String.join(", ", all().stream().flatMap(kind -> kind.names().stream()).toList()),

@@ -2,9 +2,10 @@ package io.skep.mover;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.mover.http.Endpoint;
+import io.skep.api.Endpoint;
+import io.skep.api.Json;
+import io.skep.api.model.ExpressionEvaluation;
 import io.skep.mover.source.Evaluator;
-import io.skep.mover.source.Json;
 import java.util.Map;
 
 /// The cluster that is moved into.
@@ -20,6 +21,7 @@ public record Target(Endpoint api, Map<String, String> tenants) implements Evalu
   @Override
   public JsonNode evaluate(String expression, ObjectNode variables, String tenantId) {
     ObjectNode body = Json.object().put("expression", expression).put("tenantId", tenant(tenantId));
-    return api.post("/expression/evaluation", body.set("variables", variables)).path("result");
+    body.set("variables", variables);
+    return new ExpressionEvaluation(api.post("/expression/evaluation", body)).result();
   }
 }

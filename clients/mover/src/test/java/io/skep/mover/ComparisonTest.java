@@ -3,7 +3,7 @@ package io.skep.mover;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.mover.source.Json;
+import io.skep.api.Json;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,6 +3,7 @@ package io.skep.cli.move;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Endpoint;
 import io.skep.cli.argument.InstanceFilter;
 import io.skep.cli.batch.Operation;
 import io.skep.cli.connection.Server;
@@ -11,7 +12,6 @@ import io.skep.cli.output.Problem;
 import io.skep.cli.output.ProgressBar;
 import io.skep.mover.Export;
 import io.skep.mover.Observer;
-import io.skep.mover.http.Endpoint;
 import io.skep.mover.skep.SkepSource;
 import io.skep.mover.source.Candidate;
 import io.skep.mover.source.SavedFile;

@@ -12,7 +12,6 @@ import io.skep.mover.Sources;
 import io.skep.mover.Summary;
 import io.skep.mover.Target;
 import io.skep.mover.file.FileSource;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Scope;
 import io.skep.mover.source.Settings;
 import io.skep.mover.source.Source;
@@ -182,11 +181,7 @@ public final class ImportCommand implements Runnable {
   }
 
   private @Nullable SourceKind kind() {
-    try {
-      return from == null ? null : Sources.named(from);
-    } catch (MoveException e) {
-      throw MoverCalls.problem(e);
-    }
+    return from == null ? null : Sources.named(from);
   }
 
   private void check(@Nullable SourceKind kind) {

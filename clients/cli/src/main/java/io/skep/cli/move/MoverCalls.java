@@ -1,12 +1,11 @@
 package io.skep.cli.move;
 
+import io.skep.api.ClientException;
 import io.skep.api.Credentials;
+import io.skep.api.Endpoint;
 import io.skep.cli.connection.CredentialVariables;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Problem;
-import io.skep.mover.http.Authorization;
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.source.MoveException;
 import java.net.URI;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +18,6 @@ final class MoverCalls {
   private MoverCalls() {}
 
   /// @param work gets the cluster's `/v2`
-  /// @throws Problem in place of the mover's failures
   static void run(Server server, Consumer<Endpoint> work) {
     // A wrong address or password is told in the words of all commands, before a source is read.
     try {
@@ -29,32 +27,24 @@ final class MoverCalls {
     }
     var signer = new Signer(CredentialVariables.of(server.variables(), server.base()));
     URI base = URI.create(server.base() + "/v2");
-    try (var api = new Endpoint(base, signer, null, HINT, Endpoint.Patience.USUAL)) {
+    try (var api = new Endpoint(base, signer, null, HINT)) {
       work.accept(api);
-    } catch (MoveException e) {
-      throw problem(e);
     }
   }
 
-  static Problem problem(MoveException failure) {
-    String message = String.valueOf(failure.getMessage());
-    return failure instanceof MoveException.Misuse
-        ? new Problem.Misuse(message)
-        : new Problem(message, failure);
-  }
-
-  private record Signer(Credentials credentials) implements Authorization {
+  /// Ends the whole run if the credentials cannot be renewed.
+  private record Signer(Credentials credentials) implements Credentials {
     @Override
-    public @Nullable String atHand() {
+    public @Nullable String current() {
       return credentials.current();
     }
 
     @Override
-    public @Nullable String instead(@Nullable String refused) {
+    public @Nullable String renew(@Nullable String refused) {
       try {
         return credentials.renew(refused);
       } catch (Problem e) {
-        throw new MoveException.Unavailable(String.valueOf(e.getMessage()), e);
+        throw new ClientException.Unavailable(String.valueOf(e.getMessage()), e);
       }
     }
   }

@@ -1,13 +1,12 @@
 package io.skep.mover.deploy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Endpoint;
+import io.skep.api.Json;
+import io.skep.api.Refusal;
+import io.skep.api.Search;
+import io.skep.api.model.DeployedFile;
 import io.skep.mover.deploy.Name.Kind;
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.http.Pages;
-import io.skep.mover.http.Refusal;
 import io.skep.mover.source.Deployment;
-import io.skep.mover.source.Json;
 import io.skep.mover.source.Resource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,30 +39,21 @@ public final class Catalog {
   /// @param api at `/v2`
   public static Catalog of(Endpoint api) {
     var catalog = new Catalog(api);
-    ObjectNode filter = Json.object();
-    filter.putObject("state").put("$neq", "DELETED");
+    var search = new Search("deployed-files").sorted("resourceKey", "ASC");
+    search.matching("state", Json.object().put("$neq", "DELETED"));
     var together = new ArrayList<Entry>();
-    JsonNode before = Json.object();
+    var before = new DeployedFile(Json.object());
     int deployment = 0;
-    for (JsonNode item : Pages.of(api, "deployed-files", filter, "resourceKey").toList()) {
-      var name =
-          new Name(
-              Kind.valueOf(item.path("kind").asText()),
-              item.path("tenantId").asText(),
-              item.path("resourceId").asText());
-      long key = item.path("resourceKey").asLong();
+    for (DeployedFile item : search.stream(api, DeployedFile::new).toList()) {
+      var name = new Name(Kind.valueOf(item.kind()), item.tenantId(), item.resourceId());
+      long key = Long.parseLong(item.resourceKey());
       if (!isSameMoment(before, item) || !canFollow(together, name, key)) {
         together.clear();
         deployment++;
       }
+      boolean isActive = item.state().equals("ACTIVE");
       var entry =
-          new Entry(
-              key,
-              name,
-              item.path("version").asInt(),
-              item.path("resourceName").asText(),
-              deployment,
-              item.path("state").asText().equals("ACTIVE"));
+          new Entry(key, name, (int) item.version(), item.resourceName(), deployment, isActive);
       together.add(entry);
       catalog.entries.add(entry);
       catalog.versions.computeIfAbsent(name, _ -> new ArrayList<>()).add(entry);
@@ -82,9 +72,10 @@ public final class Catalog {
     }
   }
 
-  private static boolean isSameMoment(JsonNode one, JsonNode other) {
-    return List.of("tenantId", "deploymentTime", "deployedBy").stream()
-        .allMatch(field -> one.path(field).equals(other.path(field)));
+  private static boolean isSameMoment(DeployedFile one, DeployedFile other) {
+    return one.tenantId().equals(other.tenantId())
+        && one.deploymentTime().equals(other.deploymentTime())
+        && one.deployedBy().equals(other.deployedBy());
   }
 
   /// The history has no key of a deployment, and a clock that is pinned gives many the same time.

@@ -1,12 +1,12 @@
 package io.skep.mover.deploy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.ClientException;
+import io.skep.api.Json;
 import io.skep.mover.deploy.Name.Kind;
 import io.skep.mover.model.Node;
 import io.skep.mover.model.Outline;
 import io.skep.mover.model.Tag;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Resource;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ record Contents(List<Name> defined, List<Reference> references, List<Name> timed
         case "rpa" -> contents.defined.add(new Name(Kind.OTHER, tenantId, id(file)));
         default -> contents.defined.add(new Name(Kind.OTHER, tenantId, name));
       }
-    } catch (MoveException | IOException _) {
+    } catch (ClientException | IOException _) {
       contents.defined.add(new Name(Kind.OTHER, tenantId, name));
     }
     return contents;

@@ -1,13 +1,13 @@
 package io.skep.mover.deploy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
+import io.skep.api.Endpoint;
+import io.skep.api.Multipart;
+import io.skep.api.Refusal;
+import io.skep.api.model.Deployed;
 import io.skep.mover.deploy.Catalog.Entry;
 import io.skep.mover.deploy.Name.Kind;
 import io.skep.mover.deploy.Placement.State;
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.http.Multipart;
-import io.skep.mover.http.Refusal;
 import io.skep.mover.journal.Journal;
 import io.skep.mover.source.Deployment;
 import io.skep.mover.source.Resource;
@@ -198,26 +198,25 @@ public final class Deployer {
     var body = new Multipart().text("tenantId", "text/plain", tenant);
     for (Resource file : files) body.file("resources", file.name(), file.content());
     var versions = new HashMap<Name, Integer>();
-    for (JsonNode made : body.post(api, "/deployments").path("deployments")) {
-      note(versions, Kind.PROCESS, tenant, made, "processDefinition", "processDefinitionVersion");
-      note(versions, Kind.DECISIONS, tenant, made, "decisionRequirements", "version");
-      note(versions, Kind.FORM, tenant, made, "form", "version");
-      note(versions, Kind.OTHER, tenant, made, "resource", "version");
+    var response = new io.skep.api.model.Deployment(api.send(body.postTo("/deployments")));
+    for (Deployed made : response.deployments()) {
+      var process = made.processDefinition();
+      var decisions = made.decisionRequirements();
+      if (made.hasProcessDefinition())
+        versions.put(
+            Name.ofProcess(tenant, process.processDefinitionId()),
+            process.processDefinitionVersion());
+      if (made.hasDecisionRequirements())
+        versions.put(
+            new Name(Kind.DECISIONS, tenant, decisions.decisionRequirementsId()),
+            decisions.version());
+      if (made.hasForm())
+        versions.put(new Name(Kind.FORM, tenant, made.form().formId()), made.form().version());
+      if (made.hasResource())
+        versions.put(
+            new Name(Kind.OTHER, tenant, made.resource().resourceId()), made.resource().version());
     }
     return versions;
-  }
-
-  private static void note(
-      Map<Name, Integer> versions,
-      Kind kind,
-      String tenant,
-      JsonNode made,
-      String member,
-      String version) {
-    JsonNode one = made.path(member);
-    if (one.isObject())
-      versions.put(
-          new Name(kind, tenant, one.path(member + "Id").asText()), one.path(version).asInt());
   }
 
   private static Map<String, Integer> byId(Contents contents, Map<Name, Integer> versions) {

@@ -2,11 +2,11 @@ package io.skep.mover.deploy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.http.Pages;
-import io.skep.mover.http.Refusal;
+import io.skep.api.Endpoint;
+import io.skep.api.Json;
+import io.skep.api.Refusal;
+import io.skep.api.Search;
 import io.skep.mover.journal.Journal;
-import io.skep.mover.source.Json;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -84,10 +84,9 @@ public final class StartTimers {
   }
 
   private boolean isPaused(Name process) {
-    ObjectNode filter = body(process).put("isSuspended", true);
-    filter.putObject("processInstanceKey").put("$exists", false);
+    var timers = new Search("timers").matching(body(process)).where("isSuspended", true);
     try {
-      return Pages.count(api, "timers", filter) != 0;
+      return timers.without("processInstanceKey").count(api) != 0;
     } catch (Refusal _) {
       // Without a history it is told by the run that pauses them only.
       return false;

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
+import io.skep.api.ClientException;
+import io.skep.api.Json;
 import io.skep.mover.source.SavedFile;
 import java.io.EOFException;
 import java.io.IOException;
@@ -36,14 +36,14 @@ final class Entries implements AutoCloseable {
       parser = Json.MAPPER.createParser(SavedFile.open(file));
       parser.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
     } catch (IOException e) {
-      throw new MoveException.Misuse(
+      throw new ClientException.Misuse(
           "Expected to read '%s', but %s".formatted(name, SavedFile.reason(e)));
     }
   }
 
   /// `null` at the end.
   ///
-  /// @throws MoveException with the place, if there is something else than an object
+  /// @throws ClientException with the place, if there is something else than an object
   @Nullable Entry next() {
     try {
       JsonToken token = parser.nextToken();
@@ -70,7 +70,7 @@ final class Entries implements AutoCloseable {
       var at = parser.currentLocation();
       if (reason.toLowerCase(Locale.ROOT).contains("end-of-input"))
         throw fault(at.getLineNr(), "Expected a whole entry, but " + CUT);
-      throw new MoveException(
+      throw new ClientException(
           "%s, column %d: Expected JSON as skep export writes it, but: %s"
               .formatted(place(at.getLineNr()), at.getColumnNr(), reason),
           e);
@@ -94,12 +94,12 @@ final class Entries implements AutoCloseable {
     return name + ", line " + at;
   }
 
-  MoveException fault(int at, String text) {
-    return new MoveException(place(at) + ": " + text);
+  ClientException fault(int at, String text) {
+    return new ClientException(place(at) + ": " + text);
   }
 
-  MoveException fault(Entry entry, String path, String text) {
-    return new MoveException(place(entry.line) + ", " + path + ": " + text);
+  ClientException fault(Entry entry, String path, String text) {
+    return new ClientException(place(entry.line) + ", " + path + ": " + text);
   }
 
   @Override

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.mover.source.Deployment;
-import io.skep.mover.source.Json;
 import io.skep.mover.source.Resource;
 import java.io.IOException;
 import java.io.Writer;

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.ClientException;
 import io.skep.mover.deploy.Name;
 import io.skep.mover.deploy.Version;
 import io.skep.mover.file.Entries.Entry;
 import io.skep.mover.source.Deployment;
 import io.skep.mover.source.Fingerprints;
 import io.skep.mover.source.InstanceTree;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Resource;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -44,7 +44,7 @@ final class FileCheck {
     return entry.has("formatVersion") || entry.has("process");
   }
 
-  /// @throws MoveException with the place of the first fault
+  /// @throws ClientException with the place of the first fault
   void run() {
     Entry entry = entries.next();
     if (entry == null) throw entries.fault(1, "Expected instances, but the file has nothing");
@@ -79,7 +79,7 @@ final class FileCheck {
     return hasHeader;
   }
 
-  private MoveException foreign(Entry entry) {
+  private ClientException foreign(Entry entry) {
     var names = entry.json().propertyStream().map(Map.Entry::getKey).limit(4).toList();
     String hint =
         entry.json().has("valueType") ? ". Records are read by skep import --from records" : "";

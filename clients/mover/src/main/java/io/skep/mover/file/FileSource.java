@@ -2,11 +2,11 @@ package io.skep.mover.file;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.ClientException;
 import io.skep.mover.file.Entries.Entry;
 import io.skep.mover.source.Candidate;
 import io.skep.mover.source.Deployment;
 import io.skep.mover.source.InstanceTree;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Notes;
 import io.skep.mover.source.Reading;
 import io.skep.mover.source.SavedFile;
@@ -44,17 +44,17 @@ public final class FileSource implements Source {
 
   /// Reads it to its end.
   ///
-  /// @throws MoveException with the place, if it is cut, is something else, or has a thing twice
+  /// @throws ClientException with the place, if it is cut, is something else, or has a thing twice
   public static FileSource of(Path file, Scope scope) {
     if (Files.isDirectory(file))
-      throw new MoveException.Misuse("Expected a file, but '%s' is a directory".formatted(file));
+      throw new ClientException.Misuse("Expected a file, but '%s' is a directory".formatted(file));
     if (!Files.exists(file) || Files.isRegularFile(file))
       return new FileSource(file.toString(), scope).check(file);
     // A pipe can be read once.
     try (InputStream in = Files.newInputStream(file)) {
       return of(in, file.toString(), scope);
     } catch (IOException e) {
-      throw new MoveException.Misuse(
+      throw new ClientException.Misuse(
           "Expected to read '%s', but %s".formatted(file, SavedFile.reason(e)));
     }
   }
@@ -77,7 +77,7 @@ public final class FileSource implements Source {
       deployments = check.deployments();
       hasHeader = check.hasHeader();
       return this;
-    } catch (MoveException e) {
+    } catch (ClientException e) {
       close();
       throw e;
     }
@@ -94,7 +94,7 @@ public final class FileSource implements Source {
       return kept;
     } catch (IOException e) {
       close();
-      throw new MoveException.Unavailable(
+      throw new ClientException.Unavailable(
           "Expected to write a temporary file, but " + SavedFile.reason(e), e);
     }
   }
@@ -150,7 +150,7 @@ public final class FileSource implements Source {
     try {
       return kept == null ? null : Files.newInputStream(kept);
     } catch (IOException e) {
-      throw new MoveException.Unavailable(
+      throw new ClientException.Unavailable(
           "Expected to read '%s', but %s".formatted(kept, SavedFile.reason(e)), e);
     }
   }

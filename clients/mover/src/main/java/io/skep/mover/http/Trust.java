@@ -1,6 +1,6 @@
 package io.skep.mover.http;
 
-import io.skep.mover.source.MoveException;
+import io.skep.api.ClientException;
 import io.skep.mover.source.SavedFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +25,7 @@ final class Trust {
   ///
   /// @return `null` if that is not set
   static @Nullable SSLContext ofSource(Map<String, String> environment) {
-    String file = Authorization.variable(environment, "CA_CERTIFICATE");
+    String file = SourceEndpoint.variable(environment, "CA_CERTIFICATE");
     if (file.isEmpty()) return null;
     String expected = "Expected certificates in '%s' of SKEP_SOURCE_CA_CERTIFICATE, but %s";
     try (InputStream in = Files.newInputStream(Path.of(file))) {
@@ -44,9 +44,9 @@ final class Trust {
       context.init(null, trust.getTrustManagers(), null);
       return context;
     } catch (IOException e) {
-      throw new MoveException.Misuse(expected.formatted(file, SavedFile.reason(e)));
+      throw new ClientException.Misuse(expected.formatted(file, SavedFile.reason(e)));
     } catch (GeneralSecurityException e) {
-      throw new MoveException.Misuse(expected.formatted(file, e.getMessage()));
+      throw new ClientException.Misuse(expected.formatted(file, e.getMessage()));
     }
   }
 }

@@ -1,4 +1,4 @@
-/// The HTTP client for sources and for the cluster that is moved into.
+/// The address, credentials and certificates of a source.
 @NullMarked
 package io.skep.mover.http;
 

@@ -8,8 +8,8 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
+import io.skep.api.ClientException;
+import io.skep.api.Json;
 import io.skep.mover.source.SavedFile;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -46,7 +46,7 @@ public final class Journal implements AutoCloseable {
 
   /// Opens one with what an earlier run has left open.
   ///
-  /// @throws MoveException if it is no journal, or another run has it
+  /// @throws ClientException if it is no journal, or another run has it
   public static Journal at(Path file) {
     var journal = new Journal(file);
     try {
@@ -54,7 +54,7 @@ public final class Journal implements AutoCloseable {
     } catch (IOException e) {
       journal.release();
       throw journal.unusable(e);
-    } catch (MoveException e) {
+    } catch (ClientException e) {
       journal.release();
       throw e;
     }
@@ -141,7 +141,7 @@ public final class Journal implements AutoCloseable {
     } catch (JsonProcessingException _) {
       // Told below.
     }
-    throw new MoveException(
+    throw new ClientException(
         "Expected a journal of skep import in '%s', but it has something else. Name another by --journal"
             .formatted(file));
   }
@@ -160,7 +160,7 @@ public final class Journal implements AutoCloseable {
       // By this process.
     }
     opened.close();
-    throw new MoveException.Unavailable(
+    throw new ClientException.Unavailable(
         "Expected to be the only import from this source, but another has the journal '%s'"
             .formatted(path),
         null);
@@ -174,8 +174,8 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  private MoveException unusable(IOException failure) {
-    return new MoveException.Unavailable(
+  private ClientException unusable(IOException failure) {
+    return new ClientException.Unavailable(
         "Expected to keep a journal in '%s', but %s. Name another file by --journal"
             .formatted(file, SavedFile.reason(failure)),
         failure);

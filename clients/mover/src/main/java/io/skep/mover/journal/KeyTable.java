@@ -5,8 +5,8 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.skep.api.ClientException;
 import io.skep.mover.source.Fingerprints;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.SavedFile;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -40,7 +40,7 @@ public final class KeyTable implements AutoCloseable {
 
   /// Opens the file, or makes it.
   ///
-  /// @throws MoveException if it cannot be written, or has something else
+  /// @throws ClientException if it cannot be written, or has something else
   public static KeyTable at(Path file) {
     KeyTable table = null;
     try {
@@ -110,8 +110,8 @@ public final class KeyTable implements AutoCloseable {
     return isPlain ? text : '"' + text.replace("\"", "\"\"") + '"';
   }
 
-  private static MoveException unusable(Path file, String reason, @Nullable IOException cause) {
-    return new MoveException.Unavailable(
+  private static ClientException unusable(Path file, String reason, @Nullable IOException cause) {
+    return new ClientException.Unavailable(
         "Expected to write the table of keys to '%s', but %s. Name another file by --table"
             .formatted(file, reason),
         cause);

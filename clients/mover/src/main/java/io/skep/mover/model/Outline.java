@@ -1,6 +1,6 @@
 package io.skep.mover.model;
 
-import io.skep.mover.source.MoveException;
+import io.skep.api.ClientException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -47,18 +47,18 @@ public final class Outline {
   /// Reads a BPMN file.
   ///
   /// @param name of the file, for messages
-  /// @throws MoveException if it is no BPMN
+  /// @throws ClientException if it is no BPMN
   public static Outline of(String name, byte[] xml) {
     Element root = parse(name, xml);
     if (!BPMN.equals(root.getNamespaceURI()))
-      throw new MoveException(
+      throw new ClientException(
           "Expected BPMN in '%s', but it begins with <%s>".formatted(name, root.getTagName()));
     return new Outline(root);
   }
 
   /// The root of any XML file, such as one of decisions.
   ///
-  /// @throws MoveException if it is no XML
+  /// @throws ClientException if it is no XML
   public static Tag xml(String name, byte[] xml) {
     return Tag.of(parse(name, xml), _ -> true);
   }
@@ -79,11 +79,12 @@ public final class Outline {
 
   /// As [#find], for an element that has to be there.
   ///
-  /// @throws MoveException if there is none with that id
+  /// @throws ClientException if there is none with that id
   public Node node(String id) {
     Node node = nodes.get(id);
     if (node != null) return node;
-    throw new MoveException("Expected an element '%s' in the model, but it has none".formatted(id));
+    throw new ClientException(
+        "Expected an element '%s' in the model, but it has none".formatted(id));
   }
 
   /// The message, signal, error or escalation of an event, a receive task or a send task; `null` if
@@ -135,7 +136,7 @@ public final class Outline {
       builder.setErrorHandler(new DefaultHandler());
       return builder.parse(new ByteArrayInputStream(xml)).getDocumentElement();
     } catch (SAXException | IOException e) {
-      throw new MoveException("Expected XML in '%s', but: %s".formatted(name, e.getMessage()), e);
+      throw new ClientException("Expected XML in '%s', but: %s".formatted(name, e.getMessage()), e);
     } catch (ParserConfigurationException e) {
       throw new IllegalStateException("Expected the JDK's XML parser", e);
     }

@@ -2,8 +2,8 @@ package io.skep.mover.operaton;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.mover.model.Node;
-import io.skep.mover.source.Json;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.skep.mover.operaton;
 import static io.skep.mover.operaton.EngineApi.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.ClientException;
 import io.skep.mover.model.Tag;
-import io.skep.mover.source.MoveException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -36,7 +36,7 @@ final class Calls {
       called.put(text(each, "id"), each);
     if (called.size() < calls.size()
         && !member.api().list("/case-instance?superProcessInstance=%s", member.id()).isEmpty())
-      throw new MoveException(
+      throw new ClientException(
           "Expected call activities that call processes, but one waits for a CMMN case. Let that end at the source, and import again");
     if (called.size() != calls.size())
       throw new Changed(
@@ -83,7 +83,7 @@ final class Calls {
       if (call <= before
           || instance <= call
           || !fits(calls.get(i), processIdOf.apply(called.get(i))))
-        throw new MoveException(
+        throw new ClientException(
             "Expected to find out which of %d instances '%s' has called, but neither the history nor the ids tell it. Import again when fewer of them run"
                 .formatted(called.size(), calls.get(i).node.id()));
       found.put(calls.get(i), called.get(i));

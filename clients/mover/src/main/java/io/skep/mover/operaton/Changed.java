@@ -1,10 +1,10 @@
 package io.skep.mover.operaton;
 
-import io.skep.mover.source.MoveException;
+import io.skep.api.ClientException;
 
 /// The answers about an instance do not fit together, most likely because it went on between two
 /// requests. It is read again.
-final class Changed extends MoveException {
+final class Changed extends ClientException {
   private static final long serialVersionUID = 1L;
 
   /// @param finding what does not fit, to stand behind "but"

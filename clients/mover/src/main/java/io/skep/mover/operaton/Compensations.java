@@ -3,8 +3,8 @@ package io.skep.mover.operaton;
 import static io.skep.mover.operaton.EngineApi.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.ClientException;
 import io.skep.mover.model.Node;
-import io.skep.mover.source.MoveException;
 import java.util.HashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +83,7 @@ final class Compensations {
         scope.variables.forEach(handler.variables::putIfAbsent);
     }
     if (thrower == null)
-      throw new MoveException(
+      throw new ClientException(
           "Expected the event that has '%s' run, but none is active. Let the compensation end at the source, and import again"
               .formatted(handler.node.id()));
     thrower.adopt(handler);

@@ -1,9 +1,9 @@
 package io.skep.mover.operaton;
 
+import io.skep.api.ClientException;
 import io.skep.mover.model.Node;
 import io.skep.mover.model.Outline;
 import io.skep.mover.model.Tag;
-import io.skep.mover.source.MoveException;
 import org.jspecify.annotations.Nullable;
 
 /// A version of a process at the source.
@@ -17,7 +17,7 @@ record Definition(String processId, int version, Outline model) {
   Node node(String activityId) {
     Node node = find(activityId);
     if (node != null) return node;
-    throw new MoveException(
+    throw new ClientException(
         "Expected an element '%s' in version %d of '%s', but the model has none. Keep the ids of elements when you mend a model"
             .formatted(activityId, version, processId));
   }

@@ -1,14 +1,14 @@
 package io.skep.mover.operaton;
 
-import static io.skep.mover.http.Endpoint.encoded;
+import static io.skep.api.Endpoint.encoded;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.http.Refusal;
+import io.skep.api.ClientException;
+import io.skep.api.Endpoint;
+import io.skep.api.Json;
+import io.skep.api.Refusal;
 import io.skep.mover.source.Control;
 import io.skep.mover.source.Deployment;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,14 +51,14 @@ final class EngineApi implements Control {
     return endpoint.base();
   }
 
-  /// @throws MoveException unless an engine answers
+  /// @throws ClientException unless an engine answers
   void check() {
     try {
       if (get("/process-definition/count").has("count")) return;
     } catch (Refusal e) {
       if (e.status() != 404) throw e;
     }
-    throw new MoveException(
+    throw new ClientException(
         "Expected the REST API of Operaton or Camunda 7 at %s, but something else answers. Give its whole address, such as http://old:8080/engine-rest"
             .formatted(address()));
   }
@@ -106,7 +106,7 @@ final class EngineApi implements Control {
     try {
       JsonNode page = endpoint.get(query + paging + size);
       if (page.isArray()) return page;
-      throw new MoveException(
+      throw new ClientException(
           "Expected a list from %s%s, but got something else".formatted(endpoint.base(), query));
     } catch (Refusal e) {
       Matcher limit = PAGE_LIMIT.matcher(e.detail());

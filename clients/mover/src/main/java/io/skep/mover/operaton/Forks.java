@@ -6,9 +6,9 @@ import static java.util.stream.Collectors.toList;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.skep.api.ClientException;
 import io.skep.mover.model.Node;
 import io.skep.mover.model.Tag;
-import io.skep.mover.source.MoveException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -50,7 +50,7 @@ final class Forks {
       open = taken.stream().filter(flow -> !hasBegun(flow, taken, begun, member)).toList();
     }
     if (open.isEmpty() || tokens.size() % open.size() != 0)
-      throw new MoveException(
+      throw new ClientException(
           "Expected to find out which flows the %d jobs behind '%s' are for, but %d of them fit. Let these jobs run at the source, and import again"
               .formatted(tokens.size(), left.id(), open.size()));
     member

@@ -6,10 +6,10 @@ import static io.skep.mover.operaton.EngineApi.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.mover.http.Refusal;
+import io.skep.api.ClientException;
+import io.skep.api.Json;
+import io.skep.api.Refusal;
 import io.skep.mover.source.Evaluator;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Notes;
 import io.skep.mover.source.Reading;
 import java.time.InstantSource;
@@ -76,7 +76,7 @@ final class InstanceReader {
     String id = text(instance, "id");
     Definition definition = definitions.apply(instance);
     if (!tenantOf(instance).equals(tenantId))
-      throw new MoveException(
+      throw new ClientException(
           "Expected called instances in the tenant '%s' of their caller, but %s of '%s' is in '%s'"
               .formatted(tenantId, id, definition.processId(), tenantOf(instance)));
     JsonNode told = api.get("/process-instance/%s/activity-instances", id);
@@ -139,7 +139,7 @@ final class InstanceReader {
     for (JsonNode told : api.list("/job?processInstanceId=%s", instanceId)) {
       var job = new Job(told, jobDefinition(text(told, "jobDefinitionId")));
       if (!job.isContinuation() && !job.isTimer())
-        throw new MoveException(
+        throw new ClientException(
             "Expected timers and asynchronous continuations, but job %s is something else, such as a signal on its way. Let it run at the source, and import again"
                 .formatted(job.id()));
       jobs.add(job);

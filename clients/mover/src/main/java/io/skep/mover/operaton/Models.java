@@ -5,6 +5,7 @@ import static io.skep.mover.operaton.EngineApi.text;
 import static io.skep.mover.source.Deployment.DEFAULT_TENANT;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.ClientException;
 import io.skep.converter.Conversion;
 import io.skep.converter.Converter;
 import io.skep.converter.Finding;
@@ -12,7 +13,6 @@ import io.skep.converter.Finding.Severity;
 import io.skep.mover.model.Node;
 import io.skep.mover.model.Outline;
 import io.skep.mover.source.Deployment;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Resource;
 import io.skep.mover.source.Scope;
 import java.util.ArrayList;
@@ -107,7 +107,7 @@ final class Models {
   }
 
   /// @param instance an item of `/process-instance`
-  /// @throws MoveException if its model does not come along
+  /// @throws ClientException if its model does not come along
   Definition definitionOf(JsonNode instance) {
     return outlined.computeIfAbsent(
         new Use(text(instance, "definitionId"), tenantOf(instance)), this::outline);
@@ -116,18 +116,18 @@ final class Models {
   private Definition outline(Use use) {
     JsonNode told = definitions.get(use.definitionId);
     if (told == null)
-      throw new MoveException(
+      throw new ClientException(
           "Expected the model %s, but the engine has not listed it. Import again if it is new; else allow the user to read it"
               .formatted(use.definitionId));
     String processId = text(told, "key");
     int version = told.path("version").asInt();
     Resource file = files.get(use);
     if (file == null)
-      throw new MoveException(
+      throw new ClientException(
           "Expected version %d of '%s' in the tenant '%s', but it belongs to '%s'. A tenant gets no copy of a shared process whose id it has itself"
               .formatted(version, processId, use.tenantId, tenantOf(told)));
     if (!file.faults().isEmpty())
-      throw new MoveException(
+      throw new ClientException(
           "Expected version %d of '%s', but '%s' cannot be converted. Mend it with --models. %s"
               .formatted(version, processId, file.name(), String.join(" ", file.faults())));
     return new Definition(processId, version, Outline.of(file.name(), file.content()));
@@ -166,7 +166,7 @@ final class Models {
     List<Node> nodes;
     try {
       nodes = Outline.of(model.name(), model.content()).nodes();
-    } catch (MoveException _) {
+    } catch (ClientException _) {
       // Its conversion reports that.
       return;
     }

@@ -1,9 +1,9 @@
 package io.skep.mover.operaton;
 
+import io.skep.api.ClientException;
 import io.skep.converter.ConversionOptions;
 import io.skep.converter.Converter;
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.source.MoveException;
+import io.skep.mover.http.SourceEndpoint;
 import io.skep.mover.source.Settings;
 import io.skep.mover.source.Source;
 import io.skep.mover.source.SourceKind;
@@ -44,12 +44,12 @@ public final class OperatonKind implements SourceKind {
     var converter = new Converter(conversion(settings));
     String directory = settings.option(MODELS);
     var copies = new WorkingCopies(directory == null ? null : Path.of(directory));
-    URI given = Endpoint.address(settings.location());
+    URI given = SourceEndpoint.address(settings.location());
     String address = given.getRawPath().isEmpty() ? given + "/engine-rest" : given.toString();
-    var api = new EngineApi(Endpoint.ofSource(address, settings.environment()));
+    var api = new EngineApi(SourceEndpoint.open(address, settings.environment()));
     try {
       api.check();
-    } catch (MoveException e) {
+    } catch (ClientException e) {
       api.close();
       throw e;
     }
@@ -64,12 +64,12 @@ public final class OperatonKind implements SourceKind {
       for (String pair : settings.values(KEY_OF)) {
         int cut = pair.indexOf('=');
         if (cut < 1)
-          throw new MoveException.Misuse(
+          throw new ClientException.Misuse(
               "Expected NAME=FEEL behind %s, but got '%s'".formatted(KEY_OF, pair));
         options = options.withCorrelationKey(pair.substring(0, cut), pair.substring(cut + 1));
       }
     } catch (IllegalArgumentException e) {
-      throw new MoveException.Misuse(String.valueOf(e.getMessage()));
+      throw new ClientException.Misuse(String.valueOf(e.getMessage()));
     }
     return options;
   }

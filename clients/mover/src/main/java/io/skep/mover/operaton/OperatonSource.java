@@ -3,7 +3,7 @@ package io.skep.mover.operaton;
 import static io.skep.mover.operaton.EngineApi.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.mover.http.Refusal;
+import io.skep.api.Refusal;
 import io.skep.mover.source.Candidate;
 import io.skep.mover.source.Control;
 import io.skep.mover.source.Deployment;

@@ -4,8 +4,8 @@ import static io.skep.mover.operaton.EngineApi.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.IntNode;
+import io.skep.api.ClientException;
 import io.skep.mover.model.Tag;
-import io.skep.mover.source.MoveException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +121,8 @@ final class Scopes {
       if (left.getOrDefault(executionId, Map.of()).containsKey(COUNTER))
         return left.remove(executionId);
     if (child.executionIds.isEmpty())
-      throw new MoveException("Expected an execution of '%s', but it has none".formatted(child.id));
+      throw new ClientException(
+          "Expected an execution of '%s', but it has none".formatted(child.id));
     // No answer names the parent of an execution. This route takes any execution, and gives what
     // that can see.
     JsonNode seen =

@@ -1,7 +1,7 @@
 package io.skep.mover.operaton;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.mover.source.MoveException;
+import io.skep.api.ClientException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
@@ -36,7 +36,7 @@ final class Times {
     try {
       return OffsetDateTime.parse(text, TOLD);
     } catch (DateTimeParseException e) {
-      throw new MoveException(
+      throw new ClientException(
           "Expected a time such as 2027-01-31T10:00:00.250+0100, but got '%s'. Run the engine with its default date format"
               .formatted(text),
           e);

@@ -9,10 +9,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.skep.mover.http.Refusal;
+import io.skep.api.ClientException;
+import io.skep.api.Json;
+import io.skep.api.Refusal;
 import io.skep.mover.source.DocumentReferences;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Notes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -45,7 +45,7 @@ final class Values {
   JsonNode of(JsonNode variable, String elementId, Notes notes) {
     String name = text(variable, "name");
     if (!text(variable, "errorMessage").isEmpty())
-      throw new MoveException(
+      throw new ClientException(
           "Expected the value of variable '%s', but the engine cannot read it: %s"
               .formatted(name, text(variable, "errorMessage")));
     String type = text(variable, "type");
@@ -68,7 +68,7 @@ final class Values {
 
   /// The bytes behind a reference that [#of] has made; `null` for any other.
   ///
-  /// @throws MoveException if they have changed since
+  /// @throws ClientException if they have changed since
   byte @Nullable [] document(JsonNode reference) {
     Matcher id = DOCUMENT_ID.matcher(text(reference, "documentId"));
     if (!id.matches()) return null;
@@ -78,7 +78,7 @@ final class Values {
             ? data(variableId)
             : serialised(api.get("/variable-instance/%s?deserializeValue=false", variableId));
     if (digest(bytes).equals(id.group(3))) return bytes;
-    throw new MoveException(
+    throw new ClientException(
         "Expected '%s' to stay as it was read, but it has changed"
             .formatted(reference.at("/metadata/fileName").asText()));
   }

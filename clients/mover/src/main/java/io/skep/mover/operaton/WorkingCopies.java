@@ -4,8 +4,8 @@ import static io.skep.mover.operaton.EngineApi.text;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.ClientException;
 import io.skep.converter.Finding;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.SavedFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,8 +95,8 @@ final class WorkingCopies {
     return name.replaceAll("[^A-Za-z0-9._-]|^\\.", "_");
   }
 
-  private static MoveException unusable(Path file, IOException cause) {
-    return new MoveException.Unavailable(
+  private static ClientException unusable(Path file, IOException cause) {
+    return new ClientException.Unavailable(
         "Expected to keep converted models in '%s', but %s"
             .formatted(file, SavedFile.reason(cause)),
         cause);

@@ -1,11 +1,12 @@
 package io.skep.mover.skep;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.http.Refusal;
+import io.skep.api.ClientException;
+import io.skep.api.Endpoint;
+import io.skep.api.Json;
+import io.skep.api.Refusal;
+import io.skep.api.model.ProcessInstance;
 import io.skep.mover.source.Control;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ public record SkepApi(Endpoint api) implements Control {
       } catch (Refusal e) {
         if (e.status() == 404) return null;
         // A message or a signal is halfway into it.
-        if (e.status() != 409 || tries == MAX_TRIES) throw new MoveException(e.detail(), e);
+        if (e.status() != 409 || tries == MAX_TRIES) throw new ClientException(e.detail(), e);
         LockSupport.parkNanos(PAUSE.toNanos());
       }
     }
@@ -38,7 +39,7 @@ public record SkepApi(Endpoint api) implements Control {
   /// Whether the history says that it has run to its end.
   public boolean isCompleted(String key) {
     var found = api.find("/process-instances/" + Endpoint.encoded(key));
-    return found != null && found.path("state").asText().equals("COMPLETED");
+    return found != null && new ProcessInstance(found).state().equals("COMPLETED");
   }
 
   @Override

@@ -1,8 +1,8 @@
 package io.skep.mover.skep;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.source.Json;
+import io.skep.api.Json;
+import io.skep.mover.http.SourceEndpoint;
 import io.skep.mover.source.Scope;
 import io.skep.mover.source.Settings;
 import io.skep.mover.source.Source;
@@ -30,7 +30,7 @@ public final class SkepKind implements SourceKind {
     among(filter, "tenantId", scope.tenantIds());
     among(filter, "processInstanceKey", scope.instanceIds());
     return new SkepSource(
-        Endpoint.ofSource(address, settings.environment()), SkepSource.USUAL_NAME, filter);
+        SourceEndpoint.open(address, settings.environment()), SkepSource.USUAL_NAME, filter);
   }
 
   private static void among(ObjectNode filter, String field, List<String> values) {

@@ -1,17 +1,19 @@
 package io.skep.mover.skep;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Endpoint;
+import io.skep.api.Json;
+import io.skep.api.Refusal;
+import io.skep.api.Search;
+import io.skep.api.model.DeployedFile;
+import io.skep.api.model.ProcessInstance;
 import io.skep.mover.deploy.Catalog;
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.http.Pages;
-import io.skep.mover.http.Refusal;
 import io.skep.mover.source.Candidate;
 import io.skep.mover.source.Control;
 import io.skep.mover.source.Deployment;
+import io.skep.mover.source.DocumentReferences;
 import io.skep.mover.source.InstanceTree;
-import io.skep.mover.source.Json;
 import io.skep.mover.source.Notes;
 import io.skep.mover.source.Reading;
 import io.skep.mover.source.Source;
@@ -56,33 +58,33 @@ public final class SkepSource implements Source {
 
   @Override
   public long count() {
-    long counted = Pages.count(api, "process-instances", filter);
+    long counted = new Search("process-instances").matching(filter).count(api);
     // A search counts some thousands. To list them all is little beside their export.
     return counted >= 0 ? counted : instances().count();
   }
 
   @Override
   public Stream<Candidate> instances() {
-    return Pages.of(api, "process-instances", filter, "processInstanceKey")
-        .map(item -> candidate(item.path("processInstanceKey").asText()));
+    return new Search("process-instances")
+        .matching(filter).sorted("processInstanceKey", "ASC").stream(api, ProcessInstance::new)
+            .map(item -> candidate(item.processInstanceKey()));
   }
 
   /// Whether another address is of this cluster, or of one that was restored from its backup. A
   /// cluster tells no id, but no other has deployed its first file in the same millisecond.
   public boolean isSameAs(Endpoint other) {
     if (api.base().equals(other.base())) return true;
-    JsonNode first = firstFile(api);
-    return first.isObject() && first.equals(firstFile(other));
+    DeployedFile first = firstFile(api);
+    return first != null && first.equals(firstFile(other));
   }
 
-  private static JsonNode firstFile(Endpoint cluster) {
-    ObjectNode body = Json.object();
-    body.putArray("sort").addObject().put("field", "resourceKey").put("order", "ASC");
-    body.putObject("page").put("limit", 1);
+  private static @Nullable DeployedFile firstFile(Endpoint cluster) {
     try {
-      return cluster.post("/deployed-files/search", body).at("/items/0");
+      return new Search("deployed-files")
+          .sorted("resourceKey", "ASC")
+          .first(cluster, DeployedFile::new);
     } catch (Refusal _) {
-      return MissingNode.getInstance();
+      return null;
     }
   }
 
@@ -96,9 +98,9 @@ public final class SkepSource implements Source {
     if (instance == null) return null;
     var notes = new Notes();
     for (InstanceTree.Part part : InstanceTree.of(instance).parts())
-      if (part.node().path("job").path("state").asText().equals("ACTIVATED"))
+      if (part.hasActivatedJob())
         notes.read(
-            part.node().path("elementId").asText(""),
+            part.elementId(),
             "A worker has the job. It is handed out here when that worker's time is over");
     return new Reading(instance, notes);
   }
@@ -120,7 +122,7 @@ public final class SkepSource implements Source {
   }
 
   private @Nullable InputStream download(JsonNode reference, String query) {
-    String id = Endpoint.encoded(reference.path("documentId").asText());
+    String id = Endpoint.encoded(DocumentReferences.id(reference));
     try {
       return new ByteArrayInputStream(api.bytes("/documents/" + id + query));
     } catch (Refusal e) {
@@ -132,23 +134,18 @@ public final class SkepSource implements Source {
   @Override
   public List<String> losses() {
     var losses = new ArrayList<String>();
-    ObjectNode kept = Json.object();
-    kept.putObject("endDate").put("$exists", false);
-    addLoss(losses, "messages", kept, "Buffered messages stay at the source: it has %s");
-    addLoss(
-        losses,
-        "cluster-variables",
-        Json.object(),
-        "Cluster variables stay at the source: it has %s");
+    addLoss(losses, new Search("messages").without("endDate"), "Buffered messages");
+    addLoss(losses, new Search("cluster-variables"), "Cluster variables");
     return losses;
   }
 
-  private void addLoss(List<String> losses, String entity, ObjectNode which, String text) {
+  private void addLoss(List<String> losses, Search search, String what) {
+    String text = what + " stay at the source: it has ";
     try {
-      long count = Pages.count(api, entity, which);
-      if (count != 0) losses.add(text.formatted(count < 0 ? "many" : Long.toString(count)));
+      long count = search.count(api);
+      if (count != 0) losses.add(text + (count < 0 ? "many" : Long.toString(count)));
     } catch (Refusal _) {
-      losses.add(text.formatted("not told how many"));
+      losses.add(text + "not told how many");
     }
   }
 

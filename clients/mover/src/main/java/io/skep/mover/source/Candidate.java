@@ -1,5 +1,6 @@
 package io.skep.mover.source;
 
+import io.skep.api.ClientException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ public record Candidate(
   /// of an instance that stands still have to be equal.
   ///
   /// @return `null` if it has ended since it was listed
-  /// @throws MoveException if it cannot be moved; the message says why
+  /// @throws ClientException if it cannot be moved; the message says why
   public @Nullable Reading read() {
     return reader.get();
   }

@@ -2,6 +2,8 @@ package io.skep.mover.source;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
+import io.skep.api.model.DocumentReference;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,6 +20,10 @@ public final class DocumentReferences {
     ObjectNode reference = Json.object().put(TYPE, "camunda").put("documentId", documentId);
     reference.putObject("metadata").put("fileName", fileName).put("contentType", contentType);
     return reference;
+  }
+
+  public static String id(JsonNode reference) {
+    return new DocumentReference(reference).documentId();
   }
 
   /// The references anywhere in a value.

@@ -2,6 +2,7 @@ package io.skep.mover.source;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.ClientException;
 
 /// Evaluates FEEL on the cluster that is moved into, to work out what a source does not tell.
 public interface Evaluator {
@@ -9,6 +10,6 @@ public interface Evaluator {
   ///
   /// @param expression as a model has it, beginning with `=`
   /// @param tenantId as the source names it
-  /// @throws MoveException if it cannot be evaluated
+  /// @throws ClientException if it cannot be evaluated
   JsonNode evaluate(String expression, ObjectNode variables, String tenantId);
 }

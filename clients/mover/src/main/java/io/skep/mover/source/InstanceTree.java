@@ -26,6 +26,15 @@ public record InstanceTree(List<Part> parts) {
       return member.path("process").path("id").asText("");
     }
 
+    /// Empty for a process instance.
+    public String elementId() {
+      return node.path("elementId").asText("");
+    }
+
+    public boolean hasActivatedJob() {
+      return node.path("job").path("state").asText().equals("ACTIVATED");
+    }
+
     /// The `{"id", "version"}` of its task's form; a missing node if it has none.
     public JsonNode form() {
       return node.path(node.hasNonNull("userTask") ? "userTask" : "job").path("form");

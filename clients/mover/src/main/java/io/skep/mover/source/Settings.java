@@ -1,5 +1,6 @@
 package io.skep.mover.source;
 
+import io.skep.api.ClientException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param locations the arguments that are no options: an address, or files
 /// @param options the values of the [SourceKind#options] that were given, by their names; a switch
 ///   has "true"
-/// @param environment variables, with the credentials that `Endpoint.ofSource` reads
+/// @param environment variables, with the credentials that `SourceEndpoint.open` reads
 /// @param status takes a line that says what takes long just now, such as "Reading records:
 ///   40,000". It is shown at a terminal only, in place of the one before
 public record Settings(
@@ -28,10 +29,10 @@ public record Settings(
 
   /// The only location.
   ///
-  /// @throws MoveException.Misuse unless there is exactly one
+  /// @throws ClientException.Misuse unless there is exactly one
   public String location() {
     if (locations.size() == 1) return locations.getFirst();
-    throw new MoveException.Misuse(
+    throw new ClientException.Misuse(
         "Expected one address of the source, but got %s"
             .formatted(locations.isEmpty() ? "none" : locations));
   }

@@ -1,6 +1,7 @@
 package io.skep.mover.source;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.ClientException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The calls come in this order: [#deployments], [#count], [#messages], [#instances], [#losses].
 /// [Candidate#read], [#document] and the control are called by several threads at once. All fail
-/// with [MoveException].
+/// with [ClientException].
 public interface Source extends AutoCloseable {
   /// For people, without credentials: "Operaton at http://old:8080/engine-rest".
   String name();

@@ -1,5 +1,6 @@
 package io.skep.mover.source;
 
+import io.skep.api.ClientException;
 import java.util.List;
 
 /// What can stand behind `skep import --from`. `Sources` lists all kinds.
@@ -22,7 +23,7 @@ public interface SourceKind {
 
   /// A source that the caller closes.
   ///
-  /// @throws MoveException.Misuse if the settings make no sense
-  /// @throws MoveException if the source is not there, or is something else
+  /// @throws ClientException.Misuse if the settings make no sense
+  /// @throws ClientException if the source is not there, or is something else
   Source open(Settings settings);
 }

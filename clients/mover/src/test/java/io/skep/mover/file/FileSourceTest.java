@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.ClientException;
+import io.skep.api.Json;
 import io.skep.mover.source.Candidate;
 import io.skep.mover.source.Deployment;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Resource;
 import io.skep.mover.source.Scope;
 import java.io.ByteArrayOutputStream;
@@ -64,7 +64,7 @@ class FileSourceTest {
   void shouldSayWhatToDoAboutAnotherEncoding() throws IOException {
     byte[] saved = whole().getBytes(ISO_8859_1);
 
-    var refusal = assertThrows(MoveException.class, () -> open(saved));
+    var refusal = assertThrows(ClientException.class, () -> open(saved));
 
     assertTrue(refusal.getMessage().endsWith("Save the file as UTF-8"), refusal.getMessage());
   }
@@ -75,7 +75,7 @@ class FileSourceTest {
       for (int length = 0; length < whole.length; length++) {
         byte[] cut = Arrays.copyOf(whole, length);
 
-        var refusal = assertThrows(MoveException.class, () -> open(cut), "cut at " + length);
+        var refusal = assertThrows(ClientException.class, () -> open(cut), "cut at " + length);
 
         assertTrue(refusal.getMessage().contains("in.jsonl"), refusal.getMessage());
       }
@@ -101,7 +101,7 @@ class FileSourceTest {
     String text =
         whole().substring(0, at) + (to == null ? "" : to) + whole().substring(at + from.length());
 
-    var refusal = assertThrows(MoveException.class, () -> open(text.getBytes(UTF_8)));
+    var refusal = assertThrows(ClientException.class, () -> open(text.getBytes(UTF_8)));
 
     assertTrue(refusal.getMessage().contains("in.jsonl, " + expected), refusal.getMessage());
   }
@@ -123,7 +123,7 @@ class FileSourceTest {
     IntStream.rangeClosed(1, 1_000).forEach(id -> text.append(instance("i" + id)).append('\n'));
     text.append(instance("i17"));
 
-    var refusal = assertThrows(MoveException.class, () -> open(text.toString().getBytes(UTF_8)));
+    var refusal = assertThrows(ClientException.class, () -> open(text.toString().getBytes(UTF_8)));
 
     assertTrue(refusal.getMessage().matches(".*line 1001.*'i17' is in line 17 too"));
   }
@@ -143,7 +143,7 @@ class FileSourceTest {
       try (var source = open(damaged);
           var instances = source.instances()) {
         assertEquals(source.count(), instances.map(Candidate::read).toList().size(), repeat);
-      } catch (MoveException e) {
+      } catch (ClientException e) {
         assertTrue(e.getMessage().contains("in.jsonl, line "), e + ", " + repeat);
       } catch (RuntimeException e) {
         throw new AssertionError(repeat, e);

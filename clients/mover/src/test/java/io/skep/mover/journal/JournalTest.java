@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.skep.api.ClientException;
 import io.skep.mover.journal.KeyTable.Row;
-import io.skep.mover.source.MoveException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +69,7 @@ class JournalTest {
     try (var journal = Journal.at(file)) {
       journal.put("k", "1", VALUE);
 
-      var refusal = assertThrows(MoveException.class, () -> Journal.at(file));
+      var refusal = assertThrows(ClientException.class, () -> Journal.at(file));
 
       assertTrue(refusal.getMessage().contains("another has the journal"));
     }
@@ -79,8 +79,8 @@ class JournalTest {
   void shouldLeaveAFileOfSomethingElseAlone() throws IOException {
     Path file = Files.writeString(directory.resolve("notes"), "milk");
 
-    assertThrows(MoveException.class, () -> Journal.at(file));
-    assertThrows(MoveException.class, () -> KeyTable.at(file));
+    assertThrows(ClientException.class, () -> Journal.at(file));
+    assertThrows(ClientException.class, () -> KeyTable.at(file));
 
     assertEquals("milk", Files.readString(file));
   }

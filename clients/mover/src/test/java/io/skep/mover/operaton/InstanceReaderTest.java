@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
+import io.skep.api.ClientException;
+import io.skep.api.Json;
 import io.skep.mover.source.Notes;
 import io.skep.mover.source.Reading;
 import io.skep.mover.source.Source;
@@ -167,7 +167,7 @@ final class InstanceReaderTest {
         "Dear Bob");
 
     // when
-    var refusal = assertThrows(MoveException.class, () -> source.document(reference));
+    var refusal = assertThrows(ClientException.class, () -> source.document(reference));
 
     // then
     assertEquals(
@@ -215,7 +215,7 @@ final class InstanceReaderTest {
     ((ArrayNode) engine.told("/job?processInstanceId=" + engine.idOf("asyncAfter"))).removeAll();
 
     // when
-    var refusal = assertThrows(MoveException.class, () -> read("asyncAfter"));
+    var refusal = assertThrows(ClientException.class, () -> read("asyncAfter"));
 
     // then
     assertTrue(refusal.getMessage().contains("a token at 'a' has no job"), refusal.getMessage());
@@ -227,7 +227,7 @@ final class InstanceReaderTest {
     ((ArrayNode) engine.told("/task?processInstanceId=" + engine.idOf("people"))).removeAll();
 
     // when
-    var refusal = assertThrows(MoveException.class, () -> read("people"));
+    var refusal = assertThrows(ClientException.class, () -> read("people"));
 
     // then
     assertTrue(refusal.getMessage().contains("hidden from this user"), refusal.getMessage());

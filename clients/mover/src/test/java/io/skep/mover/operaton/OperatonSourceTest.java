@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.ClientException;
+import io.skep.api.Json;
 import io.skep.mover.source.Candidate;
 import io.skep.mover.source.Deployment;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Resource;
 import io.skep.mover.source.Settings;
 import io.skep.mover.source.Source;
@@ -88,7 +88,8 @@ final class OperatonSourceTest {
     // then
     assertTrue(model.matches("(?s).*\"payment\".*\"=order\".*\"shipment\".*\"=parcel\".*"), model);
     assertThrows(
-        MoveException.Misuse.class, () -> engine.open(Map.of("--message-key", List.of("parcel"))));
+        ClientException.Misuse.class,
+        () -> engine.open(Map.of("--message-key", List.of("parcel"))));
   }
 
   @Test
@@ -102,7 +103,7 @@ final class OperatonSourceTest {
     // when
     try (Source source = engine.open(options)) {
       source.deployments();
-      var refusal = assertThrows(MoveException.class, () -> engine.read(source, "cycles"));
+      var refusal = assertThrows(ClientException.class, () -> engine.read(source, "cycles"));
       assertTrue(refusal.getMessage().contains("years are not supported"), refusal.getMessage());
     }
     String finding =
@@ -220,7 +221,7 @@ final class OperatonSourceTest {
     var settings = Settings.of(engine.address() + "/engine-rest/other", (_, _, _) -> Json.object());
 
     // when
-    var refusal = assertThrows(MoveException.class, () -> new OperatonKind().open(settings));
+    var refusal = assertThrows(ClientException.class, () -> new OperatonKind().open(settings));
 
     // then
     assertTrue(refusal.getMessage().startsWith("Expected the REST API of Operaton"));

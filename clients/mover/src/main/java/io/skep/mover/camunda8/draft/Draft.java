@@ -1,6 +1,6 @@
 package io.skep.mover.camunda8.draft;
 
-import io.skep.mover.source.MoveException;
+import io.skep.api.ClientException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -96,7 +96,7 @@ public final class Draft {
   }
 
   /// See [#unsettled].
-  public static final class UnsettledException extends MoveException {
+  public static final class UnsettledException extends ClientException {
     private static final long serialVersionUID = 1L;
 
     private UnsettledException(String message) {
@@ -105,7 +105,7 @@ public final class Draft {
   }
 
   /// For an instance that is between two states which the source tells.
-  public static MoveException unsettled(String elementId, String what) {
+  public static ClientException unsettled(String elementId, String what) {
     return new UnsettledException(
         "Expected the instance at rest, but '%s' %s. Let the source finish that step, and run the import again"
             .formatted(elementId, what));

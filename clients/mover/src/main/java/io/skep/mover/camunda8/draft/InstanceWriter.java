@@ -1,6 +1,8 @@
 package io.skep.mover.camunda8.draft;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.ClientException;
+import io.skep.api.Json;
 import io.skep.mover.camunda8.draft.Visit.Incident;
 import io.skep.mover.camunda8.draft.Visit.State;
 import io.skep.mover.camunda8.draft.Visit.Token;
@@ -8,8 +10,6 @@ import io.skep.mover.camunda8.draft.Visit.Trigger;
 import io.skep.mover.camunda8.draft.Visit.Wait;
 import io.skep.mover.model.Node;
 import io.skep.mover.source.Evaluator;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Notes;
 import java.util.HashSet;
 import java.util.Set;
@@ -40,7 +40,7 @@ public final class InstanceWriter {
 
   /// Writes an instance that no other has called.
   ///
-  /// @throws MoveException if it cannot be moved as it is
+  /// @throws ClientException if it cannot be moved as it is
   public ObjectNode write(Draft draft) {
     ObjectNode json = Json.object().put("formatVersion", 1).put("source", SOURCE);
     json.put("tenantId", draft.model.tenantId);
@@ -61,7 +61,7 @@ public final class InstanceWriter {
   /// @param mayEnd whether it is known what follows if the element is being terminated
   private ObjectNode element(Visit visit, Model model, ObjectNode json, boolean mayEnd) {
     if (++depth > MAX_DEPTH)
-      throw new MoveException(
+      throw new ClientException(
           "Expected at most %d elements and called instances within each other, but there are more"
               .formatted(MAX_DEPTH));
     Node node = model.node(visit.elementId);

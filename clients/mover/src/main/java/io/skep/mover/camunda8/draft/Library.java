@@ -1,13 +1,13 @@
 package io.skep.mover.camunda8.draft;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.ClientException;
+import io.skep.api.Json;
 import io.skep.mover.camunda8.draft.DeployedFile.Kind;
 import io.skep.mover.model.Node;
 import io.skep.mover.model.Outline;
 import io.skep.mover.model.Tag;
 import io.skep.mover.source.Deployment;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Resource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -189,7 +189,7 @@ public final class Library {
       return Outline.xml(file.name(), file.content()).all("decision").stream()
           .map(decision -> new Name(Kind.DECISIONS, file.tenantId(), decision.attribute("id")))
           .toList();
-    } catch (MoveException _) {
+    } catch (ClientException _) {
       // Its deployment will say why.
       return List.of();
     }
@@ -217,7 +217,7 @@ public final class Library {
       return file.kind() == Kind.PROCESS
           ? Outline.of(file.name(), file.content()).nodes()
           : List.of();
-    } catch (MoveException _) {
+    } catch (ClientException _) {
       // Its deployment will say why.
       return List.of();
     }

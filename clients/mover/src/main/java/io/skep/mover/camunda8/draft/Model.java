@@ -37,7 +37,7 @@ public final class Model {
 
   /// Of the element around an activity of an ad-hoc sub-process, that sub-process.
   ///
-  /// @throws io.skep.mover.source.MoveException if there is none
+  /// @throws io.skep.api.ClientException if there is none
   public Node node(String elementId) {
     return outline.node(plain(elementId));
   }

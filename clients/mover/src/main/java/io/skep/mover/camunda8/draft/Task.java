@@ -2,7 +2,7 @@ package io.skep.mover.camunda8.draft;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.mover.source.Json;
+import io.skep.api.Json;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.skep.api.ClientException;
+import io.skep.api.Json;
 import io.skep.mover.source.Evaluator;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -26,7 +26,7 @@ public final class Values {
 
   /// Reads the value of a variable or a field.
   ///
-  /// @throws MoveException if it is no JSON
+  /// @throws ClientException if it is no JSON
   public static JsonNode parse(String name, String text) {
     try {
       JsonNode value = WHOLE.readTree(text);
@@ -34,11 +34,11 @@ public final class Values {
     } catch (JacksonException _) {
       // Its message would show the value.
     }
-    throw new MoveException(
+    throw new ClientException(
         "Expected JSON as the value of '%s', but it is cut or is something else".formatted(name));
   }
 
-  /// @throws MoveException if one is no JSON, or is masked
+  /// @throws ClientException if one is no JSON, or is masked
   static ObjectNode object(Map<String, String> variables) {
     ObjectNode all = Json.object();
     variables.forEach((name, text) -> all.set(name, parse(name, text)));
@@ -47,11 +47,11 @@ public final class Values {
 
   /// Returns the same variables.
   ///
-  /// @throws MoveException if one of the variables is masked
+  /// @throws ClientException if one of the variables is masked
   public static <T extends JsonNode> T unmasked(T variables) {
     for (var each : variables.properties())
       if (MASK.equals(each.getValue().textValue()))
-        throw new MoveException(
+        throw new ClientException(
             "Expected the value of variable '%s', but the source masks it as personal data. Read the source with the permission REVEAL"
                 .formatted(each.getKey()));
     return variables;
@@ -60,7 +60,7 @@ public final class Values {
   /// The value of an attribute of the model, which is a text or an expression. The cluster is not
   /// asked for one that only names a variable.
   ///
-  /// @throws MoveException if it cannot be evaluated
+  /// @throws ClientException if it cannot be evaluated
   static JsonNode evaluate(
       String expression, Map<String, String> variables, String tenantId, Evaluator evaluator) {
     if (!expression.startsWith("=")) return TextNode.valueOf(expression);

@@ -2,11 +2,11 @@ package io.skep.mover.camunda8.records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.api.ClientException;
 import io.skep.mover.camunda8.draft.DeployedFile;
 import io.skep.mover.camunda8.draft.DeployedFile.Kind;
 import io.skep.mover.camunda8.draft.Library;
 import io.skep.mover.model.Outline;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.SavedFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ final class DeployedRecords {
         int version = hasVersion ? Integer.parseInt(parts.group(2)) : 0;
         return new Given(name, content, Outline.of(name, content), version);
       } catch (IOException e) {
-        throw new MoveException(
+        throw new ClientException(
             "Expected to read a model from %s, but %s".formatted(file, SavedFile.reason(e)), e);
       }
     }

@@ -2,8 +2,8 @@ package io.skep.mover.camunda8.records;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.skep.api.Json;
 import io.skep.mover.source.Deployment;
-import io.skep.mover.source.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 

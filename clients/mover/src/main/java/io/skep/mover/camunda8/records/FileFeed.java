@@ -4,9 +4,9 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
+import io.skep.api.ClientException;
+import io.skep.api.Json;
 import io.skep.mover.camunda8.records.Coverage.Mark;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.SavedFile;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -67,7 +67,7 @@ final class FileFeed implements Feed {
 
   private void report(Cut cut, String place, Coverage coverage) {
     if (!allowsGaps)
-      throw new MoveException(
+      throw new ClientException(
           "Expected a record in %s, but the line is cut or is no JSON, and its record does not come again. --allow-gaps goes on without it"
               .formatted(place));
     coverage.unreadable(cut.partition(), cut.position(), place);
@@ -151,14 +151,14 @@ final class FileFeed implements Feed {
         place);
   }
 
-  private static MoveException foreign(String place) {
-    return new MoveException(
+  private static ClientException foreign(String place) {
+    return new ClientException(
         "Expected one exported record a line, as JSON with partitionId, position, recordType, valueType and intent, but %s has something else"
             .formatted(place));
   }
 
-  private static MoveException unreadable(Path file, IOException cause) {
-    return new MoveException(
+  private static ClientException unreadable(Path file, IOException cause) {
+    return new ClientException(
         "Expected to read records from %s, but %s".formatted(file, SavedFile.reason(cause)), cause);
   }
 }

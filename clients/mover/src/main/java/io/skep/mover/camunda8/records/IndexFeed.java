@@ -3,9 +3,9 @@ package io.skep.mover.camunda8.records;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
+import io.skep.api.ClientException;
+import io.skep.api.Endpoint;
+import io.skep.api.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -109,18 +109,18 @@ final class IndexFeed implements Feed {
             "/%s_*/_search?allow_partial_search_results=false".formatted(Endpoint.encoded(prefix)),
             request);
     if (!answer.path("hits").isObject())
-      throw new MoveException(
+      throw new ClientException(
           "Expected Elasticsearch or OpenSearch at %s, but its answer to a search has no hits"
               .formatted(server.base()));
     if (answer.path("timed_out").asBoolean() || answer.path("_shards").path("failed").asInt() > 0)
-      throw new MoveException(
+      throw new ClientException(
           "Expected all shards of %s_* to answer, but some have not. Try again when the cluster is healthy"
               .formatted(prefix));
     return answer.path("hits").path("hits");
   }
 
-  private static MoveException foreign(JsonNode hit) {
-    return new MoveException(
+  private static ClientException foreign(JsonNode hit) {
+    return new ClientException(
         "Expected exported records in the order of their positions, but document '%s' of index '%s' is something else. --index-prefix names the exporter's indices"
             .formatted(hit.path("_id").asText(), hit.path("_index").asText()));
   }

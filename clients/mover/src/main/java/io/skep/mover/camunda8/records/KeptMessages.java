@@ -2,12 +2,12 @@ package io.skep.mover.camunda8.records;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.ClientException;
+import io.skep.api.Json;
 import io.skep.mover.camunda8.draft.Values;
 import io.skep.mover.camunda8.records.Spool.Entry;
 import io.skep.mover.camunda8.records.Spool.Span;
 import io.skep.mover.source.BufferedMessage;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -62,7 +62,7 @@ final class KeptMessages {
     }
     try {
       Values.unmasked(value.path("variables"));
-    } catch (MoveException _) {
+    } catch (ClientException _) {
       masked++;
       return;
     }

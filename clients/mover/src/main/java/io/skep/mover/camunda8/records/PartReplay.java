@@ -1,13 +1,13 @@
 package io.skep.mover.camunda8.records;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.mover.camunda8.draft.Draft;
 import io.skep.mover.camunda8.draft.Job;
 import io.skep.mover.camunda8.draft.Task;
 import io.skep.mover.camunda8.draft.Visit;
 import io.skep.mover.camunda8.draft.Visit.Incident;
 import io.skep.mover.camunda8.draft.Visit.Wait;
-import io.skep.mover.source.Json;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

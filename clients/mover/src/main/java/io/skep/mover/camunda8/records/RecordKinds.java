@@ -1,7 +1,8 @@
 package io.skep.mover.camunda8.records;
 
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.source.MoveException;
+import io.skep.api.ClientException;
+import io.skep.api.Endpoint;
+import io.skep.mover.http.SourceEndpoint;
 import io.skep.mover.source.Settings;
 import io.skep.mover.source.Source;
 import io.skep.mover.source.SourceKind;
@@ -29,7 +30,7 @@ public enum RecordKinds implements SourceKind {
     @Override
     public Source open(Settings settings) {
       if (settings.locations().isEmpty())
-        throw new MoveException.Misuse("Expected files or directories of records, but got none");
+        throw new ClientException.Misuse("Expected files or directories of records, but got none");
       var feed = new FileFeed(settings.locations(), settings.has(ALLOW_GAPS.name()));
       return new RecordSource(feed, settings, Sorter.RUN_BYTES);
     }
@@ -56,7 +57,7 @@ public enum RecordKinds implements SourceKind {
       String prefix =
           Objects.requireNonNullElse(
               settings.option(INDEX_PREFIX.name()), IndexFeed.DEFAULT_PREFIX);
-      try (Endpoint server = Endpoint.ofSource(settings.location(), settings.environment())) {
+      try (Endpoint server = SourceEndpoint.open(settings.location(), settings.environment())) {
         var feed = new IndexFeed(server, prefix, IndexFeed.DEFAULT_PAGE_SIZE);
         return new RecordSource(feed, settings, Sorter.RUN_BYTES);
       }

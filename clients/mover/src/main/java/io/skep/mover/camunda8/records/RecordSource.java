@@ -1,5 +1,6 @@
 package io.skep.mover.camunda8.records;
 
+import io.skep.api.ClientException;
 import io.skep.mover.camunda8.draft.Draft;
 import io.skep.mover.camunda8.draft.InstanceWriter;
 import io.skep.mover.camunda8.draft.Library;
@@ -10,7 +11,6 @@ import io.skep.mover.source.BufferedMessage;
 import io.skep.mover.source.Candidate;
 import io.skep.mover.source.Deployment;
 import io.skep.mover.source.Evaluator;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Notes;
 import io.skep.mover.source.Reading;
 import io.skep.mover.source.Settings;
@@ -38,7 +38,7 @@ final class RecordSource implements Source {
   private final long lastTimeMs;
 
   /// @param runBytes how much is sorted in memory at once
-  /// @throws MoveException if there are no records, or something else
+  /// @throws ClientException if there are no records, or something else
   RecordSource(Feed feed, Settings settings, int runBytes) {
     evaluator = settings.evaluator();
     allowsGaps = settings.has(RecordKinds.ALLOW_GAPS.name());
@@ -55,7 +55,7 @@ final class RecordSource implements Source {
       typeWarnings = new TypeWarnings(types);
       feed.read(intake, coverage);
       if (coverage.isEmpty())
-        throw new MoveException("Expected %s, but there are none".formatted(feed.name()));
+        throw new ClientException("Expected %s, but there are none".formatted(feed.name()));
       settings.status().accept("Sorting records");
       intake.finish();
       lastTimeMs = intake.lastTimeMs();
@@ -94,7 +94,7 @@ final class RecordSource implements Source {
     try {
       return readTree(key);
     } catch (Draft.UnsettledException e) {
-      throw new MoveException(e.getMessage() + typeWarnings.hint(), e);
+      throw new ClientException(e.getMessage() + typeWarnings.hint(), e);
     }
   }
 
@@ -102,7 +102,7 @@ final class RecordSource implements Source {
     var notes = new Notes();
     long parentKey = instance(key).parentKey();
     if (parentKey > 0)
-      throw new MoveException(
+      throw new ClientException(
           "Expected the records of instance %d, which has called this one, but they are missing"
               .formatted(parentKey));
     var writer = new InstanceWriter(library, evaluator, called -> replay(called, notes), notes);
@@ -112,7 +112,7 @@ final class RecordSource implements Source {
   private Instance instance(long key) {
     Instance instance = running.find(key);
     if (instance != null) return instance;
-    throw new MoveException(
+    throw new ClientException(
         "Expected the records of the called instance %d, but they are missing".formatted(key));
   }
 
@@ -141,7 +141,7 @@ final class RecordSource implements Source {
       typeWarnings.add(check.reported());
       return replay.finish();
     }
-    throw new MoveException(
+    throw new ClientException(
         "Expected the records of instance %d from its beginning, but its first ones are missing. A retention rule may have deleted them"
             .formatted(key));
   }
@@ -150,7 +150,7 @@ final class RecordSource implements Source {
     var begin = new Mark(first.position(), first.timeMs());
     List<String> gaps = coverage.gapsSince(first.partition(), begin);
     if (!gaps.isEmpty() && !allowsGaps)
-      throw new MoveException(
+      throw new ClientException(
           "Expected all records since the instance has begun, but: %s. --allow-gaps moves it as the others tell it"
               .formatted(String.join("; ", gaps)));
     for (String gap : gaps) notes.lost("", gap + ", and may be about this instance");

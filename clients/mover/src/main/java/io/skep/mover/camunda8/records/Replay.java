@@ -1,6 +1,8 @@
 package io.skep.mover.camunda8.records;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.ClientException;
+import io.skep.api.Json;
 import io.skep.mover.camunda8.draft.Draft;
 import io.skep.mover.camunda8.draft.Library;
 import io.skep.mover.camunda8.draft.Model;
@@ -9,8 +11,6 @@ import io.skep.mover.camunda8.draft.Visit.State;
 import io.skep.mover.camunda8.draft.Visit.Token;
 import io.skep.mover.camunda8.draft.Visit.Trigger;
 import io.skep.mover.model.Node;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +35,7 @@ final class Replay {
   private long migratedBy = -1;
 
   /// @param first the event by which the instance has begun
-  /// @throws MoveException if its model is not known
+  /// @throws ClientException if its model is not known
   Replay(Event first, long lastDefinitionKey, Library library) {
     this.library = library;
     // Where the model from before a migration is gone, the one after it is the best there is.
@@ -49,8 +49,8 @@ final class Replay {
     parts = new PartReplay(draft);
   }
 
-  private static MoveException noModel(Event event) {
-    return new MoveException(
+  private static ClientException noModel(Event event) {
+    return new ClientException(
         "Expected version %d of process '%s' among the records, but it is not. --model names its BPMN file"
             .formatted(event.number("version"), event.text("bpmnProcessId")));
   }
@@ -98,7 +98,7 @@ final class Replay {
   private Visit known(long key, Event event) {
     Visit visit = draft.find(key);
     if (visit != null) return visit;
-    throw new MoveException(
+    throw new ClientException(
         "Expected the beginning of element instance %d before position %d of partition %d, but that record is missing"
             .formatted(key, event.position(), event.partition()));
   }
@@ -230,7 +230,7 @@ final class Replay {
     return draft;
   }
 
-  /// @throws MoveException if the records end in the middle of a step
+  /// @throws ClientException if the records end in the middle of a step
   Draft finish() {
     for (Visit visit : draft.visits()) {
       boolean isHeld = visit.job != null || !visit.incidents.isEmpty();
@@ -252,7 +252,7 @@ final class Replay {
     return next.isEmpty() ? null : next.getFirst();
   }
 
-  private static MoveException cut(String elementId, String what) {
+  private static ClientException cut(String elementId, String what) {
     return Draft.unsettled(elementId, what + " where the records end");
   }
 }

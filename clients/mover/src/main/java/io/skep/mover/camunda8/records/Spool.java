@@ -4,7 +4,7 @@ import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.skep.mover.source.MoveException;
+import io.skep.api.ClientException;
 import io.skep.mover.source.SavedFile;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -133,8 +133,8 @@ final class Spool implements AutoCloseable {
     }
   }
 
-  private static MoveException failure(Path directory, IOException cause) {
-    return new MoveException.Unavailable(
+  private static ClientException failure(Path directory, IOException cause) {
+    return new ClientException.Unavailable(
         "Expected to sort the records in %s, but %s. --temp-directory names another place"
             .formatted(directory, SavedFile.reason(cause)),
         cause);

@@ -12,13 +12,13 @@ import static io.skep.mover.camunda8.records.RecordType.USER_TASK;
 import static io.skep.mover.camunda8.records.RecordType.VARIABLE;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.skep.api.ClientException;
 import io.skep.mover.camunda8.draft.Draft;
 import io.skep.mover.camunda8.draft.Job;
 import io.skep.mover.camunda8.draft.Visit;
 import io.skep.mover.camunda8.draft.Visit.Incident;
 import io.skep.mover.camunda8.draft.Visit.State;
 import io.skep.mover.model.Node;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Notes;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -76,7 +76,7 @@ final class TypeCheck {
   /// Checks the state that all events add up to.
   ///
   /// @param allowsGaps whether the instance moves although records are missing for certain
-  /// @throws MoveException if records are missing for certain, and that is not allowed
+  /// @throws ClientException if records are missing for certain, and that is not allowed
   void check(Draft draft, boolean allowsGaps) {
     for (Visit visit : draft.visits()) {
       Node node = draft.model.find(visit.elementId);
@@ -89,7 +89,7 @@ final class TypeCheck {
     checkProcess(draft);
     if (proofs.isEmpty()) return;
     if (!allowsGaps)
-      throw new MoveException(
+      throw new ClientException(
           "Expected all types of records of the instance, but: %s. %s. From 8.8 on, --from camunda8 needs no records. --allow-gaps moves the instance without them"
               .formatted(
                   String.join("; ", proofs.values()), ExportedTypes.remedy(proofs.keySet())));

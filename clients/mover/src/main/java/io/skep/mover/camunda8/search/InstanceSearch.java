@@ -2,6 +2,7 @@ package io.skep.mover.camunda8.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.mover.camunda8.draft.Draft;
 import io.skep.mover.camunda8.draft.Job;
 import io.skep.mover.camunda8.draft.Model;
@@ -11,7 +12,6 @@ import io.skep.mover.camunda8.draft.Visit.Incident;
 import io.skep.mover.camunda8.draft.Visit.State;
 import io.skep.mover.camunda8.draft.Visit.Wait;
 import io.skep.mover.model.Node;
-import io.skep.mover.source.Json;
 import io.skep.mover.source.Notes;
 import java.util.Comparator;
 import java.util.HashMap;

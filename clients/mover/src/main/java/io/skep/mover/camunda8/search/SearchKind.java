@@ -1,6 +1,7 @@
 package io.skep.mover.camunda8.search;
 
-import io.skep.mover.http.Endpoint;
+import io.skep.api.Endpoint;
+import io.skep.mover.http.SourceEndpoint;
 import io.skep.mover.source.Settings;
 import io.skep.mover.source.Source;
 import io.skep.mover.source.SourceKind;
@@ -21,7 +22,7 @@ public final class SearchKind implements SourceKind {
   @Override
   public Source open(Settings settings) {
     String address = settings.location().replaceFirst("(/v2)?/*$", "") + "/v2";
-    Endpoint api = Endpoint.ofSource(address, settings.environment());
+    Endpoint api = SourceEndpoint.open(address, settings.environment());
     try {
       return new SearchSource(api, settings);
     } catch (RuntimeException e) {

@@ -2,20 +2,20 @@ package io.skep.mover.camunda8.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.ClientException;
+import io.skep.api.Endpoint;
+import io.skep.api.Json;
+import io.skep.api.Refusal;
+import io.skep.api.Search;
 import io.skep.mover.camunda8.draft.Draft;
 import io.skep.mover.camunda8.draft.InstanceWriter;
 import io.skep.mover.camunda8.draft.Library;
 import io.skep.mover.camunda8.draft.Model;
 import io.skep.mover.camunda8.search.InstanceSearch.Abilities;
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.http.Pages;
-import io.skep.mover.http.Refusal;
 import io.skep.mover.source.Candidate;
 import io.skep.mover.source.Control;
 import io.skep.mover.source.Deployment;
 import io.skep.mover.source.Evaluator;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Notes;
 import io.skep.mover.source.Reading;
 import io.skep.mover.source.Scope;
@@ -45,13 +45,13 @@ final class SearchSource implements Source {
   private final ObjectNode filter = Json.object();
 
   /// @param api at `/v2`; closed with this
-  /// @throws MoveException if it has no searches
+  /// @throws ClientException if it has no searches
   SearchSource(Endpoint api, Settings settings) {
     this.api = api;
     searches = new Searches(api);
     evaluator = settings.evaluator();
     if (!searches.has("jobs"))
-      throw new MoveException(
+      throw new ClientException(
           "Expected Camunda 8.8 or newer at %s, but it has no search for jobs. Older versions are read by --from elasticsearch or --from records"
               .formatted(api.base()));
     abilities =
@@ -90,14 +90,15 @@ final class SearchSource implements Source {
 
   @Override
   public long count() {
-    return Pages.count(api, INSTANCES, filter);
+    return new Search(INSTANCES).matching(filter).count(api);
   }
 
   @Override
   public Stream<Candidate> instances() {
-    return Pages.of(api, INSTANCES, filter, "processInstanceKey")
-        .map(item -> item.path("processInstanceKey").asLong())
-        .map(key -> new Candidate(Long.toString(key), () -> read(key)));
+    return new Search(INSTANCES)
+        .matching(filter).sorted("processInstanceKey", "ASC").stream(
+                api, item -> item.path("processInstanceKey").asLong())
+            .map(key -> new Candidate(Long.toString(key), () -> read(key)));
   }
 
   private @Nullable Reading read(long key) {
@@ -108,14 +109,14 @@ final class SearchSource implements Source {
         Reading reading = readOnce(key);
         if (reading == null || reading.instance().equals(before)) return reading;
         before = reading.instance();
-      } catch (MoveException.Unavailable e) {
+      } catch (ClientException.Unavailable e) {
         throw e;
-      } catch (MoveException e) {
+      } catch (ClientException e) {
         if (String.valueOf(e.getMessage()).equals(before)) throw e;
         before = String.valueOf(e.getMessage());
       }
     }
-    throw new MoveException(
+    throw new ClientException(
         "Expected the instance at rest, but it has changed in each of %d readings. Stop its workers and senders"
             .formatted(MAX_TURNS));
   }
@@ -136,7 +137,7 @@ final class SearchSource implements Source {
   private Draft draft(JsonNode item, Notes notes) {
     Model model = library.model(item.path("processDefinitionKey").asLong());
     if (model != null) return new InstanceSearch(searches, abilities, item, model, notes).read();
-    throw new MoveException(
+    throw new ClientException(
         "Expected version %d of process '%s' among the source's models, but it is not listed"
             .formatted(
                 item.path("processDefinitionVersion").asInt(),

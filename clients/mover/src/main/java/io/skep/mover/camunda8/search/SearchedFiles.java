@@ -4,16 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Endpoint;
+import io.skep.api.Json;
+import io.skep.api.Refusal;
+import io.skep.api.Search;
 import io.skep.mover.camunda8.draft.DeployedFile;
 import io.skep.mover.camunda8.draft.DeployedFile.Kind;
 import io.skep.mover.camunda8.draft.Library;
 import io.skep.mover.camunda8.draft.Model;
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.http.Pages;
-import io.skep.mover.http.Refusal;
 import io.skep.mover.model.Node;
 import io.skep.mover.source.Deployment;
-import io.skep.mover.source.Json;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -90,7 +90,9 @@ final class SearchedFiles {
     ObjectNode filter = Json.object();
     var states = filter.putObject("state").putArray("$in");
     List.of("CREATING", "CREATED", "ASSIGNING", "UPDATING").forEach(states::add);
-    Pages.of(api, "user-tasks", filter, "creationDate").forEach(this::formOfTask);
+    new Search("user-tasks")
+        .matching(filter).sorted("creationDate", "ASC").stream(api, task -> task)
+            .forEach(this::formOfTask);
   }
 
   private void formOfTask(JsonNode task) {

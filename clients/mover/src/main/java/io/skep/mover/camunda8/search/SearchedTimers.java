@@ -2,13 +2,13 @@ package io.skep.mover.camunda8.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
 import io.skep.mover.camunda8.draft.Draft;
 import io.skep.mover.camunda8.draft.Model;
 import io.skep.mover.camunda8.draft.Visit;
 import io.skep.mover.camunda8.draft.Visit.Wait;
 import io.skep.mover.model.Node;
 import io.skep.mover.model.Tag;
-import io.skep.mover.source.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

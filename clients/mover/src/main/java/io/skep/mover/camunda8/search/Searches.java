@@ -2,10 +2,11 @@ package io.skep.mover.camunda8.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.mover.http.Endpoint;
-import io.skep.mover.http.Refusal;
-import io.skep.mover.source.Json;
-import io.skep.mover.source.MoveException;
+import io.skep.api.ClientException;
+import io.skep.api.Endpoint;
+import io.skep.api.Json;
+import io.skep.api.Refusal;
+import io.skep.api.Search;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -15,8 +16,6 @@ import java.util.List;
 ///
 /// @param api at `/v2`
 record Searches(Endpoint api) {
-  private static final int PAGE_SIZE = 1_000;
-
   static ObjectNode where(String field, long key) {
     return Json.object().put(field, Long.toString(key));
   }
@@ -24,29 +23,12 @@ record Searches(Endpoint api) {
   /// @param entity such as `jobs`
   List<JsonNode> all(String entity, ObjectNode filter) {
     String query = entity.equals("variables") ? "?truncateValues=false" : "";
-    ObjectNode body = Json.object().set("filter", filter);
-    ObjectNode page = body.putObject("page").put("limit", PAGE_SIZE);
-    var items = new ArrayList<JsonNode>();
-    while (true) {
-      JsonNode answer = api.post("/" + entity + "/search" + query, body);
-      answer.path("items").forEach(items::add);
-      JsonNode told = answer.path("page");
-      // The count may be that of a capped search, so a full page is never the last.
-      boolean isAll =
-          answer.path("items").size() < PAGE_SIZE
-              && items.size() >= told.path("totalItems").asLong()
-              && !told.path("hasMoreTotalItems").asBoolean();
-      if (isAll || answer.path("items").isEmpty() || !told.path("endCursor").isTextual())
-        return items;
-      page.set("after", told.path("endCursor"));
-    }
+    return new ArrayList<>(new Search(entity, query).matching(filter).all(api, item -> item));
   }
 
   /// The first item, or a missing node.
   JsonNode first(String entity, ObjectNode filter) {
-    ObjectNode body = Json.object().set("filter", filter);
-    body.putObject("page").put("limit", 1);
-    return api.post("/" + entity + "/search", body).path("items").path(0);
+    return new Search(entity).matching(filter).limit(1).ask(api).path("items").path(0);
   }
 
   /// Whether the source's version has a search.
@@ -69,7 +51,7 @@ record Searches(Endpoint api) {
           .toInstant()
           .toEpochMilli();
     } catch (DateTimeParseException e) {
-      throw new MoveException("Expected a time as %s, but got '%s'".formatted(field, text), e);
+      throw new ClientException("Expected a time as %s, but got '%s'".formatted(field, text), e);
     }
   }
 }

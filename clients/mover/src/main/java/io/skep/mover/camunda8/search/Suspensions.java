@@ -1,7 +1,7 @@
 package io.skep.mover.camunda8.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.mover.http.Endpoint;
+import io.skep.api.Endpoint;
 import io.skep.mover.skep.SkepApi;
 import io.skep.mover.source.Control;
 import java.time.Duration;

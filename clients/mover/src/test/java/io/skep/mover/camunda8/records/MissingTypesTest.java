@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.ClientException;
 import io.skep.mover.source.Candidate;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Notes;
 import io.skep.mover.source.Reading;
 import io.skep.mover.source.Scope;
@@ -101,7 +101,7 @@ class MissingTypesTest {
         try {
           for (Notes.Note note : candidate.read().notes().of(Notes.Kind.LOST))
             report.append("lost: ").append(note.text()).append('\n');
-        } catch (MoveException e) {
+        } catch (ClientException e) {
           report.append("refused: ").append(e.getMessage()).append('\n');
         }
       }

@@ -10,9 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.mover.http.Endpoint;
+import io.skep.api.ClientException;
+import io.skep.api.Endpoint;
+import io.skep.mover.http.SourceEndpoint;
 import io.skep.mover.source.BufferedMessage;
-import io.skep.mover.source.MoveException;
 import io.skep.mover.source.Notes;
 import io.skep.mover.source.Reading;
 import io.skep.mover.source.Scope;
@@ -116,7 +117,7 @@ class RecordSourceTest {
   }
 
   private static void assertRefused(String reason, Executable call) {
-    String message = assertThrows(MoveException.class, call).getMessage();
+    String message = assertThrows(ClientException.class, call).getMessage();
     assertTrue(message.contains(reason), message);
   }
 
@@ -176,7 +177,7 @@ class RecordSourceTest {
     Settings settings = settings(List.of(), Map.of());
 
     try (var server = new IndexServer("old", log.records);
-        Endpoint api = Endpoint.ofSource(server.address(), Map.of())) {
+        Endpoint api = SourceEndpoint.open(server.address(), Map.of())) {
       var source = new RecordSource(new IndexFeed(api, "old", 7), settings, RUN_BYTES);
 
       assertEquals(instances(open(Map.of())), instances(source));

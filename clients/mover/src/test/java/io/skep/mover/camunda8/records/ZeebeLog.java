@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.mover.source.Json;
+import io.skep.api.Json;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;

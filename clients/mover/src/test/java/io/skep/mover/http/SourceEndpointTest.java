@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpServer;
-import io.skep.mover.source.MoveException;
+import io.skep.api.ClientException;
+import io.skep.api.Refusal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,13 +19,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class EndpointTest {
+class SourceEndpointTest {
   private final Queue<Integer> statuses = new ConcurrentLinkedQueue<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final HttpServer server;
   private final String address;
 
-  EndpointTest() throws IOException {
+  SourceEndpointTest() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/",
@@ -54,7 +55,7 @@ class EndpointTest {
   void shouldAskAgainWhileBusyAndFollowNoRedirect() {
     statuses.addAll(List.of(503, 429, 307));
     try (var api =
-        Endpoint.ofSource(address, Map.of("SKEP_SOURCE_TOKEN", "s", "SKEP_TOKEN", "x"))) {
+        SourceEndpoint.open(address, Map.of("SKEP_SOURCE_TOKEN", "s", "SKEP_TOKEN", "x"))) {
       assertEquals(307, assertThrows(Refusal.class, () -> api.get("/a")).status());
     }
     assertEquals(List.of("/a Bearer s", "/a Bearer s", "/a Bearer s"), requests);
@@ -69,7 +70,7 @@ class EndpointTest {
             "SKEP_SOURCE_CLIENT_SECRET", "s",
             "SKEP_SOURCE_TOKEN_URL", address + "/token");
 
-    try (var api = Endpoint.ofSource(address, client)) {
+    try (var api = SourceEndpoint.open(address, client)) {
       api.get("/a");
     }
 
@@ -77,16 +78,32 @@ class EndpointTest {
   }
 
   @Test
+  void shouldSendTheSecretInTheHeaderIfTheFormIsRefused() {
+    statuses.add(400);
+    var client =
+        Map.of(
+            "SKEP_SOURCE_CLIENT_ID", "i",
+            "SKEP_SOURCE_CLIENT_SECRET", "s",
+            "SKEP_SOURCE_TOKEN_URL", address + "/token");
+
+    try (var api = SourceEndpoint.open(address, client)) {
+      api.get("/a");
+    }
+
+    assertEquals(List.of("/token null", "/token Basic aTpz", "/a Bearer t2"), requests);
+  }
+
+  @Test
   void shouldSendNoCredentialsOfTheTargetAndShowNoPassword() {
     statuses.add(401);
-    try (var api = Endpoint.ofSource(address, Map.of("SKEP_TOKEN", "x"))) {
-      assertThrows(MoveException.Unavailable.class, () -> api.get("/a"));
+    try (var api = SourceEndpoint.open(address, Map.of("SKEP_TOKEN", "x"))) {
+      assertThrows(ClientException.Unavailable.class, () -> api.get("/a"));
     }
     assertEquals(List.of("/a null"), requests);
 
     for (String wrong :
         List.of("http://ada:secret@127.0.0.1", "ada:secret^@127.0.0.1", "ada:a@secret@127.0.0.1")) {
-      var refusal = assertThrows(MoveException.Misuse.class, () -> Endpoint.address(wrong));
+      var refusal = assertThrows(ClientException.Misuse.class, () -> SourceEndpoint.address(wrong));
       assertFalse(refusal.getMessage().contains("secret"), refusal.getMessage());
     }
   }

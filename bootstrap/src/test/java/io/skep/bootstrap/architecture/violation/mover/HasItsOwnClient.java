@@ -1,0 +1,5 @@
+package io.skep.bootstrap.architecture.violation.mover;
+
+public class HasItsOwnClient {
+  java.net.http.HttpClient client;
+}
