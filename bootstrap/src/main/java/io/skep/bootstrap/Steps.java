@@ -41,7 +41,8 @@ final class Steps {
 
   /// Starts all. If one fails, it and those before are stopped again, and its exception is thrown.
   synchronized void start() {
-    if (stopped) throw new IllegalStateException("Expected to start, but a shutdown was requested first");
+    if (stopped)
+      throw new IllegalStateException("Expected to start, but a shutdown was requested first");
     progress.expect(steps.stream().map(Step::name).toList());
     try {
       for (Step step : steps) {

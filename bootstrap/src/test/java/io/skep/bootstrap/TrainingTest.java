@@ -28,7 +28,8 @@ class TrainingTest {
 
     // then
     assertTrue(
-        failure.getMessage().endsWith("(sleep 60) was still running after 1 s"), failure::getMessage);
+        failure.getMessage().endsWith("(sleep 60) was still running after 1 s"),
+        failure::getMessage);
     assertEquals(0, sleepers());
   }
 
@@ -48,7 +49,8 @@ class TrainingTest {
             () -> Training.generate(List.of("sh", "-c", "exit 3"), LONG, true));
 
     // then
-    assertTrue(failure.getMessage().endsWith("(sh -c exit 3) exited with code 3"), failure::getMessage);
+    assertTrue(
+        failure.getMessage().endsWith("(sh -c exit 3) exited with code 3"), failure::getMessage);
   }
 
   @Test

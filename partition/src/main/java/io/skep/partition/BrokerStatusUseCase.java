@@ -151,7 +151,8 @@ final class BrokerStatusUseCase implements NodeStatus {
       if (reports.isEmpty() && !partitions.isSpare())
         return new Check("brokerReady", false, "no partition is open");
       if (!missing.isEmpty()) {
-        return new Check("brokerReady", false, "partitions that do not accept commands yet: " + missing);
+        return new Check(
+            "brokerReady", false, "partitions that do not accept commands yet: " + missing);
       }
       if (!start.isThrough()) return new Check("brokerReady", false, "startup is not complete");
       wasReady = true;

@@ -117,11 +117,14 @@ final class CodeFlow {
     // RFC 9207: no provider may pass off another's code as its own.
     String issuer = answer.get("iss");
     if (issuer != null && provider.issuer() != null && !issuer.equals(provider.issuer().toString()))
-      throw unknown("Expected a response from %s, but it is from another issuer".formatted(provider.issuer()));
+      throw unknown(
+          "Expected a response from %s, but it is from another issuer"
+              .formatted(provider.issuer()));
     String error = answer.get("error");
     if (error != null) throw ProviderCalls.refusal(error, answer.get("error_description"));
     String code = answer.getOrDefault("code", "");
-    if (code.isBlank()) throw unknown("Expected an authorization code from the identity provider, but got none");
+    if (code.isBlank())
+      throw unknown("Expected an authorization code from the identity provider, but got none");
     OIDCTokens tokens =
         calls.tokens(
             new AuthorizationCodeGrant(
@@ -129,7 +132,8 @@ final class CodeFlow {
                 URI.create(attempt.redirectUri()),
                 new CodeVerifier(attempt.verifier())));
     JWT idToken = tokens.getIDToken();
-    if (idToken == null) throw unknown("Expected an ID token from the identity provider, but got none");
+    if (idToken == null)
+      throw unknown("Expected an ID token from the identity provider, but got none");
     Map<String, Object> identity = idTokens.verify(idToken, attempt.nonce()).toJSONObject();
     return grant(tokens, KeptIdTokens.of(idToken), identity, userInfo(tokens, identity), null);
   }
@@ -169,7 +173,8 @@ final class CodeFlow {
   private static void checkSubject(
       @Nullable Object subject, Map<String, Object> claims, String what) {
     if (!Objects.equals(subject, claims.get("sub")))
-      throw unknown("Expected %s to identify the same user, but it identifies another".formatted(what));
+      throw unknown(
+          "Expected %s to identify the same user, but it identifies another".formatted(what));
   }
 
   /// The access token has the last word, so that somebody is the same here as with that token in a

@@ -96,7 +96,9 @@ final class DirectoryLedger {
       LOG.warn(
           "Expected partition 1 to record a sign-out, but: {}. {}",
           failure,
-          isKept ? "Other gateways apply the sign-out once it is recorded" : "The session ends when its idle timeout expires");
+          isKept
+              ? "Other gateways apply the sign-out once it is recorded"
+              : "The session ends when its idle timeout expires");
   }
 
   /// @return why it has failed, `null` if it has not

@@ -38,6 +38,7 @@ final class LockOut {
     return hasAdministrator
         ? Optional.empty()
         : Optional.of(
-            "The role admin has no members. List a user, a client, a group or a mapping rule" + REMEDY);
+            "The role admin has no members. List a user, a client, a group or a mapping rule"
+                + REMEDY);
   }
 }

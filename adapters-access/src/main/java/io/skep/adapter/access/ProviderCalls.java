@@ -176,7 +176,8 @@ final class ProviderCalls {
     request.setFollowRedirects(false);
     if (!calls.tryAcquire())
       throw new SignInException(
-          Reason.UNAVAILABLE, "Too many requests are waiting for the identity provider. Try again in a moment");
+          Reason.UNAVAILABLE,
+          "Too many requests are waiting for the identity provider. Try again in a moment");
     try {
       HTTPResponse response = request.send();
       if (response.getStatusCode() >= 500 || response.getStatusCode() == 429)

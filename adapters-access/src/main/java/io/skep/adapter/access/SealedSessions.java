@@ -116,7 +116,8 @@ final class SealedSessions implements Sessions {
 
   @Override
   public Ticket signInWithPassword(String name, String password) {
-    if (name.contains(":")) throw new SignInException(Reason.UNKNOWN, "Invalid username or password");
+    if (name.contains(":"))
+      throw new SignInException(Reason.UNKNOWN, "Invalid username or password");
     String basic = Base64.getEncoder().encodeToString((name + ":" + password).getBytes(UTF_8));
     Principal principal =
         await(listener -> access.identify("Basic " + basic, listener)).principal();

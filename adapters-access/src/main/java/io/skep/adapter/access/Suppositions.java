@@ -33,8 +33,7 @@ final class Suppositions {
 
   /// @param claims of the token that a user or a client would bring; `null` if they are not known
   Standing of(Owner owner, @Nullable Map<String, Object> claims) {
-    if (settings.isOpen())
-      notes.add("Authentication is off, so every caller has full access.");
+    if (settings.isOpen()) notes.add("Authentication is off, so every caller has full access.");
     else if (!settings.hasAuthorizations()) notes.add("Authorizations are off.");
     Standing found = find(owner, claims);
     return new Standing(

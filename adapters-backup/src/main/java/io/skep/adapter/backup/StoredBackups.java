@@ -246,7 +246,8 @@ public final class StoredBackups implements BackupStore, BackupSource {
       return objects().copy(from, to);
     } catch (IOException e) {
       LOG.warn(
-          "Expected the backup store to copy a file, but: {}. Uploading the file instead", e.getMessage());
+          "Expected the backup store to copy a file, but: {}. Uploading the file instead",
+          e.getMessage());
       return false;
     }
   }

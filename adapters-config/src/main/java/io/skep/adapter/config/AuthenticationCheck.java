@@ -125,14 +125,17 @@ final class AuthenticationCheck {
 
   private void tokens(String demand) {
     below(InitialKeys.USERS.name())
-        .forEach(setting -> ignore(setting, "With the method oidc, the identity provider manages the users"));
+        .forEach(
+            setting ->
+                ignore(setting, "With the method oidc, the identity provider manages the users"));
     List<ProviderConfiguration> providers = ProviderConfiguration.all(configuration);
     if (providers.isEmpty()) {
       problems.add(
           "Expected %s or %s, because %s requires tokens, but there is none. %s"
               .formatted(ISSUER.name(), AccessKeys.ISSUER.name(), demand, OPEN));
     } else if (!providers.getFirst().isPlain()) {
-      below(OIDC).forEach(setting -> ignore(setting, "Each provider is configured with its own keys"));
+      below(OIDC)
+          .forEach(setting -> ignore(setting, "Each provider is configured with its own keys"));
     }
     for (ProviderConfiguration provider : providers) {
       if (provider.isPlain()) plain(provider);

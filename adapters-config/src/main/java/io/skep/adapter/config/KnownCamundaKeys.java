@@ -165,7 +165,8 @@ final class KnownCamundaKeys {
                 "optimize.*",
                 "webapps.*",
                 "persistent.sessions.*")),
-        harmless("Token authentication is configured with skep.access.oidc.*", "camunda.identity.*"),
+        harmless(
+            "Token authentication is configured with skep.access.oidc.*", "camunda.identity.*"),
         harmless("Brokers store the documents: skep.documents.*", "camunda.document.*"),
         harmless("The only setting of the MCP server is camunda.mcp.enabled", "camunda.mcp.*"),
         refused(
@@ -183,8 +184,7 @@ final class KnownCamundaKeys {
             "All data is stored in zeebe.broker.data.directory",
             "camunda.data.primary-storage.runtime-directory"),
         harmless(
-            "Skep replicates with Apache Ratis and has no such setting",
-            "camunda.cluster.raft.*"),
+            "Skep replicates with Apache Ratis and has no such setting", "camunda.cluster.raft.*"),
         harmless(
             "This tunes Camunda's threads and internals; Skep has no such setting",
             "camunda.system.*",

@@ -40,9 +40,12 @@ final class KnownKeys {
               B + "experimental.engine.jobs.*",
               B + "experimental.consistencyChecks.*",
               B + "processing.*"),
-          harmless("There is no query API; use the search endpoints of the REST API", B + "experimental.queryApi.*"),
           harmless(
-              "The value is derived from zeebe.broker.cluster.electionTimeout", B + "cluster.heartbeatInterval"),
+              "There is no query API; use the search endpoints of the REST API",
+              B + "experimental.queryApi.*"),
+          harmless(
+              "The value is derived from zeebe.broker.cluster.electionTimeout",
+              B + "cluster.heartbeatInterval"),
           harmless(
               "The limit adapts to the average latency over a time window; configure it with zeebe.broker.backpressure.aimd.*",
               B + "backpressure.useWindowed",
@@ -64,8 +67,7 @@ final class KnownKeys {
               B + "cluster.messageCompression"),
           harmless("Every record is exported", B + "exporting.skipRecords"),
           harmless(
-              "Skep does not provide these metrics yet",
-              B + "executionMetricsExporterEnabled"),
+              "Skep does not provide these metrics yet", B + "executionMetricsExporterEnabled"),
           harmless(
               "The Monitoring API needs no advertised address",
               B + "network.monitoringApi.advertisedHost",
@@ -136,7 +138,8 @@ final class KnownKeys {
             prefix + "interceptors.*"),
         refused(
             UNSET, "Skep cannot load filters, which may enforce security", prefix + "filters.*"),
-        harmless("Configure the REST API with server.port and camunda.rest.enabled", prefix + "rest.*"),
+        harmless(
+            "Configure the REST API with server.port and camunda.rest.enabled", prefix + "rest.*"),
         harmless(
             "A gateway connects to the cluster members and accepts no connections from them",
             prefix + "cluster.host",
@@ -146,7 +149,8 @@ final class KnownKeys {
             prefix + "cluster.membership.*",
             prefix + "cluster.configManager.*",
             prefix + "cluster.messageCompression"),
-        harmless("The number of threads depends on the machine", prefix + "threads.managementThreads"),
+        harmless(
+            "The number of threads depends on the machine", prefix + "threads.managementThreads"),
         harmless("The Monitoring API is always enabled", prefix + "monitoring.enabled"));
   }
 

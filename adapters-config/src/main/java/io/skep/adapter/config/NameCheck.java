@@ -84,7 +84,11 @@ final class NameCheck {
       return;
     }
     if (isOthers || otherRole.known(setting.path()) != null) {
-      warn(setting, role == Role.BROKER ? "It applies only to standalone gateways" : "It applies only to brokers");
+      warn(
+          setting,
+          role == Role.BROKER
+              ? "It applies only to standalone gateways"
+              : "It applies only to brokers");
       return;
     }
     String parent = missingParent(setting.path());

@@ -28,7 +28,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The reference of all keys, as `docs/reference/configuration.md` has it. A test holds the two together.
+/// The reference of all keys, as `docs/reference/configuration.md` has it. A test holds the two
+/// together.
 final class Reference {
   private static final String INTRODUCTION =
       """
@@ -160,7 +161,10 @@ final class Reference {
             "Connectors",
             "For standalone and embedded gateways. See [Connectors](../develop/connectors.md).\n",
             ConnectorKeys.ALL),
-        keys("Traces", "For brokers and gateways. See [Traces](../operate/tracing.md).\n", TracingKeys.ALL),
+        keys(
+            "Traces",
+            "For brokers and gateways. See [Traces](../operate/tracing.md).\n",
+            TracingKeys.ALL),
         keys(
             "Access",
             "Authentication and roles, for standalone and embedded gateways. See [Security](../secure/security.md).\n",

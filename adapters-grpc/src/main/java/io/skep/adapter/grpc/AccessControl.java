@@ -116,7 +116,8 @@ final class AccessControl implements ServerInterceptor {
     if (operation == null) {
       call.close(
           Status.UNIMPLEMENTED.withDescription(
-              "Expected a method that this gateway supports, but it is " + method.getBareMethodName()),
+              "Expected a method that this gateway supports, but it is "
+                  + method.getBareMethodName()),
           new Metadata());
       return new ServerCall.Listener<>() {};
     }

@@ -186,8 +186,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   public List<String> keptDeleted(int partitionId, long position) {
     if (!isOpen()) {
       return settings.directory() != null && database(partitionId).exists()
-          ? List.of(
-              "the disabled history: delete '%s'".formatted(database(partitionId)))
+          ? List.of("the disabled history: delete '%s'".formatted(database(partitionId)))
           : List.of();
     }
     Database damaged = database(partitionId).damaged();

@@ -95,8 +95,7 @@ final class LocalRetention implements HistoryRetention {
       return look(partitionId, connection, written, nowMs);
     } catch (SQLException | IOException e) {
       throw new HistoryException(
-          "Expected to read '%s' to find expired data, but: %s"
-              .formatted(database, e.getMessage()),
+          "Expected to read '%s' to find expired data, but: %s".formatted(database, e.getMessage()),
           e);
     }
   }

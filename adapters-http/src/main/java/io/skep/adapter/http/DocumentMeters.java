@@ -21,8 +21,14 @@ final class DocumentMeters {
     this.registry = registry;
     this.status = status;
     gauge("skep_documents", "Documents that this broker should store", DocumentReport::count);
-    gauge("skep_documents_bytes", "Total size of the documents that this broker should store", DocumentReport::bytes);
-    gauge("skep_documents_missing", "Documents of which this broker has no intact copy", DocumentReport::missing);
+    gauge(
+        "skep_documents_bytes",
+        "Total size of the documents that this broker should store",
+        DocumentReport::bytes);
+    gauge(
+        "skep_documents_missing",
+        "Documents of which this broker has no intact copy",
+        DocumentReport::missing);
     counter(
         "skep_documents_damaged",
         "Damaged document copies found since startup",

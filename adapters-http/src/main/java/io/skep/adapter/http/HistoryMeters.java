@@ -33,7 +33,8 @@ final class HistoryMeters {
     this.status = status;
     incomplete =
         MultiGauge.builder("skep_history_incomplete")
-            .description("1 while the replica lacks a part of its history and cannot serve searches")
+            .description(
+                "1 while the replica lacks a part of its history and cannot serve searches")
             .register(registry);
     failing =
         MultiGauge.builder("skep_history_failing")

@@ -56,7 +56,8 @@ final class MeterHelp implements MeterFilter {
       case "zeebe_job_events" -> "Job events, by job type and action";
       case "zeebe_log_appender_last_committed_position" ->
           "Position of the last committed record that this replica has processed";
-      case "zeebe_long_polling_queued_current" -> "Job activation requests that are waiting for jobs (long polling)";
+      case "zeebe_long_polling_queued_current" ->
+          "Job activation requests that are waiting for jobs (long polling)";
       case "zeebe_process_instance_creations" -> "Process instances started by a client's request";
       case "zeebe_received_request_count" -> "Commands received by the partition";
       case "zeebe_stream_processor_batch_processing_commands" -> "Commands in one log entry";

@@ -27,7 +27,8 @@ final class SpanMeters {
         .description("Spans waiting to be sent")
         .register(registry);
     Gauge.builder("skep_spans_failing", sink, its -> its.report().problem().isEmpty() ? 0 : 1)
-        .description("1 while the OTLP receiver is unreachable, rejects spans or is too slow, else 0")
+        .description(
+            "1 while the OTLP receiver is unreachable, rejects spans or is too slow, else 0")
         .register(registry);
   }
 

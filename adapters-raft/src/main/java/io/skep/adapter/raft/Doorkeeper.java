@@ -66,7 +66,8 @@ final class Doorkeeper implements GrpcServices.Customizer, ServerInterceptor {
     }
     call.close(
         Status.PERMISSION_DENIED.withDescription(
-            "Expected a call that cluster members use, but the service '%s' is not exposed".formatted(service)),
+            "Expected a call that cluster members use, but the service '%s' is not exposed"
+                .formatted(service)),
         new Metadata());
     return new ServerCall.Listener<>() {};
   }

@@ -88,7 +88,8 @@ public record RunningApi(
     }
     try {
       if (!left.await(CLOSE_MS, TimeUnit.MILLISECONDS))
-        LOG.warn("Expected to close {} within {} ms, but closing is still in progress", what, CLOSE_MS);
+        LOG.warn(
+            "Expected to close {} within {} ms, but closing is still in progress", what, CLOSE_MS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -231,9 +231,7 @@ class TornLogTest {
     var refusal = assertThrows(LogException.class, this::mend);
 
     // then
-    assertTrue(
-        refusal.getMessage().contains("not by an interrupted write"),
-        refusal.getMessage());
+    assertTrue(refusal.getMessage().contains("not by an interrupted write"), refusal.getMessage());
   }
 
   /// Where there are zeros anyway, some may be missing as well. Not one of Ratis' own either, which

@@ -53,7 +53,8 @@ final class MissingRoutes implements RouteTable.Source {
           "A backup taken with "
               + runtime
               + " includes the history; back up PostgreSQL with its own tools.");
-    String state = "The backup store is the only record of backups: GET " + runtime + " lists them.";
+    String state =
+        "The backup store is the only record of backups: GET " + runtime + " lists them.";
     String restore = "Stop the brokers and run 'skep restore' for each, then start them.";
     routes
         .notBuilt("GET", runtime + "/state", state)

@@ -76,7 +76,8 @@ final class Receiver implements SpanQueue.Target {
     if (http != null) {
       int status = http.getStatusCode();
       return new SpanQueue.Failure(
-          "it responded with status " + status, RetryUtil.retryableHttpResponseCodes().contains(status));
+          "it responded with status " + status,
+          RetryUtil.retryableHttpResponseCodes().contains(status));
     }
     GrpcResponse grpc = thrown instanceof GrpcExportException e ? e.getResponse() : null;
     if (grpc != null) {

@@ -136,7 +136,8 @@ public final class CertificateWatch {
       remindedAt = now;
       log.warn(
           "The certificate for %s %s at %s: replace its files with a new certificate. They are reloaded every %d s"
-              .formatted(use, now.isBefore(end) ? "expires" : "expired", end, INTERVAL.toSeconds()));
+              .formatted(
+                  use, now.isBefore(end) ? "expires" : "expired", end, INTERVAL.toSeconds()));
     }
 
     private Duration notice(Instant end) {

@@ -18,8 +18,7 @@ public final class OpenPortWarnings {
   private static final String REMEDY =
       "Set the same skep.cluster.secret (or skep.cluster.secretFile) on all brokers and gateways (in a running cluster, first with skep.cluster.authentication=optional), or enable mutual TLS with zeebe.broker.network.security.enabled";
 
-  private static final String SECRETS =
-      ", and can read password hashes and session keys. ";
+  private static final String SECRETS = ", and can read password hashes and session keys. ";
 
   private OpenPortWarnings() {}
 

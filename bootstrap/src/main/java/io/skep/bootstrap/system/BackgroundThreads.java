@@ -76,7 +76,8 @@ public final class BackgroundThreads {
         // The whole process may have been started with some niceness.
         int niceness = Math.min(NICEST, NICER + (int) getPriority.invokeExact(ONE_THREAD, id));
         int result = (int) setPriority.invokeExact(ONE_THREAD, id, niceness);
-        if (result != 0) LOG.debug("Expected to lower the priority of thread {}, but Linux refused", id);
+        if (result != 0)
+          LOG.debug("Expected to lower the priority of thread {}, but Linux refused", id);
       }
     } catch (Throwable e) {
       // A method handle may throw anything. Nothing depends on this.

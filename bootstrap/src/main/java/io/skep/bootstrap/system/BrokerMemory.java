@@ -5,7 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// What a broker's memory is enough for. `docs/reference/resource-usage.md` tells where the figures come from.
+/// What a broker's memory is enough for. `docs/reference/resource-usage.md` tells where the figures
+/// come from.
 ///
 /// @param partitions those that this broker holds a copy of
 /// @param residentInstances how many instances each of them keeps in memory

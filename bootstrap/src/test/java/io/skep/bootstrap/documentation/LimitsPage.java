@@ -18,7 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 
-/// Writes `docs/reference/limits.md`. Every figure of its table comes from where the code declares it.
+/// Writes `docs/reference/limits.md`. Every figure of its table comes from where the code declares
+/// it.
 final class LimitsPage {
   private static final String REFUSED = "400";
   private static final String INCIDENT = "an incident";
@@ -167,7 +168,11 @@ final class LimitsPage {
         "SecretReferences.MAX_PER_ELEMENT",
         "an incident");
     fixed("characters of a job's error message", "domain", "Jobs.MAX_MESSAGE", "truncated");
-    fixed("jobs per activation request and partition", "domain", "JobActivations.MAX_LOOKS", "send another request");
+    fixed(
+        "jobs per activation request and partition",
+        "domain",
+        "JobActivations.MAX_LOOKS",
+        "send another request");
     group("Counts per request");
     for (Limit limit : Limit.values()) row(limit.what(), number(limit.max()), REFUSED, note(limit));
   }
@@ -183,9 +188,11 @@ final class LimitsPage {
           "applies to variables in gRPC, the whole body in REST, and deployed forms";
       case LIST_ITEMS -> "instructions, mappings, tenant IDs, variables to fetch, candidates, tags";
       case PROPERTIES -> "REST only; variables are not counted";
-      case FILTER_CONDITIONS -> "counts each value or operator, and each empty alternative of `$or`";
+      case FILTER_CONDITIONS ->
+          "counts each value or operator, and each empty alternative of `$or`";
       case XML_ELEMENTS ->
-          "total of all BPMN and DMN files, including diagrams, custom headers and comments; " + GROWS;
+          "total of all BPMN and DMN files, including diagrams, custom headers and comments; "
+              + GROWS;
       case XML_ATTRIBUTES, DECISION_RULES -> GROWS;
       case EXPRESSION_TERMS ->
           "total of all files in a deployment, including words in strings; " + GROWS;
@@ -291,7 +298,10 @@ final class LimitsPage {
 
   private void connectors() {
     group("[Connectors](../develop/connectors.md)");
-    setting("concurrent jobs per connector and gateway", "skep.connectors.maxCalls", "further jobs wait");
+    setting(
+        "concurrent jobs per connector and gateway",
+        "skep.connectors.maxCalls",
+        "further jobs wait");
     setting(
         "size of a request or response body, except documents",
         "skep.connectors.http.maxBodySize",

@@ -119,7 +119,8 @@ final class BackupsUseCase implements Backups {
     Topology topology = membership.topology();
     int partitionCount = topology.partitionCount();
     if (partitionCount == 0)
-      throw new BackupException(Reason.UNREACHABLE, "Expected to reach a broker, but none is known yet");
+      throw new BackupException(
+          Reason.UNREACHABLE, "Expected to reach a broker, but none is known yet");
     if (!isSettledAt(partitionCount)) throw unsettled();
     store.begin(backupId, partitionCount, topology.layout());
     BackupMarked first = markFirst(backupId);

@@ -59,7 +59,8 @@ final class ClusterChangesUseCase implements ClusterChanges {
     ClusterLayout now = read.layout();
     if (!read.isChangeable())
       throw new ChangeException(
-          Refusal.INVALID, "Expected a broker that stores its data on disk, but this one keeps it in memory");
+          Refusal.INVALID,
+          "Expected a broker that stores its data on disk, but this one keeps it in memory");
     if (now.step() != null)
       throw new ChangeException(
           Refusal.CONFLICT,

@@ -39,7 +39,9 @@ final class ForwardedBackups implements Backups {
   @Override
   public CompletionStage<Long> lastCompletedMs() {
     return CompletableFuture.failedStage(
-        new BackupException(Reason.NO_STORE, "Expected this request to be sent to a broker, but this is a gateway"));
+        new BackupException(
+            Reason.NO_STORE,
+            "Expected this request to be sent to a broker, but this is a gateway"));
   }
 
   @Override

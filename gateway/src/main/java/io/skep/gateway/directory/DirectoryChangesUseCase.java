@@ -194,7 +194,8 @@ final class DirectoryChangesUseCase implements DirectoryChanges {
       throw invalid(
           "Expected %s to match %s, but it is '%s'".formatted(field, settings.idPattern(), id));
     if (id.equals(".") || id.equals(".."))
-      throw invalid("Expected a %s that can be used in a URL path, but it is '%s'".formatted(field, id));
+      throw invalid(
+          "Expected a %s that can be used in a URL path, but it is '%s'".formatted(field, id));
     if (identity instanceof User && id.contains(":"))
       throw invalid(
           "Expected a username without ':', which separates it from the password in Basic authentication, but it is '%s'"

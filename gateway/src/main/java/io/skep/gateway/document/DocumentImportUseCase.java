@@ -106,12 +106,14 @@ final class DocumentImportUseCase implements DocumentImport {
       for (List<Entry> batch : entries.stream().gather(Gatherers.windowFixed(BATCH)).toList())
         if (!lookAt(batch)) return false;
       if (imported > 0)
-        log.info("Imported %d documents from this node's local document directory".formatted(imported));
+        log.info(
+            "Imported %d documents from this node's local document directory".formatted(imported));
       imported = 0;
     } catch (DocumentException _) {
       return false;
     } catch (IOException | RuntimeException e) {
-      if (!isFailing) log.error("Failed to import the documents from this node's local document directory", e);
+      if (!isFailing)
+        log.error("Failed to import the documents from this node's local document directory", e);
       isFailing = true;
     }
     return true;

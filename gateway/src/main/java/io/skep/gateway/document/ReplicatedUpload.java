@@ -101,7 +101,9 @@ final class ReplicatedUpload implements ContentSink {
                 majority,
                 replicaCount,
                 written.size(),
-                failures.isEmpty() ? "the other brokers are unavailable" : String.join("; ", failures)));
+                failures.isEmpty()
+                    ? "the other brokers are unavailable"
+                    : String.join("; ", failures)));
   }
 
   @Override

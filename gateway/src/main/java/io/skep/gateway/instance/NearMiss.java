@@ -117,7 +117,8 @@ final class NearMiss {
 
   private Likeness compareName(String sent, String awaited) {
     Likeness likeness = Likeness.of(sent, awaited);
-    String both = "the message is named '%s', but the subscription expects '%s'.".formatted(sent, awaited);
+    String both =
+        "the message is named '%s', but the subscription expects '%s'.".formatted(sent, awaited);
     switch (likeness) {
       case SAME -> {}
       case BLANKS -> add(Kind.NAME_BLANKS, 2, "The names differ in whitespace: " + both);

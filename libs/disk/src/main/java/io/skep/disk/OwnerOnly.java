@@ -67,9 +67,7 @@ public final class OwnerOnly {
     } catch (IOException e) {
       // Such as of another owner, on a volume that several may write to.
       LOG.warn(
-          "Expected to restrict access to '{}' to its owner, but: {}",
-          directory,
-          e.toString());
+          "Expected to restrict access to '{}' to its owner, but: {}", directory, e.toString());
     }
   }
 }

@@ -28,7 +28,9 @@ public final class BackupRequests {
     if (backups.isEmpty()) {
       listener.onReply(
           new Reply.Answered(
-              refusal(new BackupException(Reason.NO_STORE, "Expected a broker that supports backups"))));
+              refusal(
+                  new BackupException(
+                      Reason.NO_STORE, "Expected a broker that supports backups"))));
       return;
     }
     run(command, backups.get().get())

@@ -81,7 +81,10 @@ public final class DocumentCopies implements BackupAddition {
             reply = replyTo(request);
           } catch (RuntimeException e) {
             log.error("Failed to handle a " + request.getClass().getSimpleName(), e);
-            reply = refused(Reply.Reason.INTERNAL, "Expected to handle the request, but an error occurred: " + e);
+            reply =
+                refused(
+                    Reply.Reason.INTERNAL,
+                    "Expected to handle the request, but an error occurred: " + e);
           }
           listener.onReply(reply);
         });

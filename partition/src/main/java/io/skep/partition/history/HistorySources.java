@@ -111,7 +111,9 @@ final class HistorySources {
       case Peer.Away _ ->
           "is unreachable and may have it: start that broker, or remove it from the cluster";
       case Peer.Former _ ->
-          former == FormerHistory.LIKELY ? "can provide its history once it is the leader or is upgraded" : null;
+          former == FormerHistory.LIKELY
+              ? "can provide its history once it is the leader or is upgraded"
+              : null;
       case Peer.Answering(int nodeId, HistoryStatus status) ->
           switch (status.state()) {
             case DISABLED -> null;

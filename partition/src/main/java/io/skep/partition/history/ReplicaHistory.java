@@ -394,7 +394,9 @@ public final class ReplicaHistory {
       return;
     }
     if (backlog.isCut()) backlog.restart();
-    become(REBUILDING, "no replica has the complete history; running instances are rebuilt from the state");
+    become(
+        REBUILDING,
+        "no replica has the complete history; running instances are rebuilt from the state");
     resume(from.position, from.survey);
     // A survey is told once.
     start = new Start(-1, null);

@@ -107,7 +107,8 @@ public final class JobWaiters {
       session.jobsAvailable(partitionId, type);
     } catch (RuntimeException fault) {
       log.error(
-          "Partition %d could not notify a gateway about jobs of type '%s'".formatted(partitionId, type),
+          "Partition %d could not notify a gateway about jobs of type '%s'"
+              .formatted(partitionId, type),
           fault);
     }
   }

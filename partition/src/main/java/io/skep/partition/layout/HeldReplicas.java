@@ -163,8 +163,7 @@ public final class HeldReplicas {
       for (PartitionLayout partition : requireNonNull(followed).heldBy(self))
         if (partition.partitionId() == partitionId) open(followed, partition);
     } catch (RuntimeException e) {
-      operatorLog.error(
-          "Failed to reopen partition %d. Retrying".formatted(partitionId), e);
+      operatorLog.error("Failed to reopen partition %d. Retrying".formatted(partitionId), e);
       scheduler.schedule(RETRY_MS, () -> reopenSoon(partitionId, old));
     }
   }

@@ -387,7 +387,8 @@ public final class Sequencer {
       entriesInFlight.decrementAndGet();
       commands.forEach(inFlight::release);
       String message =
-          "Expected the log of partition %d to accept an entry, but: %s".formatted(partitionId, bug);
+          "Expected the log of partition %d to accept an entry, but: %s"
+              .formatted(partitionId, bug);
       for (Pending command : commands) command.refuse(Reply.Reason.INTERNAL, message, -1);
     }
   }
@@ -440,7 +441,8 @@ public final class Sequencer {
   public Reply.Refused notLeader() {
     return new Reply.Refused(
         Reply.Reason.NOT_LEADER,
-        "Expected this broker to be the leader of partition %d, but it is not".formatted(partitionId),
+        "Expected this broker to be the leader of partition %d, but it is not"
+            .formatted(partitionId),
         leader());
   }
 

@@ -19,8 +19,7 @@ record HarmlessListener(
     try {
       listener.onReply(reply);
     } catch (RuntimeException fault) {
-      operatorLog.error(
-          "Partition %d could not deliver a response".formatted(partitionId), fault);
+      operatorLog.error("Partition %d could not deliver a response".formatted(partitionId), fault);
     }
   }
 

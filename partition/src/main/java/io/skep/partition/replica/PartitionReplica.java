@@ -157,8 +157,7 @@ public final class PartitionReplica implements Replica {
     notLeading();
     log.withheld.withdraw();
     history.status.become(PartitionRole.INACTIVE);
-    operatorLog.error(
-        "Partition %d has stopped: its log failed".formatted(partitionId), cause);
+    operatorLog.error("Partition %d has stopped: its log failed".formatted(partitionId), cause);
   }
 
   /// What the broker itself has to do waits while there is no room.

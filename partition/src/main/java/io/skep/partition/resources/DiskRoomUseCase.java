@@ -87,7 +87,8 @@ final class DiskRoomUseCase implements DiskWatch {
   }
 
   private void tell(boolean process, boolean replicate) {
-    if (!process && enoughToProcess) log.warn(shortage() + ": commands are rejected until disk space is freed");
+    if (!process && enoughToProcess)
+      log.warn(shortage() + ": commands are rejected until disk space is freed");
     if (!replicate && enoughToReplicate) {
       log.warn(
           "Expected at least %d bytes free on the disk of '%s' for replication, but there are %d: replication to this broker is paused until disk space is freed"

@@ -48,7 +48,8 @@ public final class HeapRoom {
 
   /// Instances that wait for messages and signals could not end without, so these are taken for
   /// longer. But some are kept, and some create instances.
-  private final Limit messages = new Limit(10, 12 * MB, 36 * MB, "messages and signals are accepted");
+  private final Limit messages =
+      new Limit(10, 12 * MB, 36 * MB, "messages and signals are accepted");
 
   @Inject
   HeapRoom(HeapMemory heap, Scheduler scheduler, OperatorLog log, PartitionSettings partitions) {

@@ -265,7 +265,8 @@ class ReplicaHistoryTest {
     world.time.pass(5_000);
 
     // then
-    assertTrue(world.errors.getLast().contains("no longer retains its log"), world.errors::toString);
+    assertTrue(
+        world.errors.getLast().contains("no longer retains its log"), world.errors::toString);
     world.sent.last().answer(status(READY, last));
     copy(last);
     assertEquals(READY, alone.history.state());

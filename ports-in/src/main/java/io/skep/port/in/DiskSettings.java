@@ -20,8 +20,7 @@ public record DiskSettings(
     }
     if (isWatched && !interval.isPositive()) {
       throw new IllegalArgumentException(
-          "Expected a positive disk monitoring interval, but it is %s"
-              .formatted(interval));
+          "Expected a positive disk monitoring interval, but it is %s".formatted(interval));
     }
   }
 }

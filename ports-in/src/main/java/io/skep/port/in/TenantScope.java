@@ -104,7 +104,8 @@ public record TenantScope(
           false, "tenant identifier is longer than %d characters".formatted(MAX_LENGTH));
     if (!isDefault && !ID.matcher(tenantId).matches())
       return new Problem(
-          false, "tenant identifier contains characters other than letters, digits, '_', '-' and '.'");
+          false,
+          "tenant identifier contains characters other than letters, digits, '_', '-' and '.'");
     return sees(tenantId)
         ? null
         : new Problem(true, "tenant is not authorized to perform this request");
@@ -118,7 +119,8 @@ public record TenantScope(
   /// Why the caller cannot be given the jobs of all tenants it has, `null` if it can.
   public Problem problemOfAssigned() {
     return isMultiTenant && tenantIds.isEmpty()
-        ? new Problem(false, "the caller may use all tenants: specify the tenants to activate jobs for")
+        ? new Problem(
+            false, "the caller may use all tenants: specify the tenants to activate jobs for")
         : null;
   }
 

@@ -78,7 +78,8 @@ public interface PartitionLog extends AutoCloseable {
   /// @return completes once a new one has caught up and the change is committed; else fails, and
   ///   may be repeated
   default CompletableFuture<Void> changeMembers(Replicas members) {
-    return CompletableFuture.failedFuture(new IOException("the log was opened with a single replica"));
+    return CompletableFuture.failedFuture(
+        new IOException("the log was opened with a single replica"));
   }
 
   /// Copies what makes up the partition as it was after an entry: the newest snapshot from before,

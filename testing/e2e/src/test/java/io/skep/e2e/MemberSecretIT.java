@@ -85,7 +85,9 @@ class MemberSecretIT {
         assertFalse(gateway.log().contains("ALIVE"), gateway::log);
       }
       await(
-          () -> broker.log().contains("has not proved") && broker.log().contains("a different secret"),
+          () ->
+              broker.log().contains("has not proved")
+                  && broker.log().contains("a different secret"),
           broker);
     }
   }

@@ -72,7 +72,8 @@ public final class BackupKeys {
               "Access key ID with which the broker authenticates. Set it together with `secretKey`")
           .alias(CAMUNDA + "s3.access-key", "");
   static final Key<String> SECRET_KEY =
-      Key.optional(S3 + "secretKey", ValueType.name(), "read from the environment", "Secret access key")
+      Key.optional(
+              S3 + "secretKey", ValueType.name(), "read from the environment", "Secret access key")
           .alias(CAMUNDA + "s3.secret-key", "");
   static final Key<Duration> CALL_TIMEOUT =
       Key.of(

@@ -25,10 +25,15 @@ public final class BrokerKeys {
   private static final String BROKER = "zeebe.broker.";
 
   public static final Key<Boolean> GATEWAY_ENABLE =
-      Key.of(BROKER + "gateway.enable", bool(), "true", "Whether the broker runs an embedded gateway");
+      Key.of(
+          BROKER + "gateway.enable", bool(), "true", "Whether the broker runs an embedded gateway");
 
   public static final Key<Path> DIRECTORY =
-      Key.of(BROKER + "data.directory", path(), "data", "Directory in which the broker stores its persistent data")
+      Key.of(
+              BROKER + "data.directory",
+              path(),
+              "data",
+              "Directory in which the broker stores its persistent data")
           .alias("camunda.data.primary-storage.directory", "");
 
   /// Not a key of Zeebe's.

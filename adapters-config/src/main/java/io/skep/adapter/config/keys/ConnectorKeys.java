@@ -117,10 +117,23 @@ public final class ConnectorKeys {
       return new ProxyKeys(
           aliased(
               Key.optional(
-                  prefix + "host", name(), "none", "Host of the proxy for `" + scheme + ":` addresses")),
+                  prefix + "host",
+                  name(),
+                  "none",
+                  "Host of the proxy for `" + scheme + ":` addresses")),
           aliased(Key.of(prefix + "port", number(1, 65_535), "3128", "Port of the proxy")),
-          aliased(Key.of(prefix + "scheme", choice("http", "https"), "http", "Protocol used to connect to the proxy")),
-          aliased(Key.optional(prefix + "user", name(), "none", "Username, if the proxy requires authentication")),
+          aliased(
+              Key.of(
+                  prefix + "scheme",
+                  choice("http", "https"),
+                  "http",
+                  "Protocol used to connect to the proxy")),
+          aliased(
+              Key.optional(
+                  prefix + "user",
+                  name(),
+                  "none",
+                  "Username, if the proxy requires authentication")),
           aliased(Key.optional(prefix + "password", text(), "none", "Password of the proxy user")));
     }
 

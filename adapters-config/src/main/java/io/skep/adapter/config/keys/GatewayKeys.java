@@ -45,11 +45,7 @@ public final class GatewayKeys {
               "Name of the cluster. Must be the same on all nodes")
           .alias("camunda.cluster.name", "");
   public static final Key<String> MEMBER_ID =
-      Key.of(
-              OWN + "cluster.memberId",
-              name(),
-              "gateway",
-              "Unique ID of this gateway")
+      Key.of(OWN + "cluster.memberId", name(), "gateway", "Unique ID of this gateway")
           .alias("camunda.cluster.gateway-id", "");
   public static final Key<String> MONITORING_HOST =
       Key.optional(

@@ -63,9 +63,11 @@ public final class HttpTlsKeys {
     storePassword =
         Key.optional(prefix + "key-store-password", text(), "none", "Password of the key store");
     alias =
-        Key.optional(prefix + "key-alias", text(), "the first key", "Alias of the key in the key store");
+        Key.optional(
+            prefix + "key-alias", text(), "the first key", "Alias of the key in the key store");
     keyPassword =
-        Key.optional(prefix + "key-password", text(), "the key store password", "Password of the key");
+        Key.optional(
+            prefix + "key-password", text(), "the key store password", "Password of the key");
   }
 
   /// Spring Boot gives its management port the TLS of `server.ssl`; here that has to be asked for,

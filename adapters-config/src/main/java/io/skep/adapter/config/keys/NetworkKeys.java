@@ -16,7 +16,11 @@ public final class NetworkKeys {
       "the name is misspelled; it is read as zeebe.broker.network.monitoringApi";
 
   public static final Key<String> HOST =
-      Key.of(NETWORK + "host", name(), "0.0.0.0", "Bind address of all APIs that do not set their own")
+      Key.of(
+              NETWORK + "host",
+              name(),
+              "0.0.0.0",
+              "Bind address of all APIs that do not set their own")
           .alias("camunda.cluster.network.host", "");
   public static final Key<String> ADVERTISED_HOST =
       Key.optional(

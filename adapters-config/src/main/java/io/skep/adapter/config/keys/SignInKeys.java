@@ -31,7 +31,8 @@ public final class SignInKeys {
   static final Key<String> CLIENT_SECRET =
       optional("client-secret", "the client is public", "Client secret");
   static final Key<String> CLIENT_NAME =
-      optional("client-name", "the issuer's host", "Name of the provider that the console displays");
+      optional(
+          "client-name", "the issuer's host", "Name of the provider that the console displays");
   static final Key<String> CLI_CLIENT_ID =
       ofBoth(
           Key.of(
@@ -43,9 +44,12 @@ public final class SignInKeys {
       optional(
           "redirect-uri",
           "`" + BASE_URL + CALLBACK + "`",
-          "URL to which the provider redirects browsers after sign-in. It must lead to `" + CALLBACK + "`");
+          "URL to which the provider redirects browsers after sign-in. It must lead to `"
+              + CALLBACK
+              + "`");
   static final Key<List<String>> SCOPE =
-      ofBoth(Key.of(OIDC + "scope", texts(), "openid,profile", "Scopes to request from the provider"));
+      ofBoth(
+          Key.of(OIDC + "scope", texts(), "openid,profile", "Scopes to request from the provider"));
   static final Key<String> AUTHORIZATION_URI =
       optional(
           "authorization-uri",
@@ -54,9 +58,11 @@ public final class SignInKeys {
   static final Key<String> TOKEN_URI =
       optional("token-uri", DISCOVERED, "Token endpoint, where gateways get tokens");
   static final Key<String> USER_INFO_URI =
-      optional("user-info-uri", DISCOVERED, "UserInfo endpoint, where gateways get additional claims");
+      optional(
+          "user-info-uri", DISCOVERED, "UserInfo endpoint, where gateways get additional claims");
   static final Key<String> END_SESSION_URI =
-      optional("end-session-endpoint-uri", DISCOVERED, "End session endpoint, where browsers sign out");
+      optional(
+          "end-session-endpoint-uri", DISCOVERED, "End session endpoint, where browsers sign out");
   static final Key<String> METHOD =
       ofBoth(
           Key.of(
@@ -74,7 +80,10 @@ public final class SignInKeys {
   static final Key<String> KEYSTORE_PASSWORD =
       optional("assertion.keystore.password", "none", "Password of the key store");
   static final Key<String> KEY_ALIAS =
-      optional("assertion.keystore.key-alias", "the only entry of the key store", "Alias of the key in the key store");
+      optional(
+          "assertion.keystore.key-alias",
+          "the only entry of the key store",
+          "Alias of the key in the key store");
   static final Key<String> KEY_PASSWORD =
       optional("assertion.keystore.key-password", "the key store password", "Password of the key");
   static final Key<String> ID_TOKEN_ALGORITHM =

@@ -19,7 +19,8 @@ public final class Placeholders {
   }
 
   private String fill(String value, int depth) {
-    if (depth > MAX_DEPTH) throw new IllegalArgumentException("the placeholders are circular or nested too deeply");
+    if (depth > MAX_DEPTH)
+      throw new IllegalArgumentException("the placeholders are circular or nested too deeply");
     int start = value.indexOf("${");
     if (start < 0) return value;
     int end = end(value, start + 2);

@@ -133,7 +133,8 @@ final class YamlSource {
 
   private String key(Node node) {
     if (node instanceof ScalarNode scalar) return scalar.getValue();
-    throw new ConfigurationException("Expected a key at %s, but it is not a string".formatted(at(node)));
+    throw new ConfigurationException(
+        "Expected a key at %s, but it is not a string".formatted(at(node)));
   }
 
   private void put(String name, String value, Node node) {

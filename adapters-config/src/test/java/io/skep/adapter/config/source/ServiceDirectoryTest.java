@@ -64,7 +64,8 @@ class ServiceDirectoryTest {
 
     // then
     assertEquals(service, configuration.dataDirectory());
-    assertTrue(configuration.warnings().getFirst().contains("Move the data to the named directory"));
+    assertTrue(
+        configuration.warnings().getFirst().contains("Move the data to the named directory"));
   }
 
   @Test

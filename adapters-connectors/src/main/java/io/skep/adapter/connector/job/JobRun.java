@@ -203,7 +203,10 @@ final class JobRun {
             && rejection.reason() == Rejection.Reason.NOT_FOUND;
     if (isGone || isAccepted(reply)) shared.undelivered().forget(job.key());
     if (!isAccepted(reply)) {
-      LOG.debug("Could not report the result of job {}: {}", job.key(), redaction.of(Cluster.reasonOf(reply)));
+      LOG.debug(
+          "Could not report the result of job {}: {}",
+          job.key(),
+          redaction.of(Cluster.reasonOf(reply)));
       return ConnectorMetrics.Outcome.DROPPED;
     }
     if (decision.isGivenBack()) return ConnectorMetrics.Outcome.GIVEN_BACK;

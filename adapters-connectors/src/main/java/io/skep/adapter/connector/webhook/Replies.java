@@ -40,7 +40,8 @@ final class Replies {
             504,
             "Expected a response from the cluster, but none arrived: the request may have been processed")
         : Problem.of(
-            503, "Expected the cluster to accept the request, but it is unavailable or overloaded: try again later");
+            503,
+            "Expected the cluster to accept the request, but it is unavailable or overloaded: try again later");
   }
 
   static Problem of(Rejection rejection) {

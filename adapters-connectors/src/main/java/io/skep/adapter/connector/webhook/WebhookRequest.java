@@ -57,7 +57,8 @@ final class WebhookRequest {
     // Many senders call their JSON a text, and curl calls it a form.
     if (json != null && (type.contains("json") || json.isContainerNode())) return json;
     if (type.equals("application/json") || type.endsWith("+json"))
-      throw Problem.unreadable("Expected a body of type %s, but it is not valid JSON".formatted(type));
+      throw Problem.unreadable(
+          "Expected a body of type %s, but it is not valid JSON".formatted(type));
     Charset charset = Multipart.charsetOf(contentType);
     if (type.equals("application/x-www-form-urlencoded")) return form(charset);
     isFormOrJson = false;

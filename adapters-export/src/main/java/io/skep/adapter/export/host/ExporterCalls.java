@@ -82,7 +82,8 @@ final class ExporterCalls {
   }
 
   void succeeded() {
-    if (!problem.isEmpty()) LOG.info("Exporter '{}' of partition {} has recovered", id, partitionId);
+    if (!problem.isEmpty())
+      LOG.info("Exporter '{}' of partition {} has recovered", id, partitionId);
     problem = "";
   }
 

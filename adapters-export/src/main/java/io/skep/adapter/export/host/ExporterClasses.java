@@ -27,7 +27,8 @@ final class ExporterClasses {
       constructor.setAccessible(true);
       return (Exporter) constructor.newInstance();
     } catch (ClassNotFoundException e) {
-      String where = settings.jar() == null ? "Skep's class path; jarPath is not set" : "its jarPath";
+      String where =
+          settings.jar() == null ? "Skep's class path; jarPath is not set" : "its jarPath";
       throw wrong(settings, "className", "a class in " + where);
     } catch (ReflectiveOperationException | LinkageError e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();

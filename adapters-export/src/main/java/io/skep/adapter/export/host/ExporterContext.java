@@ -89,7 +89,10 @@ final class ExporterContext implements Context {
           && filter.acceptValue(types.valueType())
           && filter.acceptIntent(types.intent());
     } catch (RuntimeException | LinkageError e) {
-      logger.warn("Expected the filter to evaluate {}, but it failed. Treating the record as accepted", types, e);
+      logger.warn(
+          "Expected the filter to evaluate {}, but it failed. Treating the record as accepted",
+          types,
+          e);
       return true;
     }
   }

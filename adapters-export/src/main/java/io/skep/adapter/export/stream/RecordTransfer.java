@@ -64,7 +64,9 @@ public final class RecordTransfer {
       if (frame < 0 || rest.remaining() < frame) return;
       long at = Frames.position(rest);
       if (at <= position || !frames.isWhole(rest, frame))
-        throw new IOException("Expected records after position %d, but they are out of order or damaged".formatted(position));
+        throw new IOException(
+            "Expected records after position %d, but they are out of order or damaged"
+                .formatted(position));
       if (first < 0) first = at;
       position = at;
       rest.position(rest.position() + frame);

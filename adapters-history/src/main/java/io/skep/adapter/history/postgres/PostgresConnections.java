@@ -178,8 +178,7 @@ final class PostgresConnections implements AutoCloseable {
     PostgresUrl url = PostgresUrl.of(settings.url());
     Connection connection = new Driver().connect(url.rest(), properties);
     if (connection == null)
-      throw new SQLException(
-          "Expected a PostgreSQL URL, but it is '%s'".formatted(url.address()));
+      throw new SQLException("Expected a PostgreSQL URL, but it is '%s'".formatted(url.address()));
     connection.setAutoCommit(false);
     return connection;
   }

@@ -70,7 +70,8 @@ public final class LogGuard {
     try {
       mark.close();
     } catch (IOException e) {
-      LOG.warn("Partition {}: expected to close its sync marker file, but it failed", partitionId, e);
+      LOG.warn(
+          "Partition {}: expected to close its sync marker file, but it failed", partitionId, e);
     }
     mark = null;
   }

@@ -69,8 +69,7 @@ public final class LogTail {
       if (segment.isOpen() && file.isBlank()) return;
       if (!file.hasHeader()) {
         throw refused(
-            "Expected a log segment in '%s', but its header is invalid"
-                .formatted(segment.file()));
+            "Expected a log segment in '%s', but its header is invalid".formatted(segment.file()));
       }
       end = SegmentFile.HEADER_BYTES;
       if (segment.isOpen()) readOpen(segment, file);
@@ -114,8 +113,7 @@ public final class LogTail {
     }
     if (!file.isTornAt(end, last >= 0)) {
       throw refused(
-          "%s, but it is damaged, and not by an interrupted write"
-              .formatted(expected(segment)));
+          "%s, but it is damaged, and not by an interrupted write".formatted(expected(segment)));
     }
     torn = true;
   }

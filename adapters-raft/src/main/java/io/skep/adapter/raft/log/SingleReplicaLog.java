@@ -486,7 +486,9 @@ public final class SingleReplicaLog implements MemberLog {
     try {
       if (!thread.join(Duration.ofMillis(CLOSE_MS)))
         LOG.warn(
-            "Partition {}: expected to stop within {} ms, but it is still running", partitionId, CLOSE_MS);
+            "Partition {}: expected to stop within {} ms, but it is still running",
+            partitionId,
+            CLOSE_MS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -339,9 +339,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
       return ProfileCodec.decode(member.profile());
     } catch (MalformedException e) {
       LOG.warn(
-          "Expected to decode the profile of member '{}', but: {}",
-          member.id(),
-          e.getMessage());
+          "Expected to decode the profile of member '{}', but: {}", member.id(), e.getMessage());
       return null;
     }
   }

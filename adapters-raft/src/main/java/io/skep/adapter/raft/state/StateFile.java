@@ -50,7 +50,8 @@ final class StateFile implements AutoCloseable {
     long size = channel.size();
     if (size != entry.length()) {
       throw new IOException(
-          "has %d bytes instead of %d, so it is truncated or a different file".formatted(size, entry.length()));
+          "has %d bytes instead of %d, so it is truncated or a different file"
+              .formatted(size, entry.length()));
     }
     StateFormat.checkHead(readFully(0, headBytes()), group, entry);
     long end = size - StateFormat.TRAILER_BYTES;

@@ -193,7 +193,8 @@ class BrokerMarkerTest {
       var refusal = assertThrows(LogException.class, again::open);
 
       // then
-      assertTrue(refusal.getMessage().contains("this broker was a replica of it"), refusal.getMessage());
+      assertTrue(
+          refusal.getMessage().contains("this broker was a replica of it"), refusal.getMessage());
     }
   }
 }

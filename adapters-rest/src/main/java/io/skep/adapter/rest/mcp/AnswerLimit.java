@@ -23,7 +23,8 @@ final class AnswerLimit {
     String text = result.isTextual() ? result.asText() : result.toString();
     if (text.length() <= MOST_CHARS) return text;
     return text.substring(0, boundary(text, MOST_CHARS))
-        + "\n[Truncated: the response has %d characters. Narrow the request.]".formatted(text.length());
+        + "\n[Truncated: the response has %d characters. Narrow the request.]"
+            .formatted(text.length());
   }
 
   /// A text from an offset on; if it goes on for too long, a piece and how to get the next.

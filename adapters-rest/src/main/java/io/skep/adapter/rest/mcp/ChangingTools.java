@@ -21,15 +21,23 @@ final class ChangingTools {
             "Starts a process instance by processDefinitionId or processDefinitionKey, and returns its key. Not idempotent: each call starts a new instance, even a call that times out.",
             new InputSchema()
                 .with("processDefinitionId", "string", "The BPMN process ID")
-                .with("processDefinitionVersion", "integer", "The version, with processDefinitionId; the latest by default")
-                .with("processDefinitionKey", "string", "The key of a process definition, instead of processDefinitionId")
+                .with(
+                    "processDefinitionVersion",
+                    "integer",
+                    "The version, with processDefinitionId; the latest by default")
+                .with(
+                    "processDefinitionKey",
+                    "string",
+                    "The key of a process definition, instead of processDefinitionId")
                 .with("variables", "object", "The initial variables of the instance")
                 .with(
                     "awaitCompletion",
                     "boolean",
                     "Wait for the instance to complete and return its variables. Only for processes that complete within seconds")
                 .with("requestTimeout", "integer", "How long to wait, in milliseconds")
-                .with("fetchVariables", list(value("string", ""), "The variables to return; all by default"))
+                .with(
+                    "fetchVariables",
+                    list(value("string", ""), "The variables to return; all by default"))
                 .with("businessId", "string", "A business identifier, such as an order number")
                 .with("tags", list(value("string", ""), "Tags to search by"))
                 .with("tenantId", "string", "Only if multi-tenancy is enabled"),
@@ -51,7 +59,8 @@ final class ChangingTools {
                     "allowOverride",
                     "boolean",
                     "Whether an already assigned task may be reassigned; true by default")
-                .with("action", "string", "A custom action name, which is passed to task listeners"),
+                .with(
+                    "action", "string", "A custom action name, which is passed to task listeners"),
             ChangingTools::assign));
   }
 

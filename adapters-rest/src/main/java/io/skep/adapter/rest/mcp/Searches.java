@@ -64,7 +64,8 @@ final class Searches {
         new InputSchema()
             .needing("name", value("string", ""))
             .needing(
-                "value", value(List.of("string", "object"), "Serialized JSON: \"42\", \"\\\"a\\\"\""))
+                "value",
+                value(List.of("string", "object"), "Serialized JSON: \"42\", \"\\\"a\\\"\""))
             .toMap();
     if (entity == Entity.PROCESS_INSTANCE)
       filter.with("variables", list(variable, "Variables of the process instance"));

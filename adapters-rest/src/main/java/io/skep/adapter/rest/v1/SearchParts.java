@@ -55,8 +55,7 @@ final class SearchParts {
     // A key alone says all where the order is by that key.
     if (items.size() == 1 && orders.size() == 1 && isKeyOfItem(orders.getFirst().field()))
       items.add(items.getFirst());
-    Problem wrong =
-        body.unreadable(name, "the sortValues returned by a search with the same sort");
+    Problem wrong = body.unreadable(name, "the sortValues returned by a search with the same sort");
     if (items.size() != orders.size() + 1) throw wrong;
     try {
       var values = new ArrayList<@Nullable Object>();

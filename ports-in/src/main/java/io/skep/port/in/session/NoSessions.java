@@ -50,6 +50,7 @@ public final class NoSessions implements Sessions {
 
   private static SignInException refusal(Reason reason) {
     return new SignInException(
-        reason, "Expected users or an identity provider, but authentication is disabled on this server");
+        reason,
+        "Expected users or an identity provider, but authentication is disabled on this server");
   }
 }

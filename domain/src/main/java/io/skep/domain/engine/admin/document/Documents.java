@@ -72,7 +72,8 @@ public final class Documents {
 
   /// What a client is told whose id is taken.
   public static String exists(String id) {
-    return "Expected to create document '%s', but a document with this id already exists".formatted(id);
+    return "Expected to create document '%s', but a document with this id already exists"
+        .formatted(id);
   }
 
   private static void open(OpenUpload command, DocumentTable table, Turn turn) {

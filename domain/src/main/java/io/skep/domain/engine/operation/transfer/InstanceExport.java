@@ -83,7 +83,8 @@ public final class InstanceExport {
     processIds.add(root.definition().bpmnProcessId());
     if (root.callerKey() != 0)
       throw new NotExportable(
-          Reason.INVALID_ARGUMENT, "it was called by another instance: export the root instance, which includes it");
+          Reason.INVALID_ARGUMENT,
+          "it was called by another instance: export the root instance, which includes it");
     var out =
         new Members()
             .number("formatVersion", Imports.FORMAT_VERSION)
@@ -134,8 +135,7 @@ public final class InstanceExport {
   private Members element(ElementInstance self, Members out, int depth) {
     if (depth + OWN_DEPTH > Given.MAX_DEPTH)
       throw new NotExportable(
-          Reason.INVALID_ARGUMENT,
-          "its calls and scopes are nested deeper than the format allows");
+          Reason.INVALID_ARGUMENT, "its calls and scopes are nested deeper than the format allows");
     count(LEAST_ELEMENT_BYTES);
     steps.know(self);
     if (!self.isActive()) out.text("state", Stage.of(self.state()).name());

@@ -159,7 +159,8 @@ final class TaskImport {
       String type = it.given.get("job").get("type").text("");
       var asked = TaskListeners.listeners((NativeUserTask) it.element(), kind, global);
       listener = JobImport.placeOf(asked, kind, type);
-      if (listener < 0) change.fault("Expected a change that triggers a listener, but no listener matches");
+      if (listener < 0)
+        change.fault("Expected a change that triggers a listener, but no listener matches");
       change.get("listener").workedOut(listener + ", by the kind and type of the job");
     }
     return new UserTaskTransition(

@@ -136,7 +136,8 @@ final class Viability {
               : kind == PartKind.INCIDENT && self.partKey(i) != it.stoppedBy;
       boolean isDeferring = self.deferredEvents().length > 0 && kind == PartKind.INCIDENT;
       if (!isOfListener || isDeferring)
-        it.given.fault("Expected a completing element to have only its listener's job, but it has a %s", kind);
+        it.given.fault(
+            "Expected a completing element to have only its listener's job, but it has a %s", kind);
     }
   }
 

@@ -27,7 +27,8 @@ final class StartPauses {
     if (!isDeployed && (id.isBlank() || id.length() > LONGEST_ID || id.contains("\0"))) {
       turn.reject(
           Reason.INVALID_ARGUMENT,
-          "Expected a process id of 1 to %d characters, but it is blank, too long or invalid".formatted(LONGEST_ID));
+          "Expected a process id of 1 to %d characters, but it is blank, too long or invalid"
+              .formatted(LONGEST_ID));
     } else if (table.isPaused(id, tenantId)) {
       turn.reject(Reason.INVALID_STATE, refusal("pause", id, "they are already paused"));
     } else if (!isDeployed && !command.evenIfNotDeployed()) {
@@ -35,7 +36,10 @@ final class StartPauses {
     } else if (table.pausedCount() >= MOST) {
       turn.reject(
           Reason.INVALID_STATE,
-          refusal("pause", id, "the start timers of %d processes are already paused: resume some".formatted(MOST)));
+          refusal(
+              "pause",
+              id,
+              "the start timers of %d processes are already paused: resume some".formatted(MOST)));
     } else {
       turn.append(new StartPauseChanged(id, tenantId, true));
       for (StartTimer timer : table.of(id, tenantId))
