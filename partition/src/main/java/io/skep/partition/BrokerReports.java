@@ -1,7 +1,7 @@
 package io.skep.partition;
 
 import io.skep.domain.cluster.layout.ClusterLayout;
-import io.skep.domain.engine.admin.erasure.Scrub;
+import io.skep.domain.engine.admin.erasure.ErasureMark;
 import io.skep.domain.protocol.ErasureReport;
 import io.skep.domain.protocol.QueryResult.BrokerReport;
 import io.skep.domain.protocol.ReplicaReport;
@@ -61,7 +61,7 @@ final class BrokerReports {
 
   private long backupsGoneByMs(@Nullable ErasureReport erasure) {
     if (erasure == null || backups.isEmpty()) return 0;
-    return backups.get().deletedByMs(erasure.atMs() + Scrub.WITHIN_MS);
+    return backups.get().deletedByMs(erasure.atMs() + ErasureMark.WITHIN_MS);
   }
 
   private List<String> problems(NodeStatus.Report health) {

@@ -16,7 +16,7 @@ final class CallerCache {
   private record OfVersion(Directory directory, Map<Object, Caller> callers) {}
 
   /// @param key all that the caller comes of, beside the directory
-  Caller of(Directory directory, Object key, Function<Standings, Standing> standing) {
+  Caller of(Directory directory, Object key, Function<EffectiveRights, Standing> standing) {
     OfVersion cache = last;
     if (!cache.directory().equals(directory) || cache.callers().size() >= MAX) {
       cache = new OfVersion(directory, new ConcurrentHashMap<>());
@@ -24,7 +24,7 @@ final class CallerCache {
     }
     Caller caller = cache.callers().get(key);
     if (caller == null) {
-      caller = standing.apply(new Standings(directory)).caller();
+      caller = standing.apply(new EffectiveRights(directory)).caller();
       cache.callers().put(key, caller);
     }
     return caller;

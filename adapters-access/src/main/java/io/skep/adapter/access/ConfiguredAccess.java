@@ -188,14 +188,14 @@ final class ConfiguredAccess implements Access {
     if (principal == null) return Access.super.standingOf(caller);
     Directory directory = Objects.requireNonNullElse(copy.current(), Directory.INITIAL);
     Tokens tokens = providers.of(principal.issuer());
-    if (tokens != null) return new Standings(directory).ofToken(principal, tokens.claims());
+    if (tokens != null) return new EffectiveRights(directory).ofToken(principal, tokens.claims());
     return standingOf(directory, new Owner(OwnerType.USER, principal.name()), null);
   }
 
   @Override
   public Standing standingOf(
       Directory directory, Owner owner, @Nullable Map<String, Object> claims) {
-    return new Suppositions(settings, users, providers, directory).of(owner, claims);
+    return new AccessPreview(settings, users, providers, directory).of(owner, claims);
   }
 
   /// The verifier of one provider's tokens.

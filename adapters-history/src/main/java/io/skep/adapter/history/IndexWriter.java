@@ -67,7 +67,7 @@ final class IndexWriter implements AutoCloseable {
   private final Retention retention;
   private final FileSpace space;
   private final DrainingDefinitions draining;
-  private final Supplement supplement;
+  private final TimerAndMessageBackfill supplement;
 
   /// Up to where everything is gathered, and written.
   private long gathered;
@@ -128,7 +128,7 @@ final class IndexWriter implements AutoCloseable {
     written = progress(1);
     writtenMs = progress(2);
     gathered = written;
-    supplement = new Supplement(progress(4) != written);
+    supplement = new TimerAndMessageBackfill(progress(4) != written);
     if (supplement.isLacking())
       inTransaction(() -> RunningItems.removeTimersAndMessages(connection));
     gaps = Coverage.gaps(connection);
@@ -318,7 +318,7 @@ final class IndexWriter implements AutoCloseable {
     survey = null;
   }
 
-  Supplement supplement() {
+  TimerAndMessageBackfill supplement() {
     return supplement;
   }
 

@@ -96,7 +96,7 @@ final class PartitionIndex {
 
   private volatile List<HistoryGap> gaps = List.of();
 
-  /// See [Supplement]. Both are of use only if the file is from a former version.
+  /// See [TimerAndMessageBackfill]. Both are of use only if the file is from a former version.
   private volatile @Nullable Backfill offered;
 
   private volatile boolean isSupplementLacking;
@@ -145,7 +145,7 @@ final class PartitionIndex {
   ///
   /// @throws HistoryException if items of the entity are still being read from the state
   void requireWhole(Entity entity) {
-    if (!isSupplementLacking || !Supplement.ENTITIES.contains(entity)) return;
+    if (!isSupplementLacking || !TimerAndMessageBackfill.ENTITIES.contains(entity)) return;
     throw HistoryException.unavailable(
         "Expected partition %d to have indexed its %s, but it is still reading them after an upgrade: try again shortly"
             .formatted(partitionId, entity.path()),

@@ -91,7 +91,7 @@ public final class Export {
     return export.end(models);
   }
 
-  private void write(Passage passage) {
+  private void write(InstanceMove passage) {
     passage.attempt(() -> writeDocuments(passage.instance));
     String id = passage.candidate.id();
     if (!passage.faults.isEmpty()) refused.add(id + ": " + passage.faults.getFirst().message());

@@ -56,7 +56,7 @@ final class Handover {
   }
 
   /// If the source or the target is lost meanwhile, the instance stays in the journal as it is.
-  void move(Passage passage) {
+  void move(InstanceMove passage) {
     String id = passage.candidate.id();
     JsonNode earlier = journal.find(KIND, id);
     Set<String> held = new LinkedHashSet<>(earlier == null ? List.of() : texts(earlier, "held"));
@@ -86,8 +86,8 @@ final class Handover {
   }
 
   /// Finishes the move of an instance that [#isDecided]. The source may no longer have it.
-  Passage resumeMove(String id, JsonNode entry) {
-    var passage = new Passage(new Candidate(id, () -> null));
+  InstanceMove resumeMove(String id, JsonNode entry) {
+    var passage = new InstanceMove(new Candidate(id, () -> null));
     passage.result =
         new InstanceImportResult(
             Json.object().put("status", "IMPORTED").set("processInstanceKey", entry.path("key")));
@@ -126,7 +126,7 @@ final class Handover {
     return entry.path(list).valueStream().map(JsonNode::asText).toList();
   }
 
-  private void hold(Passage passage, Set<String> held) {
+  private void hold(InstanceMove passage, Set<String> held) {
     for (int round = 0; round < MAX_ROUNDS; round++) {
       passage.read();
       if (!passage.isOpen()) return;
@@ -145,7 +145,7 @@ final class Handover {
   }
 
   /// @param read as the source has told it
-  private void verify(Passage passage, ObjectNode read, Set<String> held) {
+  private void verify(InstanceMove passage, ObjectNode read, Set<String> held) {
     String key = passage.key();
     ObjectNode copy = copyOf(passage);
     if (passage.wasHereBefore() && (copy == null || !isUntouched(passage, copy))) {
@@ -177,7 +177,7 @@ final class Handover {
   }
 
   /// `null` if it has ended.
-  private @Nullable ObjectNode copyOf(Passage passage) {
+  private @Nullable ObjectNode copyOf(InstanceMove passage) {
     try {
       return here.export(passage.key(), SkepSource.USUAL_NAME);
     } catch (ClientException.Unavailable e) {
@@ -195,7 +195,7 @@ final class Handover {
   }
 
   /// Whether an earlier import is as this one would be: that of an interrupted run is.
-  private static boolean isUntouched(Passage passage, ObjectNode copy) {
+  private static boolean isUntouched(InstanceMove passage, ObjectNode copy) {
     return InstanceTree.of(copy).running().isEmpty()
         && Comparison.missing(passage.instance, copy).isEmpty();
   }

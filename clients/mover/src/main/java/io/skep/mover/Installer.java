@@ -43,7 +43,7 @@ final class Installer {
   }
 
   /// Of an instance that is read.
-  void prepare(Passage passage) {
+  void prepare(InstanceMove passage) {
     String tenantId = InstanceTree.tenantOf(passage.instance);
     passage.attempt(() -> renaming.apply(passage));
     passage.attempt(() -> documents.bring(passage.instance, tenantId, passage.notes));
@@ -53,10 +53,10 @@ final class Installer {
   }
 
   /// Reads and installs some, in as few requests as their sizes allow.
-  List<Passage> move(List<Passage> all) {
+  List<InstanceMove> move(List<InstanceMove> all) {
     var batch = new ArrayList<Sent>();
     long bytes = 0;
-    for (Passage passage : all) {
+    for (InstanceMove passage : all) {
       passage.attempt(passage::read);
       prepare(passage);
       if (!passage.isOpen()) continue;
@@ -75,13 +75,13 @@ final class Installer {
   }
 
   /// Of one that is prepared.
-  void install(Passage passage) {
+  void install(InstanceMove passage) {
     install(List.of(Sent.of(passage)));
   }
 
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  private record Sent(Passage passage, byte[] json) {
-    static Sent of(Passage passage) {
+  private record Sent(InstanceMove passage, byte[] json) {
+    static Sent of(InstanceMove passage) {
       return new Sent(passage, passage.instance.toString().getBytes(UTF_8));
     }
   }
@@ -134,7 +134,7 @@ final class Installer {
     return failed;
   }
 
-  private static void take(Passage passage, InstanceImportResult result) {
+  private static void take(InstanceMove passage, InstanceImportResult result) {
     for (var each : result.workedOut()) passage.notes.workedOut(each.path(), each.message());
     for (var each : result.faults()) {
       var fault = new Fault(each.path(), each.message());

@@ -144,7 +144,7 @@ public final class Move {
     var missing = new ArrayList<>(scope.instanceIds());
     for (Candidate candidate : named) {
       missing.removeIf(candidate.id()::equals);
-      var passage = new Passage(candidate);
+      var passage = new InstanceMove(candidate);
       passage.attempt(passage::read);
       Renaming.addVersions(passage.instance, used);
     }
@@ -248,7 +248,7 @@ public final class Move {
         .forEach(
             (id, entry) -> {
               if (!Handover.isDecided(entry)) return;
-              Passage passage = handover.resumeMove(id, entry);
+              InstanceMove passage = handover.resumeMove(id, entry);
               finished.add(id);
               tell(passage);
             });
@@ -298,8 +298,8 @@ public final class Move {
       Stream<Candidate> candidates,
       long total,
       Pipeline pipeline,
-      UnaryOperator<List<Passage>> work,
-      Consumer<Passage> done) {
+      UnaryOperator<List<InstanceMove>> work,
+      Consumer<InstanceMove> done) {
     var count = new long[1];
     observer.progress(label, 0, total);
     pipeline.run(
@@ -311,7 +311,7 @@ public final class Move {
         });
   }
 
-  private void tell(Passage passage) {
+  private void tell(InstanceMove passage) {
     Outcome outcome = passage.outcome();
     summary.add(outcome);
     observer.finished(outcome);

@@ -21,19 +21,22 @@ record Pipeline(int batchSize, int atOnce) {
   /// Of all batches together; a larger instance is alone.
   private static final long MAX_HELD_BYTES = 2 << 20;
 
-  private record Batch(Future<List<Passage>> result, long heldBytes) {}
+  private record Batch(Future<List<InstanceMove>> result, long heldBytes) {}
 
   /// After a failure no batch is begun, and those under way are finished and handed over.
   ///
   /// @param done is called by this thread
-  void run(Iterator<Candidate> all, UnaryOperator<List<Passage>> work, Consumer<Passage> done) {
+  void run(
+      Iterator<Candidate> all,
+      UnaryOperator<List<InstanceMove>> work,
+      Consumer<InstanceMove> done) {
     var underWay = new ArrayDeque<Batch>();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       while (all.hasNext()) {
-        var batch = new ArrayList<Passage>();
+        var batch = new ArrayList<InstanceMove>();
         long bytes = 0;
         while (batch.size() < batchSize && bytes < MAX_HELD_BYTES / atOnce && all.hasNext()) {
-          batch.add(new Passage(all.next()));
+          batch.add(new InstanceMove(all.next()));
           bytes += batch.getLast().candidate.heldBytes();
         }
         while (underWay.size() >= atOnce || isFull(underWay, bytes))
@@ -52,7 +55,7 @@ record Pipeline(int batchSize, int atOnce) {
     return !underWay.isEmpty() && held + moreBytes > MAX_HELD_BYTES;
   }
 
-  private static List<Passage> await(Batch batch) {
+  private static List<InstanceMove> await(Batch batch) {
     try {
       return batch.result.get();
     } catch (InterruptedException e) {

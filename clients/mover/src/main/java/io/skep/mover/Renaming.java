@@ -37,7 +37,7 @@ final class Renaming {
         files.put(version, placed);
   }
 
-  void apply(Passage passage) {
+  void apply(InstanceMove passage) {
     ObjectNode instance = passage.instance;
     String tenant = InstanceTree.tenantOf(instance);
     if (!target.tenant(tenant).equals(tenant)) instance.put("tenantId", target.tenant(tenant));
@@ -52,7 +52,7 @@ final class Renaming {
   }
 
   /// The cluster checks more, but only against a model that is deployed.
-  private void checkElement(Passage passage, String tenant, Part part) {
+  private void checkElement(InstanceMove passage, String tenant, Part part) {
     Version version = version(Name.Kind.PROCESS, tenant, part.member().path("process"));
     Placement placed = files.get(version);
     if (placed == null || placed.state() != Placement.State.WOULD_BE_DEPLOYED) return;
@@ -67,7 +67,7 @@ final class Renaming {
               "Expected an element of %s, but it has no '%s'".formatted(version, id)));
   }
 
-  private void renameProcess(Passage passage, String tenant, Part part) {
+  private void renameProcess(InstanceMove passage, String tenant, Part part) {
     if (!(part.node().get("process") instanceof ObjectNode process)) return;
     Version version = version(Name.Kind.PROCESS, tenant, process);
     Placement placed = files.get(version);
@@ -89,7 +89,7 @@ final class Renaming {
     }
   }
 
-  private void renameForm(Passage passage, String tenant, Part part, ObjectNode form) {
+  private void renameForm(InstanceMove passage, String tenant, Part part, ObjectNode form) {
     Version version = version(Name.Kind.FORM, tenant, form);
     Placement placed = files.get(version);
     Integer here = placed == null ? null : placed.versions().get(version.name().id());

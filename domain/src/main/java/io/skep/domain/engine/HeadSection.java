@@ -2,7 +2,7 @@ package io.skep.domain.engine;
 
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
-import io.skep.domain.engine.admin.erasure.Scrub;
+import io.skep.domain.engine.admin.erasure.ErasureMark;
 import io.skep.domain.engine.admin.scale.ScaleTable.Scale;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
 import io.skep.domain.engine.kernel.outbox.MailboxTable;
@@ -106,8 +106,8 @@ record HeadSection(
         immutable(
             "erasure",
             s -> s.scrubs().last(),
-            Scrub::write,
-            (s, in) -> s.scrubs().restore(Scrub.read(in))));
+            ErasureMark::write,
+            (s, in) -> s.scrubs().restore(ErasureMark.read(in))));
   }
 
   /// A section that is encoded at once, because the next turn may change its source.

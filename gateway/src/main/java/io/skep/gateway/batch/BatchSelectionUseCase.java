@@ -27,9 +27,9 @@ import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.IncidentState;
 import io.skep.domain.view.value.ProcessInstanceState;
 import io.skep.gateway.query.Instances;
+import io.skep.gateway.query.PermissionBypass;
 import io.skep.gateway.query.ReadRule;
 import io.skep.gateway.query.Scan;
-import io.skep.gateway.query.Widening;
 import io.skep.port.in.Batches;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.BatchSelection;
@@ -128,7 +128,7 @@ final class BatchSelectionUseCase implements BatchSelection {
 
   @Override
   public CompletionStage<List<BatchItem>> incidentsOf(TenantScope scope, long processInstanceKey) {
-    TenantScope updatable = Widening.toInstancesWith(UPDATE_PROCESS_INSTANCE, scope);
+    TenantScope updatable = PermissionBypass.toInstancesWith(UPDATE_PROCESS_INSTANCE, scope);
     return target(scope, UPDATE_PROCESS_INSTANCE, processInstanceKey)
         .thenCompose(_ -> trees.incidentsOfInstance(updatable, processInstanceKey))
         .thenCompose(among -> incidents(updatable, among));
@@ -138,7 +138,7 @@ final class BatchSelectionUseCase implements BatchSelection {
   private CompletionStage<Hit> target(TenantScope scope, PermissionType permission, long key) {
     var permit = new Permit(ResourceType.PROCESS_DEFINITION, permission);
     return queries
-        .one(Widening.toFindTarget(scope), Entity.PROCESS_INSTANCE, key)
+        .one(PermissionBypass.toFindTarget(scope), Entity.PROCESS_INSTANCE, key)
         .thenApply(
             found -> {
               if (isIn(scope.grants().reach(permit), PROCESS_DEFINITION_ID.of(found))) return found;
@@ -172,7 +172,7 @@ final class BatchSelectionUseCase implements BatchSelection {
     var permit = new Permit(ResourceType.DECISION_DEFINITION, DELETE_DECISION_INSTANCE);
     Reach reach = scope.grants().reach(permit);
     return queries
-        .all(Widening.toFindTarget(scope), Entity.DECISION_INSTANCE, together, false)
+        .all(PermissionBypass.toFindTarget(scope), Entity.DECISION_INSTANCE, together, false)
         .thenApply(
             found -> {
               if (found.isEmpty())

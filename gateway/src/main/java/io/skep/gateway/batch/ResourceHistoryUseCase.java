@@ -14,8 +14,8 @@ import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.gateway.query.Instances;
+import io.skep.gateway.query.PermissionBypass;
 import io.skep.gateway.query.Scan;
-import io.skep.gateway.query.Widening;
 import io.skep.port.in.Batches;
 import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
@@ -99,7 +99,7 @@ final class ResourceHistoryUseCase implements ResourceHistory {
     CompletionStage<Optional<Deletion>> run() {
       return Scan.of(
               queries,
-              Widening.toFindTarget(asker.scope),
+              PermissionBypass.toFindTarget(asker.scope),
               entity,
               Condition.all(condition, BatchSelectionUseCase.permitted(asker.scope, type)))
           .forEachPage(this::take)

@@ -37,7 +37,7 @@ final class CommandGatewayUseCase implements CommandGateway {
   private final RecentResources recent = new RecentResources();
 
   /// Shared by all clients of this gateway, so that their instances spread evenly together.
-  private final Turns turns;
+  private final RoundRobin turns;
 
   @Inject
   CommandGatewayUseCase(
@@ -55,7 +55,7 @@ final class CommandGatewayUseCase implements CommandGateway {
     homes = new BusinessIdHomes(clock);
     noteRedirection = homes::noteRedirection;
     this.settings = settings;
-    turns = new Turns(clock);
+    turns = new RoundRobin(clock);
     room = new CommandRoom(settings.heapBytes(), settings.commandSize());
   }
 

@@ -33,8 +33,8 @@ import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.value.BpmnElementType;
 import io.skep.gateway.query.Instances;
+import io.skep.gateway.query.PermissionBypass;
 import io.skep.gateway.query.Scan;
-import io.skep.gateway.query.Widening;
 import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.Restarts;
@@ -211,7 +211,7 @@ final class RestartsUseCase implements Restarts {
         return completedFuture(new Result.NotRestarted(ended.id(), new Reply.Answered(full)));
       }
       // The values are copied, and not shown.
-      TenantScope parts = Widening.toPartsOf(ended, scope).masking(MaskedVariables.NONE);
+      TenantScope parts = PermissionBypass.toPartsOf(ended, scope).masking(MaskedVariables.NONE);
       return variables(ended, parts)
           .thenCombine(
               elementIds(ended, parts), (variables, ids) -> creation(ended, variables, ids))

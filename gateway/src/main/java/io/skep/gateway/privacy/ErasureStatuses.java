@@ -1,6 +1,6 @@
 package io.skep.gateway.privacy;
 
-import io.skep.domain.engine.admin.erasure.Scrub;
+import io.skep.domain.engine.admin.erasure.ErasureMark;
 import io.skep.domain.protocol.ErasureReport;
 import io.skep.domain.protocol.ReplicaReport;
 import io.skep.port.in.Erasures.Left;
@@ -55,7 +55,7 @@ final class ErasureStatuses {
         left.isEmpty()
             ? Math.min(
                 highest(cluster.partitions(), ErasureReport::doneAtMs),
-                erasedAtMs + Scrub.WITHIN_MS)
+                erasedAtMs + ErasureMark.WITHIN_MS)
             : Long.MAX_VALUE;
     List<Long> ids =
         backups.stream().filter(each -> beganBy(each, cleanFromMs)).map(BackupReport::id).toList();

@@ -36,7 +36,7 @@ final class DefinitionFilesUseCase implements DefinitionFiles {
               if (formId == null) return completedFuture(Optional.empty());
               String tenantId = requireNonNull(ProcessDefinitionFields.TENANT_ID.of(process));
               return form(
-                  Widening.toPartsOf(process, scope),
+                  PermissionBypass.toPartsOf(process, scope),
                   Condition.all(
                       FormFields.TENANT_ID.equalTo(tenantId),
                       FormFields.FORM_ID.equalTo(formId),
@@ -52,7 +52,8 @@ final class DefinitionFilesUseCase implements DefinitionFiles {
             task -> {
               Long formKey = UserTaskFields.FORM_KEY.of(task);
               if (formKey == null) return completedFuture(Optional.empty());
-              return form(Widening.toPartsOf(task, scope), FormFields.FORM_KEY.equalTo(formKey));
+              return form(
+                  PermissionBypass.toPartsOf(task, scope), FormFields.FORM_KEY.equalTo(formKey));
             });
   }
 
@@ -69,7 +70,7 @@ final class DefinitionFilesUseCase implements DefinitionFiles {
         .thenCompose(
             decision ->
                 queries.one(
-                    Widening.toPartsOf(decision, scope),
+                    PermissionBypass.toPartsOf(decision, scope),
                     Entity.DECISION_REQUIREMENTS,
                     requireNonNull(
                         DecisionDefinitionFields.DECISION_REQUIREMENTS_KEY.of(decision))));

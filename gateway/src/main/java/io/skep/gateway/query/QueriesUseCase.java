@@ -43,7 +43,7 @@ final class QueriesUseCase implements Queries {
   public CompletionStage<Hits> search(TenantScope scope, Search search) {
     if (scope.masked().isEmpty()) return unmasked(scope, search);
     var masking = new Masking(scope.masked());
-    TenantScope names = Widening.toFindTarget(scope).masking(MaskedVariables.NONE);
+    TenantScope names = PermissionBypass.toFindTarget(scope).masking(MaskedVariables.NONE);
     return unmasked(scope, masking.blind(search))
         .thenCompose(
             page ->
@@ -96,7 +96,8 @@ final class QueriesUseCase implements Queries {
       return failedStage(notFound);
     Condition its = Search.one(entity, key).condition();
     return search(
-            Widening.toFindTarget(scope), new Search(entity, its, List.of(), Page.first(1), false))
+            PermissionBypass.toFindTarget(scope),
+            new Search(entity, its, List.of(), Page.first(1), false))
         .thenCompose(
             any ->
                 failedStage(

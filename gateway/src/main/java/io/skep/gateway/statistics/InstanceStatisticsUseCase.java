@@ -21,7 +21,7 @@ import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.IncidentState;
 import io.skep.domain.view.value.MessageSubscriptionState;
 import io.skep.gateway.query.Instances;
-import io.skep.gateway.query.Widening;
+import io.skep.gateway.query.PermissionBypass;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.InstanceStatistics;
 import io.skep.port.in.query.Queries;
@@ -269,7 +269,7 @@ final class InstanceStatisticsUseCase implements InstanceStatistics {
         groups.stream().map(each -> each.value(IncidentFields.PROCESS_DEFINITION_KEY)).toList();
     Condition theirs = ProcessDefinitionFields.PROCESS_DEFINITION_KEY.in(keys);
     return queries
-        .all(Widening.toNameProcesses(scope), PROCESS_DEFINITION, theirs, false)
+        .all(PermissionBypass.toNameProcesses(scope), PROCESS_DEFINITION, theirs, false)
         .thenApply(
             definitions -> {
               Map<Long, Hit> byKey = new HashMap<>();

@@ -20,7 +20,7 @@ import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.ProcessInstanceState;
-import io.skep.gateway.query.Widening;
+import io.skep.gateway.query.PermissionBypass;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.HistoryStatuses;
 import io.skep.port.in.query.Queries;
@@ -191,7 +191,7 @@ final class TimeStatisticsUseCase implements TimeStatistics {
   private CompletableFuture<List<Tally.Group>> count(TenantScope scope, Tally tally) {
     boolean isOfNames = tally.entity() == Entity.PROCESS_DEFINITION;
     return queries
-        .count(isOfNames ? Widening.toNameProcesses(scope) : scope, tally)
+        .count(isOfNames ? PermissionBypass.toNameProcesses(scope) : scope, tally)
         .toCompletableFuture()
         .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explained(failure)));
   }

@@ -27,7 +27,7 @@ import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.value.UserTaskState;
-import io.skep.gateway.query.Widening;
+import io.skep.gateway.query.PermissionBypass;
 import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Operation;
@@ -110,7 +110,7 @@ final class InboxUseCase implements Inbox {
         .one(scope, Entity.USER_TASK, userTaskKey)
         .thenCompose(
             task -> {
-              TenantScope parts = Widening.toPartsOf(task, scope);
+              TenantScope parts = PermissionBypass.toPartsOf(task, scope);
               if (UserTaskFields.STATE.of(task) == UserTaskState.COMPLETED)
                 return atCompletion(parts, userTaskKey, search, all -> all);
               long instance = requireNonNull(UserTaskFields.PROCESS_INSTANCE_KEY.of(task));
@@ -129,7 +129,7 @@ final class InboxUseCase implements Inbox {
 
   private CompletionStage<Hits> effectiveVariables(
       TenantScope scope, boolean isAnyTask, Hit task, Search search) {
-    TenantScope parts = Widening.toPartsOf(task, scope);
+    TenantScope parts = PermissionBypass.toPartsOf(task, scope);
     var state = isAnyTask ? TaskFields.STATE : UserTaskFields.STATE;
     if (state.of(task) == UserTaskState.COMPLETED)
       return atCompletion(parts, task.id(), search, CompletedTasks::effective);
@@ -223,7 +223,7 @@ final class InboxUseCase implements Inbox {
   @Override
   public CompletionStage<String> checkUpload(TenantScope scope, long taskKey) {
     return queries
-        .one(Widening.toFindTarget(scope), Entity.TASK, taskKey)
+        .one(PermissionBypass.toFindTarget(scope), Entity.TASK, taskKey)
         .thenApply(
             task -> {
               List<Action> actions = actions(scope.grants(), task);

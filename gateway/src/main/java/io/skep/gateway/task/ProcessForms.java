@@ -14,7 +14,7 @@ import io.skep.domain.view.TaskFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
-import io.skep.gateway.query.Widening;
+import io.skep.gateway.query.PermissionBypass;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.QueryRejectedException;
@@ -38,7 +38,7 @@ record ProcessForms(Queries queries, TenantScope scope, Tasks.ModelReader reader
                     formId, version == 0 ? "" : " and version " + version, processDefinitionKey));
     return queries
         .search(
-            Widening.toFindTarget(scope),
+            PermissionBypass.toFindTarget(scope),
             Search.one(Entity.PROCESS_DEFINITION, processDefinitionKey))
         .thenCompose(
             found -> {
@@ -72,7 +72,7 @@ record ProcessForms(Queries queries, TenantScope scope, Tasks.ModelReader reader
     Condition named =
         Condition.all(FormFields.TENANT_ID.equalTo(tenantId), FormFields.FORM_ID.equalTo(formId));
     return queries
-        .all(Widening.toFindTarget(scope), Entity.FORM, named, false)
+        .all(PermissionBypass.toFindTarget(scope), Entity.FORM, named, false)
         .thenCompose(
             versions ->
                 deployed(
@@ -95,7 +95,7 @@ record ProcessForms(Queries queries, TenantScope scope, Tasks.ModelReader reader
         is ->
             is
                 ? queries
-                    .one(Widening.toFindTarget(scope), Entity.FORM, form.get().id())
+                    .one(PermissionBypass.toFindTarget(scope), Entity.FORM, form.get().id())
                     .thenApply(whole -> Optional.of(TasksUseCase.deployed(whole)))
                 : completedFuture(Optional.empty()));
   }

@@ -25,7 +25,7 @@ import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.TaskImplementation;
-import io.skep.gateway.query.Widening;
+import io.skep.gateway.query.PermissionBypass;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.QueryRejectedException;
@@ -67,7 +67,7 @@ final class TasksUseCase implements Tasks {
     if (formKey != null) {
       return queries
           .all(
-              Widening.toPartsOf(task, scope),
+              PermissionBypass.toPartsOf(task, scope),
               Entity.FORM,
               FormFields.FORM_KEY.equalTo(formKey),
               true)
@@ -128,7 +128,7 @@ final class TasksUseCase implements Tasks {
   private CompletionStage<Optional<String>> model(TenantScope scope, Hit task) {
     long key = requireNonNull(TaskFields.PROCESS_DEFINITION_KEY.of(task));
     return queries
-        .search(Widening.toPartsOf(task, scope), Search.one(Entity.PROCESS_DEFINITION, key))
+        .search(PermissionBypass.toPartsOf(task, scope), Search.one(Entity.PROCESS_DEFINITION, key))
         .thenApply(found -> found.hits().stream().findFirst().map(ProcessDefinitionFields.XML::of));
   }
 
@@ -148,7 +148,7 @@ final class TasksUseCase implements Tasks {
                       VariableFields.SCOPE_KEY.in(
                           tasks.stream().flatMap(TasksUseCase::scopes).distinct().toList()),
                       VariableFields.NAME.in(names));
-              TenantScope parts = Widening.toPartsOf(tasks.getFirst(), scope);
+              TenantScope parts = PermissionBypass.toPartsOf(tasks.getFirst(), scope);
               return queries
                   .all(parts, Entity.VARIABLE, theirs, false)
                   .thenCompose(
@@ -194,7 +194,7 @@ final class TasksUseCase implements Tasks {
       @Nullable String username,
       boolean allowOverride) {
     return queries
-        .one(Widening.toFindTarget(scope), Entity.TASK, taskKey)
+        .one(PermissionBypass.toFindTarget(scope), Entity.TASK, taskKey)
         .thenCompose(
             task -> {
               checkMayComplete(scope, task);
@@ -223,7 +223,7 @@ final class TasksUseCase implements Tasks {
       TenantScope scope, Hit task, JsonObject variables, List<MemberUpdate> members) {
     if (members.isEmpty()) return completedFuture(variables);
     // The other members are copied, and not shown.
-    TenantScope parts = Widening.toPartsOf(task, scope).masking(MaskedVariables.NONE);
+    TenantScope parts = PermissionBypass.toPartsOf(task, scope).masking(MaskedVariables.NONE);
     List<String> names = members.stream().map(each -> each.path().getFirst()).distinct().toList();
     return new TaskValues(queries, parts)
         .visible(task, names, true)
@@ -237,7 +237,7 @@ final class TasksUseCase implements Tasks {
   private CompletionStage<Command> jobCompletion(
       TenantScope scope, long jobKey, JsonObject variables) {
     return queries
-        .one(Widening.toFindTarget(scope), Entity.JOB, jobKey)
+        .one(PermissionBypass.toFindTarget(scope), Entity.JOB, jobKey)
         .thenApply(job -> Boolean.TRUE.equals(JobFields.IS_LEASED.of(job)))
         .exceptionally(_ -> false)
         .thenApply(

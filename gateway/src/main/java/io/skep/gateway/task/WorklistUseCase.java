@@ -14,7 +14,7 @@ import io.skep.domain.view.Entity;
 import io.skep.domain.view.FormFields;
 import io.skep.domain.view.TaskFields;
 import io.skep.domain.view.field.Hit;
-import io.skep.gateway.query.Widening;
+import io.skep.gateway.query.PermissionBypass;
 import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.TenantScope;
@@ -88,7 +88,7 @@ final class WorklistUseCase implements Worklist {
         keys.isEmpty()
             ? completedFuture(List.of())
             : queries.all(
-                Widening.toPartsOf(found.getFirst(), scope),
+                PermissionBypass.toPartsOf(found.getFirst(), scope),
                 Entity.FORM,
                 FormFields.FORM_KEY.in(keys),
                 false);
@@ -125,7 +125,7 @@ final class WorklistUseCase implements Worklist {
   }
 
   private TaskValues values(TenantScope scope, Hit readable) {
-    return new TaskValues(queries, Widening.toPartsOf(readable, scope));
+    return new TaskValues(queries, PermissionBypass.toPartsOf(readable, scope));
   }
 
   @Override
@@ -221,7 +221,7 @@ final class WorklistUseCase implements Worklist {
   /// @param actions each of them is enough
   private CompletionStage<Hit> open(TenantScope scope, long taskKey, TaskAction... actions) {
     return queries
-        .one(Widening.toFindTarget(scope), Entity.TASK, taskKey)
+        .one(PermissionBypass.toFindTarget(scope), Entity.TASK, taskKey)
         .thenApply(
             task -> {
               String assignee = requireNonNullElse(TaskFields.ASSIGNEE.of(task), "");
@@ -247,7 +247,8 @@ final class WorklistUseCase implements Worklist {
     return send(caller.attribute(command))
         .thenCompose(
             _ ->
-                queries.search(Widening.toPartsOf(task, scope), Search.one(Entity.TASK, task.id())))
+                queries.search(
+                    PermissionBypass.toPartsOf(task, scope), Search.one(Entity.TASK, task.id())))
         .thenCompose(
             found -> entry(scope, found.hits().isEmpty() ? task : found.hits().getFirst()));
   }

@@ -39,14 +39,14 @@ class InstanceCreationTest {
   void shouldCreateInstancesInEvenRunsWhileTheyComeFast() {
     // given
     var gateway = fixture.gateway(FakeMembership.withLeaders(1, 3));
-    create(gateway, Turns.MANY, 0);
+    create(gateway, RoundRobin.MANY, 0);
 
     // when
-    List<Integer> partitions = create(gateway, 3 * Turns.RUN, 0);
+    List<Integer> partitions = create(gateway, 3 * RoundRobin.RUN, 0);
 
     // then
     assertEquals(
-        Stream.of(3, 1, 2).flatMap(id -> Collections.nCopies(Turns.RUN, id).stream()).toList(),
+        Stream.of(3, 1, 2).flatMap(id -> Collections.nCopies(RoundRobin.RUN, id).stream()).toList(),
         partitions);
   }
 
@@ -54,7 +54,7 @@ class InstanceCreationTest {
   void shouldCreateInstancesOneByOneAgainAfterARush() {
     // given
     var gateway = fixture.gateway(FakeMembership.withLeaders(1, 3));
-    create(gateway, Turns.MANY + 2, 0);
+    create(gateway, RoundRobin.MANY + 2, 0);
 
     // when
     fixture.time.pass(1000);
@@ -69,7 +69,7 @@ class InstanceCreationTest {
     var gateway = fixture.gateway(FakeMembership.withLeaders(1, 3));
 
     // when
-    create(gateway, Turns.MANY + 2, 1);
+    create(gateway, RoundRobin.MANY + 2, 1);
 
     // then
     assertEquals(List.of(1, 2, 3, 1), create(gateway, 4, 1));

@@ -2,7 +2,7 @@ package io.skep.partition.leader;
 
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.admin.erasure.ErasureCommand.PadLog;
-import io.skep.domain.engine.admin.erasure.Scrub;
+import io.skep.domain.engine.admin.erasure.ErasureMark;
 import io.skep.port.out.PartitionLog;
 import io.skep.port.out.Scheduler;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,7 +20,7 @@ public final class LogPadding implements LeaderDuty {
   private final DueTrigger.Proposer proposer;
   private final Supplier<PartitionLog> log;
   private volatile AtomicBoolean isUnderWay = new AtomicBoolean();
-  private volatile Scrub scrub = Scrub.NONE;
+  private volatile ErasureMark scrub = ErasureMark.NONE;
   private volatile boolean isLeading;
 
   public LogPadding(Scheduler scheduler, DueTrigger.Proposer proposer, Supplier<PartitionLog> log) {
@@ -42,7 +42,7 @@ public final class LogPadding implements LeaderDuty {
   }
 
   /// To be called when an entry has changed the partition's last scrub.
-  public void changed(Scrub last) {
+  public void changed(ErasureMark last) {
     scrub = last;
     goOn();
   }

@@ -1,7 +1,7 @@
 package io.skep.partition.replica;
 
 import io.skep.domain.engine.State;
-import io.skep.domain.engine.admin.erasure.Scrub;
+import io.skep.domain.engine.admin.erasure.ErasureMark;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.protocol.ErasureReport;
 import io.skep.partition.leader.LogPadding;
@@ -20,7 +20,7 @@ final class ReplicaErasure {
   private final RecordSink records;
   private final HistoryFeed history;
   private final LogPadding padding;
-  private volatile Scrub scrub = Scrub.NONE;
+  private volatile ErasureMark scrub = ErasureMark.NONE;
   private volatile boolean isDeleting;
 
   /// The history has all deletions once it is written up to here.
@@ -43,7 +43,7 @@ final class ReplicaErasure {
   /// An entry was applied, or the state was restored. With the engine's lock held.
   @SuppressWarnings("ReferenceEquality") // The state has another object after each change.
   void follow(State state, long position) {
-    Scrub last = state.scrubs().last();
+    ErasureMark last = state.scrubs().last();
     if (last.position() > donePosition) {
       boolean wasDeleting = isDeleting;
       boolean deletes = state.batches().hasAny(BatchType.DELETE_PROCESS_INSTANCE);
@@ -64,7 +64,7 @@ final class ReplicaErasure {
   ///
   /// @return `null` if the partition has seen no erasure
   @Nullable ErasureReport report(PartitionLog log) {
-    Scrub last = scrub;
+    ErasureMark last = scrub;
     if (!last.isOrdered()) return null;
     List<String> left = last.position() == donePosition ? List.of() : left(last, log);
     if (left.isEmpty() && last.position() != donePosition) {
@@ -74,7 +74,7 @@ final class ReplicaErasure {
     return new ErasureReport(last.position(), last.atMs(), left, left.isEmpty() ? doneAtMs : 0);
   }
 
-  private List<String> left(Scrub last, PartitionLog log) {
+  private List<String> left(ErasureMark last, PartitionLog log) {
     var left = new ArrayList<String>();
     if (log.keepsErased()) left.add("files of the log and the state");
     if (records.keepsBefore(partitionId, last.position()))

@@ -5,7 +5,7 @@ import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.FilterReader;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.access.MaskedVariables;
-import io.skep.domain.engine.admin.erasure.Scrub;
+import io.skep.domain.engine.admin.erasure.ErasureMark;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.http.JsonWriter;
@@ -73,7 +73,7 @@ public final class PersonalDataRoutes implements RouteTable.Source {
             .key("batchOperationKey", begun.batchKey())
             .number("erasedDocuments", begun.documents())
             .time("erasedAt", begun.atMs())
-            .time("filesGoneBy", begun.atMs() + Scrub.WITHIN_MS)
+            .time("filesGoneBy", begun.atMs() + ErasureMark.WITHIN_MS)
             .close());
   }
 
@@ -81,7 +81,7 @@ public final class PersonalDataRoutes implements RouteTable.Source {
     var body = new JsonWriter().open();
     boolean isErased = status.erasedAtMs() > 0;
     time("erasedAt", status.erasedAtMs(), body);
-    time("filesGoneBy", isErased ? status.erasedAtMs() + Scrub.WITHIN_MS : 0, body);
+    time("filesGoneBy", isErased ? status.erasedAtMs() + ErasureMark.WITHIN_MS : 0, body);
     body.openArray("files");
     for (Left left : status.left())
       body.open()

@@ -39,7 +39,7 @@ public final class Directory implements Runnable {
   @Override
   public void run() {
     if (what.contains(":")) {
-      members(Party.holder(what));
+      members(OwnerArgument.holder(what));
       return;
     }
     String none = "There are no " + what;
@@ -92,13 +92,13 @@ public final class Directory implements Runnable {
     return new Search(what).sorted(field, "ASC").limit(limit);
   }
 
-  private void members(Party holder) {
+  private void members(OwnerArgument holder) {
     ObjectNode all = Json.object();
     var table = new Table("MEMBER");
-    for (Party.Kind kind : holder.kind().members()) {
+    for (OwnerArgument.Kind kind : holder.kind().members()) {
       var members = new Search(holder.path() + "/" + kind.plural()).all(server);
       all.set(kind.plural(), members);
-      for (var one : members) table.wholeRow(new Party(kind, kind.idOf(one)));
+      for (var one : members) table.wholeRow(new OwnerArgument(kind, kind.idOf(one)));
     }
     if (!output.tookJson(all)) output.table(table, holder + " has no members");
   }

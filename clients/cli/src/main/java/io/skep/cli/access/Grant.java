@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "grant", description = "Gives an owner permissions on a resource.")
 public final class Grant implements Runnable {
-  @Parameters(index = "0", paramLabel = "OWNER", description = Party.OWNERS)
+  @Parameters(index = "0", paramLabel = "OWNER", description = OwnerArgument.OWNERS)
   private String owner;
 
   @Parameters(index = "1", paramLabel = "TYPE", description = "Such as process-definition")
@@ -37,14 +37,16 @@ public final class Grant implements Runnable {
 
   @Override
   public void run() {
-    String resourceType = Party.constant(type);
+    String resourceType = OwnerArgument.constant(type);
     boolean isProperty = resourceType.equals("USER_TASK") && !id.equals("*");
     ObjectNode body =
-        Party.owner(owner)
+        OwnerArgument.owner(owner)
             .asOwner()
             .put("resourceType", resourceType)
             .put(isProperty ? "resourcePropertyName" : "resourceId", id);
-    permissions.stream().map(Party::constant).forEach(body.putArray("permissionTypes")::add);
+    permissions.stream()
+        .map(OwnerArgument::constant)
+        .forEach(body.putArray("permissionTypes")::add);
     var answer = new AuthorizationCreated(server.post("/authorizations", body));
     if (!output.tookJson(answer))
       output.say("Granted, as authorization %s", answer.authorizationKey());

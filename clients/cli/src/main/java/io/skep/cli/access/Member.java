@@ -14,7 +14,7 @@ public final class Member implements Runnable {
   @Parameters(index = "0", paramLabel = "HOLDER", description = "group:ID, role:ID or tenant:ID")
   private String holder;
 
-  @Parameters(index = "1", paramLabel = "MEMBER", description = Party.OWNERS)
+  @Parameters(index = "1", paramLabel = "MEMBER", description = OwnerArgument.OWNERS)
   private String member;
 
   @Option(names = "--unassign", description = "Takes the member out")
@@ -25,8 +25,8 @@ public final class Member implements Runnable {
 
   @Override
   public void run() {
-    Party of = Party.holder(holder);
-    Party one = Party.of(member, of.kind().members());
+    OwnerArgument of = OwnerArgument.holder(holder);
+    OwnerArgument one = OwnerArgument.of(member, of.kind().members());
     String path = "/" + of.path() + "/" + one.path();
     JsonNode answer = unassign ? server.delete(path) : server.put(path, Json.object());
     if (!output.tookJson(answer))

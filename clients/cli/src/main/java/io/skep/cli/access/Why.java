@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
     name = "why",
     description = "Tells why an owner has a permission or not; without one, all that it has.")
 public final class Why implements Runnable {
-  @Parameters(index = "0", paramLabel = "OWNER", description = Party.OWNERS)
+  @Parameters(index = "0", paramLabel = "OWNER", description = OwnerArgument.OWNERS)
   private String owner;
 
   @Parameters(
@@ -61,15 +61,15 @@ public final class Why implements Runnable {
   }
 
   private ObjectNode question() {
-    ObjectNode question = Party.owner(owner).asOwner();
+    ObjectNode question = OwnerArgument.owner(owner).asOwner();
     if (type == null) return question;
     if (permission == null)
       throw new Problem.Misuse(
           "Expected an id and a permission behind the type, but one is missing. '*' is the id of all");
     return question
-        .put("resourceType", Party.constant(type))
+        .put("resourceType", OwnerArgument.constant(type))
         .put("resourceId", id)
-        .put("permissionType", Party.constant(permission));
+        .put("permissionType", OwnerArgument.constant(permission));
   }
 
   private void list(String name, List<String> ids) {

@@ -165,7 +165,7 @@ public final class InstanceFilter {
   private static void bound(
       ObjectNode filter, String field, String operator, @Nullable String time) {
     if (time == null) return;
-    Instant at = Moments.parse(time, Instant.now());
+    Instant at = TimeArguments.parse(time, Instant.now());
     filter
         .withObjectProperty(field)
         .put(operator, Instant.ofEpochMilli(at.toEpochMilli()).toString());

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Search;
 import io.skep.api.model.BatchOperation;
 import io.skep.api.model.BatchOperationItemPage;
-import io.skep.cli.argument.Moments;
+import io.skep.cli.argument.TimeArguments;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -51,7 +51,7 @@ public final class Operation {
     String told = "";
     int failures = 0;
     for (int looks = 1; ; looks++) {
-      Moments.pause(looks);
+      TimeArguments.pause(looks);
       try {
         BatchOperation batch = read();
         if (ENDED.contains(batch.state())) return batch;

@@ -7,7 +7,7 @@ import io.skep.api.model.Erasure;
 import io.skep.api.model.ErasureExtent;
 import io.skep.api.model.ErasureStatus;
 import io.skep.api.model.UnerasedFile;
-import io.skep.cli.argument.Moments;
+import io.skep.cli.argument.TimeArguments;
 import io.skep.cli.batch.Batch;
 import io.skep.cli.batch.FilterReading;
 import io.skep.cli.batch.Operation;
@@ -135,7 +135,7 @@ public final class Erase implements Runnable {
       boolean isLate =
           !left.hasFilesGoneBy() || Instant.now().isAfter(Instant.parse(left.filesGoneBy()));
       if (!waits || isLate || left.files().isEmpty()) return left;
-      Moments.pause(looks);
+      TimeArguments.pause(looks);
     }
   }
 

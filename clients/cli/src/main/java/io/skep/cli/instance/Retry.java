@@ -8,7 +8,7 @@ import io.skep.api.model.Incident;
 import io.skep.api.model.IncidentPage;
 import io.skep.api.model.Job;
 import io.skep.api.model.ProcessInstancePage;
-import io.skep.cli.argument.Moments;
+import io.skep.cli.argument.TimeArguments;
 import io.skep.cli.batch.Action;
 import io.skep.cli.batch.Batch;
 import io.skep.cli.batch.Operation;
@@ -136,7 +136,7 @@ public final class Retry implements Runnable {
       if (!Instant.now().isBefore(deadline))
         return "Expected a worker to do job %s within %d s, but it is still open"
             .formatted(job, waitSeconds);
-      Moments.pause(looks);
+      TimeArguments.pause(looks);
     }
   }
 

@@ -8,7 +8,7 @@ import io.skep.api.model.Incident;
 import io.skep.api.model.ProcessInstance;
 import io.skep.api.model.Variable;
 import io.skep.api.model.VariableValue;
-import io.skep.cli.argument.Moments;
+import io.skep.cli.argument.TimeArguments;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
 import java.time.Duration;
@@ -149,6 +149,6 @@ final class Timeline {
   private static String outcome(String state, String start, String end) {
     if (start.isEmpty() || end.isEmpty() || start.equals(end)) return Output.words(state);
     var took = Duration.between(Instant.parse(start), Instant.parse(end));
-    return Output.words(state) + " after " + Moments.span(took);
+    return Output.words(state) + " after " + TimeArguments.span(took);
   }
 }

@@ -1,13 +1,13 @@
 package io.skep.cli.task;
 
-import io.skep.cli.argument.Moments;
+import io.skep.cli.argument.TimeArguments;
 import io.skep.cli.argument.TimeSpans;
 import io.skep.cli.output.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/// The times of tasks, as people type them. Unlike other [Moments] they lie ahead.
+/// The times of tasks, as people type them. Unlike other [TimeArguments] they lie ahead.
 final class TaskTime {
   static final String FORMS = "2026-03-01 (its end), 2026-03-01T09:30, now, or from now on: 4h, 2d";
 
@@ -29,7 +29,7 @@ final class TaskTime {
     Instant now = Instant.now();
     if (text.equals("now")) return now;
     if (!text.contains("-")) return now.plusMillis(TimeSpans.parse(option, text));
-    Instant start = Moments.parse(text, now);
+    Instant start = TimeArguments.parse(text, now);
     return text.contains(":") ? start : start.plus(Duration.ofDays(1)).minusSeconds(1);
   }
 }

@@ -18,7 +18,7 @@ class TimeArgumentsTest {
     "2026-01-02T03:04-01:00, 2026-01-02T04:04:00Z"
   })
   void shouldReadTimesAndAges(String typed, Instant meant) {
-    assertEquals(meant, Moments.parse(typed, Instant.parse("2026-01-10T00:00:00Z")));
+    assertEquals(meant, TimeArguments.parse(typed, Instant.parse("2026-01-10T00:00:00Z")));
   }
 
   @Test

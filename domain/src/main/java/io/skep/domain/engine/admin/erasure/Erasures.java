@@ -17,15 +17,16 @@ public final class Erasures {
     switch (command) {
       case EraseDocuments erase -> eraseDocuments(erase, turn);
       case ScrubFiles _ -> {
-        var order = new Scrub(turn.logIndex(), turn.position(), turn.machineMs(), 0);
+        var order = new ErasureMark(turn.logIndex(), turn.position(), turn.machineMs(), 0);
         turn.append(new ScrubChanged(-1, order));
         turn.answer(new Answer.Done(order.atMs()));
       }
       case PadLog(byte[] zeros) -> {
-        Scrub last = turn.state().scrubs().last();
+        ErasureMark last = turn.state().scrubs().last();
         long padded = last.paddedBytes() + zeros.length;
         turn.append(
-            new ScrubChanged(-1, new Scrub(last.logIndex(), last.position(), last.atMs(), padded)));
+            new ScrubChanged(
+                -1, new ErasureMark(last.logIndex(), last.position(), last.atMs(), padded)));
       }
     }
   }

@@ -2,18 +2,18 @@ package io.skep.domain.engine.admin.erasure;
 
 import io.skep.domain.engine.kernel.store.Journal;
 
-/// The partition's last [Scrub], which a purge leaves. Only [io.skep.domain.engine.State#apply]
-/// calls apply.
+/// The partition's last [ErasureMark], which a purge leaves. Only
+/// [io.skep.domain.engine.State#apply] calls apply.
 public final class ScrubTable {
   private final Journal journal;
-  private Scrub last = Scrub.NONE;
-  private final Journal.Undoable changing = (_, before) -> last = (Scrub) before;
+  private ErasureMark last = ErasureMark.NONE;
+  private final Journal.Undoable changing = (_, before) -> last = (ErasureMark) before;
 
   public ScrubTable(Journal journal) {
     this.journal = journal;
   }
 
-  public Scrub last() {
+  public ErasureMark last() {
     return last;
   }
 
@@ -23,7 +23,7 @@ public final class ScrubTable {
   }
 
   /// Takes what was stored.
-  public void restore(Scrub stored) {
+  public void restore(ErasureMark stored) {
     last = stored;
   }
 }

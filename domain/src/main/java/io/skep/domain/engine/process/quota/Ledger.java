@@ -12,7 +12,7 @@ public record Ledger(List<Holder> holders, List<Integer> awaited, long awaitedUn
 
   /// A partition that holds or wants slots.
   ///
-  /// @param holdMs see [Holding#holdMs]
+  /// @param holdMs see [ShareLease#holdMs]
   /// @param grants sent since it was heard
   /// @param lapseAtMs 0 unless it is silent: then it gets nothing, and loses its shares at that
   ///   time

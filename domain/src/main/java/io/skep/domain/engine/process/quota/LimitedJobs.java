@@ -76,7 +76,7 @@ public final class LimitedJobs implements JobSource {
     Job now = turn.state().jobs().get(job.key());
     // It has an incident instead.
     if (now.state() != JobState.ACTIVATED) return;
-    Surveys.tag(now, quota, turn);
+    JobTagging.tag(now, quota, turn);
     shares.take(groupOf(job));
     wanted = Math.max(1, wanted - 1);
   }

@@ -17,7 +17,7 @@ final class Quota {
   long revision;
   long epoch;
   TaggedJobs jobs = new TaggedJobs();
-  Holding holding = new Holding();
+  ShareLease holding = new ShareLease();
   final TreeMap<Long, Share> shares = new TreeMap<>();
 
   /// Pools whose share [Share#needsReport].
@@ -87,7 +87,7 @@ final class Quota {
   }
 
   void read(StateReader in) {
-    holding = in.read(new Holding());
+    holding = in.read(new ShareLease());
     for (int i = in.readCount(); i > 0; i--) {
       Share share = in.read(new Share());
       put(share.pool, share);

@@ -14,7 +14,7 @@ public sealed interface QuotaCommand extends Command {
   /// @param revision of the limit; a report on another one is dropped
   /// @param isFirst the sender has no other shares than these
   /// @param isLast it has none left
-  /// @param holdMs see [Holding#holdMs]
+  /// @param holdMs see [ShareLease#holdMs]
   record ReportShares(
       String queue,
       long revision,

@@ -19,7 +19,7 @@ public sealed interface QuotaEvent extends Event {
   record ShareDropped(String queue, long pool) implements QuotaEvent {}
 
   /// This partition stands so with partition 1.
-  record HoldingChanged(String queue, Holding holding) implements QuotaEvent {}
+  record HoldingChanged(String queue, ShareLease holding) implements QuotaEvent {}
 
   /// A pool is divided so. One without claims is not kept.
   record AccountChanged(String queue, Account account) implements QuotaEvent {}

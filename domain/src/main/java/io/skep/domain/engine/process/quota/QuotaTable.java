@@ -208,9 +208,9 @@ public final class QuotaTable {
       case JobTagged _ -> {}
       case ShareChanged(String queue, Share share) -> put(known(queue), share.pool, share);
       case ShareDropped(String queue, long pool) -> put(known(queue), pool, null);
-      case HoldingChanged(String queue, Holding holding) -> {
+      case HoldingChanged(String queue, ShareLease holding) -> {
         Quota quota = known(queue);
-        Holding before = quota.holding;
+        ShareLease before = quota.holding;
         quota.holding = holding;
         onUndo(() -> quota.holding = before);
       }

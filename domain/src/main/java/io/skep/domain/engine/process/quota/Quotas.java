@@ -52,9 +52,9 @@ public final class Quotas {
       case ReportShares report -> new Allocator(quota, turn).receive(report);
       case GrantShares grant -> receive(grant, quota, turn);
       case ReviewQuota _ -> review(quota, turn);
-      case SurveyJobs step -> Surveys.step(step, quota, turn);
+      case SurveyJobs step -> JobTagging.step(step, quota, turn);
       case PostponeReview _ -> {
-        Holding holding = quota.holding.copy();
+        ShareLease holding = quota.holding.copy();
         holding.postponedToMs = turn.machineMs() + POSTPONE_MS;
         turn.append(new HoldingChanged(quota.queue, holding));
       }
@@ -87,7 +87,7 @@ public final class Quotas {
     shares.editHolding().isAwaiting = false;
     shares.editHolding().isCounting |= isNewEpoch;
     shares.finish();
-    if (isNewEpoch) Surveys.begin(quota, turn);
+    if (isNewEpoch) JobTagging.begin(quota, turn);
   }
 
   /// The partition's time was set back. Shares lapse, so that no lease or rate waits for a time
@@ -119,7 +119,7 @@ public final class Quotas {
       Job job = turn.state().jobs().get(key);
       Quota quota = job == null ? null : table.of(job.origin());
       if (job == null || quota == null) continue;
-      Surveys.tag(job, quota, turn);
+      JobTagging.tag(job, quota, turn);
       if (job.state() == JobState.ACTIVATED)
         sharesOf.apply(quota).covers(job.dueAtMs() - turn.nowMs());
     }

@@ -40,7 +40,7 @@ final class Shares {
   private final Turn turn;
   private final long nowMs;
   private final TreeMap<Long, Share> edited = new TreeMap<>();
-  private @Nullable Holding editedHolding;
+  private @Nullable ShareLease editedHolding;
 
   /// How many of the edited shares are new.
   private int added;
@@ -52,11 +52,11 @@ final class Shares {
     lapseIfOver();
   }
 
-  private Holding holding() {
+  private ShareLease holding() {
     return editedHolding == null ? quota.holding : editedHolding;
   }
 
-  Holding editHolding() {
+  ShareLease editHolding() {
     if (editedHolding == null) editedHolding = quota.holding.copy();
     return editedHolding;
   }
@@ -181,7 +181,7 @@ final class Shares {
   }
 
   void receive(GrantShares grant) {
-    Holding holding = editHolding();
+    ShareLease holding = editHolding();
     if (grant.answers() == 0) {
       // So that partition 1 knows that somebody listens.
       if (++holding.grants >= Quotas.MOST_GRANTS / 4) holding.owesReport = true;
@@ -220,7 +220,7 @@ final class Shares {
 
   /// Gives up all free slots. The next report has those that are in use.
   void beginAnew() {
-    Holding holding = editHolding();
+    ShareLease holding = editHolding();
     holding.validUntilMs = 0;
     holding.confirmedHoldMs = 0;
     holding.isKnown = false;
@@ -247,7 +247,7 @@ final class Shares {
     changed.forEach(this::review);
     for (Share share : changed) share.dueAtMs = dueAtMs(share);
     save();
-    Holding holding = quota.holding;
+    ShareLease holding = quota.holding;
     if (holding.isAwaiting || holding.isCounting) return;
     boolean isNeeded =
         holding.owesReport
@@ -365,7 +365,7 @@ final class Shares {
   }
 
   private void report() {
-    Holding holding = editHolding();
+    ShareLease holding = editHolding();
     long number = ++holding.report;
     var reports = new ArrayList<Report>();
     int left = quota.shares.size();

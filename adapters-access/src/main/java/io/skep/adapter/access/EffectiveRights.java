@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Adds what a directory gives somebody to what the file of users or a token does.
-final class Standings {
+final class EffectiveRights {
   private final Directory directory;
 
   /// What somebody has without the directory.
@@ -38,7 +38,7 @@ final class Standings {
       @Nullable List<String> groups,
       @Nullable Map<String, Object> claims) {}
 
-  Standings(Directory directory) {
+  EffectiveRights(Directory directory) {
     this.directory = directory;
   }
 

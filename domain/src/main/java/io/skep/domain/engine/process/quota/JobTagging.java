@@ -18,12 +18,12 @@ import java.util.List;
 /// Tags the jobs of a limited type. Those that were there before the limit are gone through one a
 /// step, since each may have to be loaded: first all that workers have, of whichever type, then, if
 /// the limit has a key, the waiting ones of its type.
-final class Surveys {
+final class JobTagging {
   private static final int AT_WORKERS = 0;
   private static final int WAITING = 1;
   private static final int LEASED = 2;
 
-  private Surveys() {}
+  private JobTagging() {}
 
   static void begin(Quota quota, Turn turn) {
     turn.then(new SurveyJobs(quota.queue, quota.epoch, AT_WORKERS, Long.MIN_VALUE, 0));

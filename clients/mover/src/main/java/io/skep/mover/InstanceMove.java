@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /// One instance on its way from the source to the target. It belongs to one thread.
-final class Passage {
+final class InstanceMove {
   final Candidate candidate;
   final List<Fault> faults = new ArrayList<>();
 
@@ -36,7 +36,7 @@ final class Passage {
   private Map<String, Integer> counts = Map.of();
   private boolean hasEnded;
 
-  Passage(Candidate candidate) {
+  InstanceMove(Candidate candidate) {
     this.candidate = candidate;
   }
 

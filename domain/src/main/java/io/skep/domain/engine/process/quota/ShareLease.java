@@ -5,7 +5,7 @@ import io.skep.domain.encoding.Stored;
 
 /// How this partition stands with partition 1 for one limited type. Never changed once it is in an
 /// event. Times are as in [Share].
-public final class Holding implements Stored {
+public final class ShareLease implements Stored {
   /// The number of the last report, and when it was sent.
   long report;
 
@@ -42,10 +42,10 @@ public final class Holding implements Stored {
   /// After a fault in the engine: nothing is reviewed before.
   long postponedToMs;
 
-  Holding() {}
+  ShareLease() {}
 
-  Holding copy() {
-    var copy = new Holding();
+  ShareLease copy() {
+    var copy = new ShareLease();
     copy.report = report;
     copy.sentAtMs = sentAtMs;
     copy.isAwaiting = isAwaiting;

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Whose turn it is for a command that any partition may take. One after the other gets one, but
 /// while commands come fast each gets a run of them: replication costs by entry, and a run shares
 /// one. Safe for any thread; a race only moves the end of a run.
-final class Turns {
+final class RoundRobin {
   /// So many commands in a row go to one partition while they come fast.
   static final int RUN = 32;
 
@@ -20,7 +20,7 @@ final class Turns {
   private volatile long countedSinceNanos;
   private volatile boolean fast;
 
-  Turns(Clock clock) {
+  RoundRobin(Clock clock) {
     this.clock = clock;
   }
 

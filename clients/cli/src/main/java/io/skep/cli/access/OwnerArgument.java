@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 
 /// A user, a group or another entry of the directory, as it is typed: `group:sales`.
-record Party(Kind kind, String id) {
+record OwnerArgument(Kind kind, String id) {
   static final String OWNERS = "user:ID, group:ID, role:ID, client:ID or mapping-rule:ID";
 
   enum Kind {
@@ -58,23 +58,23 @@ record Party(Kind kind, String id) {
   }
 
   /// @throws Problem.Misuse if it is not of one of these kinds, or has no id
-  static Party of(String text, List<Kind> kinds) {
+  static OwnerArgument of(String text, List<Kind> kinds) {
     String[] parts = text.split(":", 2);
     for (Kind kind : kinds)
       if (parts.length == 2 && !parts[1].isEmpty() && kind.word().equalsIgnoreCase(parts[0]))
-        return new Party(kind, parts[1]);
+        return new OwnerArgument(kind, parts[1]);
     List<String> forms = kinds.stream().map(kind -> kind.word() + ":ID").toList();
     throw new Problem.Misuse(
         "Expected one of %s, but got '%s'".formatted(String.join(", ", forms), text));
   }
 
   /// One that can have permissions.
-  static Party owner(String text) {
+  static OwnerArgument owner(String text) {
     return of(text, Arrays.stream(Kind.values()).filter(kind -> kind != Kind.TENANT).toList());
   }
 
   /// One that can have members.
-  static Party holder(String text) {
+  static OwnerArgument holder(String text) {
     return of(text, List.of(Kind.GROUP, Kind.ROLE, Kind.TENANT));
   }
 

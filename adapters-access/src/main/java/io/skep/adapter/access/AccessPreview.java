@@ -15,20 +15,20 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Tells what an owner would be allowed who came with the right password, or with a token.
-final class Suppositions {
+final class AccessPreview {
   private final AccessSettings settings;
   private final Users users;
   private final Providers providers;
   private final Directory directory;
-  private final Standings standings;
+  private final EffectiveRights standings;
   private final List<String> notes = new ArrayList<>();
 
-  Suppositions(AccessSettings settings, Users users, Providers providers, Directory directory) {
+  AccessPreview(AccessSettings settings, Users users, Providers providers, Directory directory) {
     this.settings = settings;
     this.users = users;
     this.providers = providers;
     this.directory = directory;
-    standings = new Standings(directory);
+    standings = new EffectiveRights(directory);
   }
 
   /// @param claims of the token that a user or a client would bring; `null` if they are not known

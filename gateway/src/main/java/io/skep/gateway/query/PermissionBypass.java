@@ -16,8 +16,8 @@ import java.util.Set;
 /// The reasons for which a use case searches with more than its caller's permissions. The tenants
 /// always stay the caller's. Metrics of jobs and usage are widened when they are admitted, see
 /// [io.skep.port.in.access.Operation#countsAllProcesses].
-public final class Widening {
-  private Widening() {}
+public final class PermissionBypass {
+  private PermissionBypass() {}
 
   /// For what belongs to an item that was found in the caller's own scope: a task's variables and
   /// form, a process' start form, a decision's file. Each search has to be limited to that item.

@@ -9,9 +9,9 @@ import io.skep.domain.encoding.StateWriter;
 /// @param position of the order's record
 /// @param atMs the leader's time, epoch milliseconds
 /// @param paddedBytes that [ErasureCommand.PadLog] has put into the log since
-public record Scrub(long logIndex, long position, long atMs, long paddedBytes) {
+public record ErasureMark(long logIndex, long position, long atMs, long paddedBytes) {
   /// Of a partition that has seen no erasure.
-  public static final Scrub NONE = new Scrub(-1, 0, 0, 0);
+  public static final ErasureMark NONE = new ErasureMark(-1, 0, 0, 0);
 
   /// Within so many milliseconds of the order the files are gone from every replica that runs.
   public static final long WITHIN_MS = 300_000;
@@ -27,7 +27,7 @@ public record Scrub(long logIndex, long position, long atMs, long paddedBytes) {
   }
 
   /// Reads what [#write] has written.
-  public static Scrub read(StateReader in) {
-    return new Scrub(in.readLong(), in.readLong(), in.readLong(), in.readLong());
+  public static ErasureMark read(StateReader in) {
+    return new ErasureMark(in.readLong(), in.readLong(), in.readLong(), in.readLong());
   }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A file of a version that kept no timers and messages gets those that are still there.
 @Timeout(60)
-class SupplementTest {
+class TimerAndMessageBackfillTest {
   private static final List<Entity> ADDED =
       List.of(Entity.TIMER, Entity.MESSAGE, Entity.MESSAGE_START);
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// Fills in timers, kept messages and message start events after a version without them has written
 /// the file. They are read from the state while turns go on; the history gets no gap, and other
 /// searches do not wait. For the writing thread.
-final class Supplement {
+final class TimerAndMessageBackfill {
   /// What it fills in.
   static final Set<Entity> ENTITIES = Set.of(Entity.TIMER, Entity.MESSAGE, Entity.MESSAGE_START);
 
@@ -21,7 +21,7 @@ final class Supplement {
   /// taken.
   private long surveyedUpTo;
 
-  Supplement(boolean isLacking) {
+  TimerAndMessageBackfill(boolean isLacking) {
     this.isLacking = isLacking;
   }
 

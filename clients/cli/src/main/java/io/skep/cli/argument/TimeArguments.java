@@ -12,10 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Reads the times that people type, and writes durations for them.
-public final class Moments {
+public final class TimeArguments {
   private static final Pattern AGE = Pattern.compile("(\\d{1,6})([smhd])");
 
-  private Moments() {}
+  private TimeArguments() {}
 
   /// A date, a time or an age such as `7d`. Without a zone it is UTC, as all that is printed.
   ///
