@@ -11,8 +11,8 @@ public final class Multipart {
   private final ByteArrayOutputStream body = new ByteArrayOutputStream();
 
   public Multipart file(String part, String fileName, byte[] content) {
-    String header = "; filename=\"%s\"\r\nContent-Type: application/octet-stream";
-    return add(part, header.formatted(quoted(fileName)), content);
+    String name = "; filename=\"%s\"".formatted(quoted(fileName));
+    return add(part, name + "\r\nContent-Type: application/octet-stream", content);
   }
 
   public Multipart text(String part, String value) {
