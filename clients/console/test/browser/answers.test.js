@@ -122,7 +122,7 @@ test('should tell where messages went, and why one met nobody', async () => {
   await page.getByRole('link', { name: 'Buffered' }).click();
   await expectRows(page, 'Messages', 1);
   await page.getByRole('link', { name: 'Why?' }).click();
-  await page.getByText(/differ in spelling.*'report-wanted' is awaited/).waitFor();
+  await page.getByText(/differ in spelling.*expects 'report-wanted'/).waitFor();
 
   await page.goto(`${skep.broker.url}#/messages?state=EXPIRED`);
   await page.getByRole('link', { name: 'Why?' }).click();

@@ -52,7 +52,7 @@ const start = () => skep.broker.api('POST', 'process-instances', { processDefini
 
 async function signIn(page, name) {
   await button(page, 'Continue with Example ID').click();
-  await page.getByLabel('Name').fill(name);
+  await page.getByLabel('Name', { exact: true }).fill(name);
   await button(page, 'Enter').click();
   await button(page, 'Sign out').waitFor();
 }
@@ -89,7 +89,7 @@ test('should sign in at the provider, come back to the page, and sign out of bot
   await button(page, 'Leave').click();
 
   await button(page, 'Continue with Example ID').click();
-  await page.getByLabel('Name').waitFor();
+  await page.getByLabel('Name', { exact: true }).waitFor();
   assert.equal(await statusWith(jar, csrfOf(jar)), 401);
 
   await button(page, 'Refuse').click();

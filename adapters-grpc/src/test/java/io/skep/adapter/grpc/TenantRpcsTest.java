@@ -108,7 +108,7 @@ class TenantRpcsTest {
     "green, PERMISSION_DENIED, not authorized",
     "<default>, PERMISSION_DENIED, not authorized",
     "'', INVALID_ARGUMENT, no tenant identifier",
-    "a b, INVALID_ARGUMENT, others than letters",
+    "a b, INVALID_ARGUMENT, other than letters",
     "a1234567890123456789012345678901, INVALID_ARGUMENT, longer than 31",
   })
   void shouldRefuseOtherTenants(String tenantId, Status.Code code, String reason) {

@@ -87,10 +87,10 @@ class AccessCommandsTest {
     assertEquals(
         """
         No
-        No authorization gives READ on MESSAGE for 'sent' or * to the user 'ada', or to anything that it belongs to.
+        No authorization grants READ on MESSAGE for 'sent' or * to the user 'ada', directly or through a membership.
         Groups: sales
         Roles: clerk
-        Mapping rules, groups and roles that come of a token's claims are left out, as no claims were given.
+        No claims were given, so mapping rules, groups and roles that depend on a token's claims are not included.
         These are about another resource or another permission:
         KEY               FROM                      TYPE     RESOURCE  PERMISSIONS
         ################  group:sales > role:clerk  MESSAGE  paid      CREATE, READ

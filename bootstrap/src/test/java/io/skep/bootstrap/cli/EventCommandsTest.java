@@ -124,7 +124,7 @@ class EventCommandsTest {
         """
         Message 'paid%' with correlation key 'a', published ####-##-## ##:##:##: KEPT
         Nearest is 'wait' of 'order' in instance ################
-          The names differ in spelling: the message is named 'paid%', but 'paid' is awaited.
+          The names differ in spelling: the message is named 'paid%', but the subscription expects 'paid'.
         """,
         masked(out));
     assertEquals(

@@ -71,7 +71,7 @@ class LostMajorityIT {
     awaitHold(2, "no_majority", "brokers [0, 1] have no data");
     for (int id = 0; id < 3; id++) {
       SkepProcess broker = cluster.broker(id);
-      cluster.await("an explanation", () -> broker.log().contains("Partition 1 waits"));
+      cluster.await("an explanation", () -> broker.log().contains("Partition 1 is unavailable"));
       assertEquals(0, cluster.leadingTerm(id), broker::log);
     }
     cluster.await(
