@@ -8,12 +8,15 @@ import io.skep.domain.engine.BpmnWriter;
 import io.skep.domain.engine.ModelGenerator;
 import io.skep.domain.engine.PortableProfile;
 import io.skep.mover.Outcome;
+import io.skep.mover.source.Notes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,6 +47,7 @@ class Camunda8MoveTest {
     final long seed;
     final int firstStep;
     final Map<String, DrivenInstance> copies = new LinkedHashMap<>();
+    final Set<String> guessedTokens = new HashSet<>();
     DrivenInstance original;
     String state = "";
     boolean isOver;
@@ -135,6 +139,8 @@ class Camunda8MoveTest {
     assertEquals(running.size(), outcomes.size());
     for (Run run : running) {
       Outcome outcome = outcomes.get(run.original.key);
+      if (outcome.notes().of(Notes.Kind.WORKED_OUT).toString().contains("taken each time"))
+        run.guessedTokens.add(kind);
       if (outcome.state() == Outcome.State.MOVED)
         run.copies.put(kind, new DrivenInstance(target, outcome.key()));
       else if (!isUntold(run.state, kind) || !outcome.faults().toString().contains("not told"))
@@ -157,10 +163,19 @@ class Camunda8MoveTest {
             .formatted(kind, run.seed, expected, actual));
   }
 
+  private static String withoutTokens(String state) {
+    return state.replaceAll(", tokens=\\[[^\\]]*]", "");
+  }
+
   private void compareAndAct(Run run, int step, long nowMs) {
     for (String kind : List.copyOf(run.copies.keySet())) {
       String state = run.copies.get(kind).look(nowMs);
-      if (!state.equals(run.state)) fail(run, kind, run.state, state);
+      if (state.equals(run.state)) continue;
+      // Searches do not show which pass of a gateway took a flow that leads directly to a join. The
+      // mover warns of this, and the copy may then start with other tokens, but nothing else.
+      boolean isGuess = step == LAST_MOVED_STEP && run.guessedTokens.contains(kind);
+      if (isGuess && withoutTokens(state).equals(withoutTokens(run.state))) run.copies.remove(kind);
+      else fail(run, kind, run.state, state);
     }
     run.isOver = run.original.hasEnded();
     long seed = 1_000 * run.seed + step;

@@ -48,8 +48,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Measures the figures of `docs/reference/history-storage.md`: `-Dinstances=1000000`. With `-Dhistory=FILE` the
-/// database stays, and the next run searches it again.
+/// Measures the figures of `docs/reference/history-storage.md`: `-Dinstances=1000000`. With
+/// `-Dhistory=FILE` the database stays, and the next run searches it again.
 class PageTimesTest {
   private static final int INSTANCES = Integer.getInteger("instances", 1_000);
   private static final int STUCK = 50;

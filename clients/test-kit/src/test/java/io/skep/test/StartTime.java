@@ -5,7 +5,8 @@ import java.io.InputStream;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// Tells how long tests wait for a broker in a new JVM. `docs/develop/testing.md` says how it is run.
+/// Tells how long tests wait for a broker in a new JVM. `docs/develop/testing.md` says how it is
+/// run.
 final class StartTime {
   private StartTime() {}
 

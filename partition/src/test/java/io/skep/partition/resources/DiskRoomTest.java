@@ -59,7 +59,8 @@ class DiskRoomTest {
     assertTrue(room.isEnoughToProcess());
     assertEquals(2, heard[0]);
     assertEquals(
-        List.of("500 bytes are free on the disk of '/data': commands are accepted again"), told.infos);
+        List.of("500 bytes are free on the disk of '/data': commands are accepted again"),
+        told.infos);
   }
 
   @Test

@@ -6,7 +6,8 @@ import io.skep.domain.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// Writes running instances down and installs them, in the format of `docs/reference/instance-format.md`.
+/// Writes running instances down and installs them, in the format of
+/// `docs/reference/instance-format.md`.
 public interface Transfers {
 
   /// A running root instance with those it has called.

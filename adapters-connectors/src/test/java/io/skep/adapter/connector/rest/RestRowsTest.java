@@ -31,7 +31,8 @@ import org.junit.jupiter.api.TestFactory;
 /// completes.
 ///
 /// All were also run through Camunda's REST connector 8.8.7. It did the same, but for the wording
-/// of messages about inputs, and for what `unlikeCamunda` names: docs/reference/connectors.md says why.
+/// of messages about inputs, and for what `unlikeCamunda` names: docs/reference/connectors.md says
+/// why.
 class RestRowsTest {
   private static final String OF_THE_CLIENT =
       "(?i)(host|connection|user-agent|accept-encoding|content-length):.*";

@@ -1,6 +1,5 @@
 package io.skep.cli.connection;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.Connection;
 import io.skep.api.Credentials;

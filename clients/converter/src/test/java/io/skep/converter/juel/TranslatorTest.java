@@ -64,7 +64,8 @@ class TranslatorTest {
   @Test
   void shouldWriteWhatTheManualSays() throws IOException {
     // given
-    var rows = ROW.matcher(Files.readString(Path.of("../../docs/migrate/convert.md"))).results().toList();
+    var rows =
+        ROW.matcher(Files.readString(Path.of("../../docs/migrate/convert.md"))).results().toList();
 
     // then
     assertTrue(rows.size() > 5, "Expected expressions in the manual");

@@ -1,4 +1,5 @@
-/// Export and import of running process instances, in the format of `docs/reference/instance-format.md`.
+/// Export and import of running process instances, in the format of
+/// `docs/reference/instance-format.md`.
 @NullMarked
 package io.skep.domain.engine.operation.transfer;
 
