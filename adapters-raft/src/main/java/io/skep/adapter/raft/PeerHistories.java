@@ -64,7 +64,7 @@ final class PeerHistories implements Peers {
                   .formatted(foreign));
       case FOUNDED_OVER_DATA ->
           stop(
-              ("brokers %s know this broker with another data directory: it bootstrapped an empty cluster while they were unreachable, or an outdated disk is mounted. Keep their data directories")
+              "brokers %s know this broker with another data directory: it bootstrapped an empty cluster while they were unreachable, or an outdated disk is mounted. Keep their data directories"
                   .formatted(foreign));
     }
   }
