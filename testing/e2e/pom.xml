@@ -87,11 +87,11 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <argLine>${testCompiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+          <!-- Ports needs skep.fork. As a system property variable, the placeholder alone is evaluated to an empty value. -->
+          <argLine>${testCompiler} -Dskep.fork=${surefire.forkNumber} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
           <systemPropertyVariables>
             <skep.home>${project.basedir}/../..</skep.home>
             <skep.compiler>${testCompiler}</skep.compiler>
-            <skep.fork>${surefire.forkNumber}</skep.fork>
             <!-- The client complains at length of connections that the tests break. -->
             <org.slf4j.simpleLogger.defaultLogLevel>off</org.slf4j.simpleLogger.defaultLogLevel>
           </systemPropertyVariables>
