@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /// whatever was answered has.
 final class History {
   private final Set<Long> created = ConcurrentHashMap.newKeySet();
+  private final Set<Long> acknowledgedJobs = ConcurrentHashMap.newKeySet();
   private final Map<Long, Queue<Hold>> holds = new ConcurrentHashMap<>();
   private final Map<Long, Long> missing = new ConcurrentHashMap<>();
   private final Map<Long, Long> finishedJobs = new ConcurrentHashMap<>();
@@ -43,10 +44,12 @@ final class History {
   }
 
   void completed(ActivatedJob job) {
-    if (finishedJobs.put(job.getKey(), job.getProcessInstanceKey()) != null) {
+    // Not by finishedJobs: another worker may record its NOT_FOUND before this answer is recorded.
+    finishedJobs.put(job.getKey(), job.getProcessInstanceKey());
+    if (!acknowledgedJobs.add(job.getKey())) {
       violations.add("job %d was completed twice".formatted(job.getKey()));
     }
-    finishedAtMs.put(job.getKey(), System.currentTimeMillis());
+    finishedAtMs.putIfAbsent(job.getKey(), System.currentTimeMillis());
   }
 
   /// The answer to a completion was lost.
@@ -58,6 +61,7 @@ final class History {
   void missing(ActivatedJob job) {
     if (doubtfulJobs.containsKey(job.getKey())) {
       finishedJobs.putIfAbsent(job.getKey(), job.getProcessInstanceKey());
+      finishedAtMs.putIfAbsent(job.getKey(), System.currentTimeMillis());
     } else {
       missing.put(job.getKey(), job.getProcessInstanceKey());
     }
