@@ -143,7 +143,7 @@ class Camunda8MoveTest {
         run.guessedTokens.add(kind);
       if (outcome.state() == Outcome.State.MOVED)
         run.copies.put(kind, new DrivenInstance(target, outcome.key()));
-      else if (!isUntold(run.state, kind) || !outcome.faults().toString().contains("not told"))
+      else if (!isUntold(run.state, kind) || !outcome.faults().toString().contains("does not report"))
         fail(run, kind, run.state, outcome.faults().toString());
     }
   }

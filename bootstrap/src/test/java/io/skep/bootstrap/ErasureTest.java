@@ -100,10 +100,10 @@ class ErasureTest {
           told.startsWith("0\nWould erase 2 instances\nStill running, and not erased: 1 instance"),
           told);
       assertTrue(
-          unconfirmed.startsWith("2\nErase 2 instances for good? Expected --yes"), unconfirmed);
+          unconfirmed.startsWith("2\nPermanently erase 2 instances? Expected --yes"), unconfirmed);
       String status = api.skep("erase", "--status", "--wait");
       assertTrue(
-          status.startsWith("0\n") && status.contains("is in no file of any broker"), status);
+          status.startsWith("0\n") && status.contains("have been removed from all broker files"), status);
       assertEquals(
           List.of(4, 0, 1),
           counts(begun, "erasedInstances", "runningInstances", "erasedDocuments"));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.config.FreePorts;
 import io.skep.bootstrap.command.ExitCodes;
+import io.skep.cli.CommandNames;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +34,17 @@ class MainTest {
     assertTrue(
         out().matches("(?s).*Skep \\d+\\.\\d+\\.\\d+\\S*, speaks Zeebe 8\\.10\\.0\\R"), out());
     assertEquals("", err());
+  }
+
+  @Test
+  void shouldListEveryCommandInTheHelp() {
+    var missing = new TreeSet<>(CommandNames.all());
+    missing.addAll(CommandNames.OF_THE_PROGRAM);
+
+    assertEquals(ExitCodes.OK, run(Map.of(), "--help"));
+
+    missing.removeIf(name -> out().contains("\n  " + name + " "));
+    assertTrue(missing.isEmpty(), missing.toString());
   }
 
   @Test
@@ -148,7 +161,7 @@ class MainTest {
     // then
     assertEquals(ExitCodes.OK, run(Map.of(), "convert", "--dry-run", good.toString()), out());
     assertEquals(ExitCodes.FAILED, run(Map.of(), "convert", "--dry-run", bad.toString()));
-    assertTrue(out().contains("bad.bpmn:4: error: next: A deployment refuses it: "), out());
+    assertTrue(out().contains("bad.bpmn:4: error: next: Deployment would reject it: "), out());
   }
 
   private int run(Map<String, String> variables, String... arguments) {

@@ -39,29 +39,28 @@ public record CommandLine(Task task, Role role, Path configFile, List<String> se
       """
       Usage: skep COMMAND [--config FILE] [--KEY=VALUE ...]
 
-      Commands:
-        broker            Runs a broker, with a gateway in it unless zeebe.broker.gateway.enable=false
-        gateway           Runs a gateway that serves clients for the brokers it finds
-        config [ROLE]     Shows the configuration of the role (broker if none is given) and where each
-                          value comes from
-        bench [OPTION..]  Puts load on a gateway and measures it; see skep bench --help
+      Server and tools:
+        broker            Runs a broker, with an embedded gateway unless zeebe.broker.gateway.enable=false
+        gateway           Runs a standalone gateway
+        config [ROLE]     Shows the configuration of a broker (default) or gateway, with the source of
+                          each value
+        bench [OPTION..]  Runs a load test against a gateway; see skep bench --help
         restore --backup=ID [--to=DIRECTORY]
-                          Fills a broker's data directory, which has to be empty, from a backup
-        user NAME         Writes a line for the file of users (skep.access.users), see skep user
-        convert FILE..    Converts models of Camunda 7 and Operaton, and says what is left to do
+                          Restores a backup into a broker's empty data directory
+        user NAME         Prints an entry for the users file (skep.access.users); see skep user
         version           Shows the version
+        help [COMMAND]    Shows this help, or the help of a command
 
       %s
 
-      Options:
-        --config FILE     Reads this YAML file; else the one that SKEP_CONFIG names, else
-                          config/skep.yaml if there is one
-        --KEY=VALUE       Sets a key, such as --zeebe.broker.data.directory=/var/lib/skep
-        --help, -h        Shows this
+      Options of broker, gateway, config and restore:
+        --config FILE     Read this YAML file (default: SKEP_CONFIG, or config/skep.yaml if it exists)
+        --KEY=VALUE       Set a configuration key, such as --zeebe.broker.data.directory=/var/lib/skep
+        --help, -h        Show this help
 
-      Every key can be an environment variable as well, such as ZEEBE_BROKER_DATA_DIRECTORY. Environment
-      goes over file, and --KEY=VALUE over both. SKEP_LOG_LEVEL sets what is logged: error, warn, info
-      (the default), debug or trace.
+      You can also set any key as an environment variable, such as ZEEBE_BROKER_DATA_DIRECTORY. Environment
+      variables override the file, and --KEY=VALUE overrides both. SKEP_LOG_LEVEL sets the log level: error,
+      warn, info (default), debug or trace.
       """
           .formatted(CommandNames.HELP.strip());
 

@@ -14,9 +14,9 @@ public final class UserCommand {
   static final String USAGE =
       """
       Usage: skep user NAME [--roles ROLE,..] [--tenants ID,..] >> FILE
-      Writes a line for the file that skep.access.users names. Asks for the password, or reads it from
-      standard input. Roles: look, work, operate, administer; work if none is given. Without tenants it is
-      all of them.
+      Prints an entry for the users file (skep.access.users). Prompts for the password, or reads it from
+      standard input. Roles: look, work (default), operate, administer. Without --tenants, the user has access
+      to all tenants.
       """;
 
   private final PrintStream out;

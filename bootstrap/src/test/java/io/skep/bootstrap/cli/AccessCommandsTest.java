@@ -41,7 +41,7 @@ class AccessCommandsTest {
     String granted = skep.ok("grant mapping-rule:eu message a:b create,read");
     skep.ok("grant user:ada user-task assignee read UPDATE");
 
-    assertEquals("Granted, as authorization ################\n", masked(granted));
+    assertEquals("Created authorization ################\n", masked(granted));
     assertEquals(
         List.of(
             "KEY OWNER TYPE RESOURCE PERMISSIONS",
@@ -91,7 +91,7 @@ class AccessCommandsTest {
         Groups: sales
         Roles: clerk
         No claims were given, so mapping rules, groups and roles that depend on a token's claims are not included.
-        These are about another resource or another permission:
+        These authorizations apply to a different resource or permission:
         KEY               FROM                      TYPE     RESOURCE  PERMISSIONS
         ################  group:sales > role:clerk  MESSAGE  paid      CREATE, READ
         """,
@@ -145,9 +145,9 @@ class AccessCommandsTest {
     Result result = skep.runAs("bob", "cancel " + forbidden + " " + allowed);
 
     assertEquals(1, result.code());
-    assertEquals("Cancelled " + allowed + "\n", result.out());
+    assertEquals("Canceled " + allowed + "\n", result.out());
     assertTrue(
-        result.err().matches(forbidden + ": You may not do that: .*CANCEL.*order.*\n"),
+        result.err().matches(forbidden + ": Permission denied: .*CANCEL.*order.*\n"),
         result::err);
   }
 
@@ -178,9 +178,9 @@ class AccessCommandsTest {
 
     assertTrue(
         both.matches(
-            "As a job: You may not do that: .*UPDATE.*\nAs a task: You may not do that: .*\n"),
+            "As a job: Permission denied: .*UPDATE.*\nAs a task: Permission denied: .*\n"),
         both);
-    assertTrue(asJob.matches("You may not do that: .*UPDATE.*\n"), asJob);
+    assertTrue(asJob.matches("Permission denied: .*UPDATE.*\n"), asJob);
   }
 
   @Test
@@ -192,8 +192,8 @@ class AccessCommandsTest {
 
     String error = skep.runAs("bob", "operations " + key + " --wait").err();
 
-    assertTrue(error.matches("(?s)You may not do that: .*READ.*BATCH.*"), error);
-    assertFalse(error.contains("follows it"), error);
+    assertTrue(error.matches("(?s)Permission denied: .*READ.*BATCH.*"), error);
+    assertFalse(error.contains("to follow it"), error);
   }
 
   @Test

@@ -37,7 +37,7 @@ class BatchCommandsTest {
   }
 
   private void assertNoOperation() {
-    assertEquals("There are no operations\n", skep.ok("operations"));
+    assertEquals("No batch operations\n", skep.ok("operations"));
   }
 
   @Test
@@ -57,7 +57,7 @@ class BatchCommandsTest {
     assertEquals(List.of("Cancel 3 instances? [y/N] "), skep.shell.questions);
     assertEquals(
         List.of(
-            "Began operation %s. It goes on without this command: see 'skep operations %s'"
+            "Started operation %s. It continues in the background: see 'skep operations %s'"
                 .formatted(key, key),
             "running: 1 of 3 done"),
         lines.subList(0, 2));
@@ -125,7 +125,7 @@ class BatchCommandsTest {
     skep.fails(line);
 
     assertEquals(
-        "Began batch " + skep.single("operations", "batchOperationKey") + "\n", result.out());
+        "Started batch operation " + skep.single("operations", "batchOperationKey") + "\n", result.out());
     assertContains("version is 1", result.err());
   }
 
@@ -246,7 +246,7 @@ class BatchCommandsTest {
     skep.start("parent");
 
     assertContains("Retry all incidents of 2 instances?", skep.run("retry --all").err());
-    assertContains("It has failed again in 2 instances", skep.fails("retry --all -y"));
+    assertContains("The retry failed in 2 instances", skep.fails("retry --all -y"));
   }
 
   @ParameterizedTest

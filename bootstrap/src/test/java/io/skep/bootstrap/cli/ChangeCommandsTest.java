@@ -47,6 +47,17 @@ class ChangeCommandsTest {
   }
 
   @Test
+  void shouldSuggestAMappingForAnUnmappedElement() {
+    skep.deploy(process("order", task("ship")));
+    String key = skep.start("order");
+    skep.deploy(process("order", task("send")));
+
+    assertContains("--map SOURCE=TARGET", skep.fails("migrate " + key));
+    assertContains(
+        "--map SOURCE=TARGET", skep.run("migrate --process order --version 1 --dry-run").err());
+  }
+
+  @Test
   void shouldShowTheEffectsOfADryRunAndChangeNothing() {
     skep.deploy(process("order", task("ship")));
     String key = skep.start("order");
@@ -94,17 +105,17 @@ class ChangeCommandsTest {
 
     assertEquals(1, result.code());
     for (String key : refused) assertContains(key, result.out());
-    assertContains("2 of 3 instances would be refused", result.err());
+    assertContains("2 of 3 instances would be rejected", result.err());
     assertContains("tenant is \"<default>\"", result.err());
     assertEquals(
         """
-        Of 3 instances 1 would be changed: 0 completed, 0 terminated, 0 with a new incident.
+        Of 3 instances, 1 would be changed: 0 completed, 0 terminated, 0 with a new incident.
         WHAT     WOULD BE    COUNT
         element  activated   1
         element  terminated  1
         job      created     1
         job      canceled    1
-        2 refused, such as ################, ################: Expected to modify instance of process 'order' but it contains one or more activate instructions with an element that could not be found: 'ship'
+        2 rejected, such as ################, ################: Expected to modify instance of process 'order' but it contains one or more activate instructions with an element that could not be found: 'ship'
         Nothing was changed.
         """,
         masked(result.out()));

@@ -56,7 +56,7 @@ class ClusterCommandsTest {
     assertContains("1          COMPLETED  12,345  45   0       ", skep.ok("backups 7"));
 
     assertEquals("Deleted backup 7\n", skep.ok("backups 7 --delete"));
-    assertEquals("There are no backups: skep backup takes one\n", skep.ok("backups"));
+    assertEquals("No backups yet. Run 'skep backup' to take one\n", skep.ok("backups"));
 
     // Here, because the ids of backups must grow.
     skep.proxy.once("GET /actuator/backups/8", skep.patched("{'state':'FAILED'}"));
@@ -108,7 +108,7 @@ class ClusterCommandsTest {
     Result result = change.join();
     assertEquals(1, result.code());
     assertContains("Step 1 of", result.out());
-    assertContains("but it was cancelled", result.err());
+    assertContains("but it was canceled", result.err());
   }
 
   @Test

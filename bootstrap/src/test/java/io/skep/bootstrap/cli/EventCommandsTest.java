@@ -43,13 +43,13 @@ class EventCommandsTest {
 
     assertEquals(
         """
-        DUE                  TYPE         PROCESS  ELEMENT  INSTANCE  FIRES           KEY
-        2100-01-02 03:04:05  START_EVENT  order    night              for ever (P1D)  ################
+        DUE                  TYPE         PROCESS  ELEMENT  INSTANCE  FIRES               KEY
+        2100-01-02 03:04:05  START_EVENT  order    night              indefinitely (P1D)  ################
         """,
         masked(skep.ok("timers order --type start_event")));
 
     assertEquals("Paused the start timers of order\n", skep.ok("start-timers pause order"));
-    assertContains("for ever (P1D), when resumed", skep.ok("timers order"));
+    assertContains("indefinitely (P1D), when resumed", skep.ok("timers order"));
 
     assertEquals(
         "Resumed the start timers of order\n", skep.ok("start-timers resume order --catch-up"));
@@ -123,13 +123,13 @@ class EventCommandsTest {
     assertEquals(
         """
         Message 'paid%' with correlation key 'a', published ####-##-## ##:##:##: KEPT
-        Nearest is 'wait' of 'order' in instance ################
+        The closest match is 'wait' of 'order' in instance ################
           The names differ in spelling: the message is named 'paid%', but the subscription expects 'paid'.
         """,
         masked(out));
     assertEquals(
         List.of(
-            "MESSAGE NAME CORRELATION KEY ID STATE PUBLISHED KEPT UNTIL",
+            "MESSAGE NAME CORRELATION KEY ID STATE PUBLISHED BUFFERED UNTIL",
             "################ paid% a first KEPT ####-##-## ##:##:## ####-##-## ##:##:##"),
         rows(skep.ok("messages")));
   }
@@ -142,7 +142,7 @@ class EventCommandsTest {
     String instance = skep.start("order -s id=k");
 
     assertEquals(
-        "Instance " + instance + " has the business id A-1\n",
+        "Instance " + instance + " has the business ID A-1\n",
         skep.ok("business-id " + instance + " A-1"));
     skep.ok("publish paid --key k --keep 3600 --business-id B-1 -s from=B");
     skep.ok("publish paid --key k --keep 3600 --business-id A-1 -s from=A");

@@ -53,8 +53,8 @@ class InspectionCommandsTest {
         """
         order, version 1: active since ####-##-## ##:##:##
 
-        WAITS AT  FOR                           SINCE                KEY
-        pay       job pay, which no worker has  ####-##-## ##:##:##  ################
+        WAITS AT  FOR                                   SINCE                KEY
+        pay       job pay, not activated by any worker  ####-##-## ##:##:##  ################
         """,
         masked(skep.ok("instance " + startOrder())));
   }
@@ -73,8 +73,8 @@ class InspectionCommandsTest {
         """
         order, version 1: active since ####-##-## ##:##:##
 
-        WAITS AT  FOR                                SINCE                KEY
-        order     job clean-up, which no worker has  ####-##-## ##:##:##  ################
+        WAITS AT  FOR                                        SINCE                KEY
+        order     job clean-up, not activated by any worker  ####-##-## ##:##:##  ################
         """,
         masked(skep.ok("instance " + skep.start("order"))));
   }
@@ -184,14 +184,14 @@ class InspectionCommandsTest {
           assertContains("  message paid with key a  ", out);
           assertEquals(
               """
-        ALSO MOVED BY                                   AT         ON
-        the time 2100-01-03 00:00:00, and 2 times more  late       pay
-        message stop with key a                         withdrawn  order
-        signal halt                                     halted     pay
-        condition =a > 1                                large      order
+        OTHER TRIGGER                                      AT         ON
+        timer, due 2100-01-03 00:00:00, then 2 more times  late       pay
+        message stop with key a                            withdrawn  order
+        signal halt                                        halted     pay
+        condition =a > 1                                   large      order
 
         """,
-              out.substring(out.indexOf("ALSO"), out.indexOf("VARIABLE")));
+              out.substring(out.indexOf("OTHER TRIGGER"), out.indexOf("VARIABLE")));
         });
   }
 
@@ -209,8 +209,8 @@ class InspectionCommandsTest {
 
     String out = skep.ok("instance " + skep.start("order -s id=a"));
 
-    assertContains("the time 2100-01-01 00:00:00", out);
-    assertFalse(out.contains("ALSO MOVED BY"), out);
+    assertContains("timer, due 2100-01-01 00:00:00", out);
+    assertFalse(out.contains("OTHER TRIGGER"), out);
   }
 
   @Test
@@ -223,7 +223,7 @@ class InspectionCommandsTest {
             catchEvent("large", condition("=x > 1"))));
     String key = skep.start("order -s x=0");
 
-    assertWaitsFor("the time 2100-01-01 00:00:00", key);
+    assertWaitsFor("timer, due 2100-01-01 00:00:00", key);
     skep.ok("fire " + skep.single("timers", "timerKey"));
     assertWaitsFor("signal halt", key);
     assertEquals("Broadcast ################\n", masked(skep.ok("broadcast halt")));
@@ -238,7 +238,7 @@ class InspectionCommandsTest {
     assertWaitsFor("job pay, which worker ada did not finish in time", key);
 
     eventually(() -> assertEquals(1, skep.activate("pay", "'timeout':3600000").size()));
-    assertWaitsFor("job pay, which worker ada has", key);
+    assertWaitsFor("job pay, activated by worker ada", key);
   }
 
   @ParameterizedTest
@@ -253,7 +253,7 @@ class InspectionCommandsTest {
   void shouldSayHowAnActivatedJobFailed(String options, String description) {
     String key = startOrder();
     String job = skep.activate("pay", "'timeout':3600000").get(0).get("jobKey").asText();
-    assertWaitsFor("job pay, which worker ada has", key);
+    assertWaitsFor("job pay, activated by worker ada", key);
 
     skep.ok("fail " + job + " " + options);
 
@@ -301,7 +301,7 @@ class InspectionCommandsTest {
     assertEquals(
         """
         TIME                 WHAT       NAME              DETAILS
-        2020-01-01 00:00:00  instance   order             started; it has version 1
+        2020-01-01 00:00:00  instance   order             started with version 1
                              variable   a                 1
         2020-01-01 00:00:00  element    start             start event, completed
         2020-01-01 00:00:00  element    pay               service task, completed after 1 min 5 s

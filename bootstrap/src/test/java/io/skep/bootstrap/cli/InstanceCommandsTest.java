@@ -91,7 +91,7 @@ class InstanceCommandsTest {
     String key = skep.start("order -b A-1 --tag web --tag new");
 
     assertEquals(
-        List.of("Business id: A-1", "Tags: web, new"),
+        List.of("Business ID: A-1", "Tags: web, new"),
         rows(skep.ok("instance " + key)).subList(1, 3));
   }
 
@@ -109,7 +109,7 @@ class InstanceCommandsTest {
         ################  order    1        ACTIVE            ####-##-## ##:##:##         A-1
         """,
         masked(skep.ok(line + "2020-01-31")));
-    assertEquals("There are no such instances\n", skep.ok(line + "2100-01-31"));
+    assertEquals("No matching instances\n", skep.ok(line + "2100-01-31"));
     assertEquals("2 of 3; --limit shows more", rows(skep.ok("instances --limit 2")).getLast());
   }
 
@@ -122,7 +122,7 @@ class InstanceCommandsTest {
     Result result = skep.run("cancel " + ended + " " + active);
 
     assertEquals(1, result.code());
-    assertEquals("Cancelled " + active + "\n", result.out());
+    assertEquals("Canceled " + active + "\n", result.out());
     assertContains("there is none with " + ended + ".", result.err());
     assertEquals(List.of("TERMINATED", "TERMINATED"), skep.list("instances --state all", "state"));
   }
@@ -141,7 +141,7 @@ class InstanceCommandsTest {
         """,
         masked(skep.fails("cancel " + child)));
     assertContains("Called by instance " + parent, skep.ok("instance " + child));
-    assertContains("the instance that it has called", skep.ok("instance " + parent));
+    assertContains("its child instance", skep.ok("instance " + parent));
   }
 
   @Test
@@ -149,7 +149,7 @@ class InstanceCommandsTest {
     String key = skep.start("order");
 
     assertEquals("Suspended " + key + "\n", skep.ok("suspend " + key));
-    assertContains("Nothing moves it before 'skep resume " + key + "'", skep.ok("instance " + key));
+    assertContains("Suspended. Run 'skep resume " + key + "'", skep.ok("instance " + key));
 
     assertEquals("Resumed " + key + "\n", skep.ok("resume " + key));
     assertEquals("ACTIVE", skep.single("instances --state all", "state"));
@@ -192,7 +192,7 @@ class InstanceCommandsTest {
         List.of("Erased 1 instance and 0 documents, by operation ################", kept),
         erased.subList(0, 2));
     assertEquals(running, skep.single("instances --state all", "processInstanceKey"));
-    assertContains("No backup has them", skep.ok("erase --status"));
+    assertContains("No backup contains them", skep.ok("erase --status"));
   }
 
   @Test

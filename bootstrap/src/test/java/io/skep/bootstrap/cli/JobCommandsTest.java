@@ -48,7 +48,7 @@ class JobCommandsTest {
     assertEquals(job, skep.single("jobs --type pa*", "jobKey"));
     assertEquals(
         """
-        KEY               TYPE  STATE      RETRIES  WORKER  ELEMENT  INSTANCE          ERROR  NEXT TRY
+        KEY               TYPE  STATE      RETRIES  WORKER  ELEMENT  INSTANCE          ERROR  NEXT RETRY
         ################  ship  CREATED    3                ship     ################
         ################  pay   COMPLETED  3                pay      ################
         """,
@@ -96,7 +96,7 @@ class JobCommandsTest {
     assertEquals(
         List.of(
             "Job ################ of type pay at pay in instance ################: failed, 2 retries left",
-            "Next try at ####-##-## ##:##:##",
+            "Next retry at ####-##-## ##:##:##",
             "",
             "FAILURE TIME RETRIES ERROR"),
         lines.subList(0, 4));
@@ -109,7 +109,7 @@ class JobCommandsTest {
             Instant.parse(failed.get("failures").findValuesAsText("time").getLast()),
             Instant.parse(failed.get("nextRetryTime").asText())));
 
-    assertEquals("Job " + job + " waits for a worker\n", skep.ok("job " + job + " --retry-now"));
+    assertEquals("Job " + job + " is waiting for a worker\n", skep.ok("job " + job + " --retry-now"));
     assertEquals(1, skep.activate("pay", "'timeout':3600000").size());
   }
 
@@ -129,11 +129,11 @@ class JobCommandsTest {
     String incident = failWithIncident();
 
     assertEquals(
-        "Tried pay again in instance " + instance + "\n",
+        "Retried pay in instance " + instance + "\n",
         skep.ok("retry " + incident + " --retries 2"));
 
     assertEquals("2", skep.single("jobs", "retries"));
-    assertEquals("There are no incidents\n", skep.ok("incidents"));
+    assertEquals("No incidents\n", skep.ok("incidents"));
   }
 
   @Test
@@ -146,7 +146,7 @@ class JobCommandsTest {
     String error = skep.fails("retry " + skep.single("incidents", "incidentKey"));
 
     assertEquals(
-        "It has failed again, incident %s: %s\n"
+        "The retry failed with incident %s: %s\n"
             .formatted(
                 skep.single("incidents", "incidentKey"), skep.single("incidents", "errorMessage")),
         error);

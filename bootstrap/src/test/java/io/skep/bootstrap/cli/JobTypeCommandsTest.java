@@ -60,7 +60,7 @@ class JobTypeCommandsTest {
           assertEquals(
               List.of(
                   "TYPE TENANT STATE LIMIT ACTIVE IN PERIOD WAITING",
-                  "pay eu at its limit 1 at once, 100 in 1h, in turn by customer 1 1 2",
+                  "pay eu at its limit 1 at once, 100 in 1h, round-robin by customer 1 1 2",
                   "ship eu paused 0",
                   "The jobs of process other (eu) are paused"),
               rows(skep.ok("limit")));
@@ -122,15 +122,15 @@ class JobTypeCommandsTest {
         "TYPE BACKLOG OLDEST ACTIVE INCIDENTS DONE/MIN FAILED WORKERS LAST SEEN", lines.getFirst());
     assertTrue(lines.get(1).matches("a&b 2 \\d+ (s|min) 0 0 0.3 0"), lines::toString);
     assertEquals(
-        "Nobody asks for 'a&b'; the nearest type that somebody asks for is 'A&B (eu)'",
+        "No worker for 'a&b'; the closest job type with a worker is 'A&B (eu)'",
         lines.getLast());
     assertEquals(
-        List.of("WORKER TYPE ASKS BY OPEN LAST SEEN", "ada A&B (eu) POLL 0 ####-##-## ##:##:##"),
+        List.of("WORKER TYPE MODE OPEN LAST SEEN", "ada A&B (eu) POLL 0 ####-##-## ##:##:##"),
         rows(skep.ok("workers A&B")).subList(3, 5));
 
     skep.proxy.on("GET /v2/workers", skep.patched("{'isComplete':false}"));
     assertEquals(
-        "Not all workers are known: there are too many, or a broker is away",
+        "The list of workers is incomplete: there are too many, or a broker is unreachable",
         rows(skep.ok("workers a&b")).getLast());
   }
 

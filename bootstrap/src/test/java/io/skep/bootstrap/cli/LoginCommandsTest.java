@@ -152,7 +152,7 @@ class LoginCommandsTest {
     provider.once(TOKEN, json(400, "{'error':'invalid_grant'}"));
     refuseOnce();
 
-    assertContains("has ended. Run 'skep login' again", skep.fails("status"));
+    assertContains("has expired. Run 'skep login' again", skep.fails("status"));
   }
 
   @Test
@@ -161,7 +161,7 @@ class LoginCommandsTest {
     provider.once(TOKEN, json(200, "{'access_token':'unsigned','expires_in':3600}"));
 
     assertContains("access_denied", skep.fails("login"));
-    assertContains("does not take your credentials: Expected", skep.fails("login"));
+    assertContains("rejected your credentials: Expected", skep.fails("login"));
 
     assertEquals("Bearer unsigned", skep.proxy.sent(ME).getFirst().authorization());
     assertFalse(Files.exists(file()));

@@ -61,7 +61,7 @@ class StatisticsCommandsTest {
     assertEquals(
         """
         From 2020-02-29 00:00:00 to 2020-03-02 00:00:00 UTC
-        The history has a gap in this period: what ended in it is not counted
+        The history has a gap in this period. Instances that ended during the gap are not counted
         The history has no instance that ended before 2020-03-01 12:00:00
 
         VERSION  COMPLETED  CANCELED  ACTIVE  INCIDENTS  MEDIAN  P95     MAX

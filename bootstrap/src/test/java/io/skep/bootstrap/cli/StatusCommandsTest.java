@@ -46,8 +46,8 @@ class StatusCommandsTest {
         () ->
             assertLinesMatch(
                 List.of(
-                    "1 brokers, 3 partitions, 1 replicas of each, version " + version,
-                    "BROKER ADDRESS VERSION LEADS FOLLOWS NOT WELL",
+                    "1 broker, 3 partitions, replication factor 1, compatible with Zeebe " + version,
+                    "BROKER ADDRESS VERSION LEADS FOLLOWS UNHEALTHY",
                     "0 127.0.0.1:\\d+ \\S+ 1 2 3"),
                 rows(skep.ok("status"))));
     eventually(
@@ -116,7 +116,7 @@ class StatusCommandsTest {
 
     assertEquals(
         """
-        The cluster is not healthy
+        The cluster is unhealthy
 
         BROKER  HEALTH   ADDRESS  VERSION
         0       HEALTHY  a:1      1

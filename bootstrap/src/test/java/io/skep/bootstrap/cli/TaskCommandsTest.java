@@ -81,7 +81,7 @@ class TaskCommandsTest {
         Approve: COMPLETED
           Process       order
           Instance      ################
-          Business id   A-1
+          Business ID   A-1
           Groups        sales
           Priority      50
           Created       ####-##-## ##:##:##
@@ -103,11 +103,11 @@ class TaskCommandsTest {
 
   @Test
   void shouldAssignClaimAndUnassign() {
-    assertEquals("bob has it\n", skep.ok("assign " + task + " bob"));
+    assertEquals("Assigned to bob\n", skep.ok("assign " + task + " bob"));
     assertEquals("bob", field("assignee"));
 
     assertContains("assigned", skep.fails("claim " + task + " ada"));
-    assertEquals("ada has it\n", skep.ok("claim " + task + " ada --force"));
+    assertEquals("Assigned to ada\n", skep.ok("claim " + task + " ada --force"));
     assertEquals("ada", field("assignee"));
 
     assertEquals("Unassigned\n", skep.ok("unassign " + task));
@@ -136,7 +136,7 @@ class TaskCommandsTest {
     skep.proxy.refuse("POST /v2/user-tasks/*/assignment", 404, "no such user task");
 
     assertContains(
-        job + " is a job and stays as its model says", skep.fails("claim " + job + " bob"));
+        job + " is job-based", skep.fails("claim " + job + " bob"));
   }
 
   @Test

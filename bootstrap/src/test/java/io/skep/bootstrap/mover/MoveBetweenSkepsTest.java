@@ -303,7 +303,7 @@ class MoveBetweenSkepsTest {
 
     // when, then
     Files.writeString(file, before);
-    type("import " + file).expect(1, "line 3", "It is cut");
+    type("import " + file).expect(1, "line 3", "The file is truncated");
     Files.writeString(file, before + rest.replaceFirst("\"a\"", "\"b\""));
     type("import " + file).expect(1, "line 3", "$.children[0].elementId");
     assertEquals(List.of(), here.versions("faulty"));

@@ -106,7 +106,7 @@ class TenantDocumentsTest {
     importing(file);
 
     // then
-    assertTrue(tried.contains("since another tenant has its id"), tried);
+    assertTrue(tried.contains("because another tenant uses its original ID"), tried);
     assertEquals(List.of("blue"), readers(idOf("both", "blue")));
     assertEquals(List.of("green"), readers(idOf("both", "green")));
   }
@@ -138,7 +138,7 @@ class TenantDocumentsTest {
 
     String printed = importing(export("other", "another text", "blue"));
 
-    assertTrue(printed.contains("one with other content has that id here"), printed);
+    assertTrue(printed.contains("a document with different content already has that ID"), printed);
   }
 
   @Test
@@ -167,7 +167,7 @@ class TenantDocumentsTest {
     String printed = skep(List.of("export", key, "-o", file.toString()));
 
     // then
-    assertTrue(printed.contains("which is not there"), printed);
+    assertTrue(printed.contains("which does not exist"), printed);
     assertFalse(Files.readString(file).contains("{\"document\":"));
   }
 

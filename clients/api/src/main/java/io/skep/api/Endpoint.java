@@ -131,17 +131,17 @@ public final class Endpoint implements Search.Client, AutoCloseable {
     if (response.isSuccess()) return response;
     if (response.status() != 401) throw new Refusal(response);
     throw new ClientException.Unavailable(
-        "Expected %s to take the credentials, but %s. %s"
-            .formatted(base(), response.hadCredentials() ? "it does not" : "there are none", hint),
+        "Expected %s to accept the credentials, but %s. %s"
+            .formatted(base(), response.hadCredentials() ? "it rejected them" : "there are none", hint),
         new Refusal(response));
   }
 
   private ClientException unreachable(IOException failure) {
     String reason =
         switch (failure) {
-          case ConnectException _ -> "nobody answers there";
+          case ConnectException _ -> "it is unreachable";
           case SSLHandshakeException _ ->
-              "TLS failed: %s. SKEP_SOURCE_CA_CERTIFICATE names the certificate of a source's own authority"
+              "TLS failed: %s. If the source uses a private certificate authority, set SKEP_SOURCE_CA_CERTIFICATE"
                   .formatted(failure.getMessage());
           default -> "the connection failed: " + failure.getMessage();
         };

@@ -79,43 +79,90 @@ public final class CommandNames {
   /// The part of `skep --help` that describes these commands.
   public static final String HELP =
       """
-      Work with processes, over the REST API of a gateway (--address URL, else http://127.0.0.1:8080):
+      Models:
         deploy FILE..     Deploys processes, decisions and forms
+        processes         Lists deployed processes
+        resources         Lists or downloads deployed files
+        evaluate INPUT    Evaluates a decision or a FEEL expression
+        decisions         Lists decision evaluations
+
+      Process instances:
         start PROCESS     Starts an instance
         instances         Lists instances
-        instance KEY      Shows one: what it waits for, its incidents and variables
-        set KEY           Sets variables; business-id KEY ID gives it a business id
-        history KEY       Shows what has happened in it, in order
-        cancel KEY..      Cancels instances; likewise suspend, resume, and delete for those that have ended
-        operations        Lists and steers what acts on many instances: cancel, suspend, resume, delete,
-                          retry, migrate and modify take a filter in place of keys
-        fail KEY          Fails a job, or has it throw a BPMN error
-        evaluate WHAT     Evaluates a decision or a FEEL expression; decisions lists evaluations
-        migrate KEY       Has an instance go on by another version; --dry-run tells what would happen
-        modify KEY        Moves, activates and terminates elements; likewise
-        export [KEY..]    Writes running instances with their models to a file
-        import FILE       Installs them; --from takes them from another Skep, Camunda 8, Camunda 7 or Operaton
-        jobs, incidents   List jobs and what went wrong
-        workers           Lists job types with their backlog, and who asks for them
-        limit [TYPE]      Lists or sets limits of job types; pause-jobs and resume-jobs hold jobs back
-        messages          Lists published messages; --why KEY tells why one met nobody
-        timers            Lists timers that are set
-        audit             Lists who changed what and when, and who was refused
-        retry KEY         Tries again what went wrong
-        publish MESSAGE   Publishes a message; broadcast SIGNAL broadcasts a signal
-        tasks             Lists tasks for people; claim KEY USER and complete KEY work on them
-        task KEY          Shows a task, or changes its dates; assign KEY USER and unassign KEY
-        processes         Lists what is deployed
-        resources         Lists deployed files with time and author, or downloads one
-        durations PROCESS Shows how long instances and elements take; throughput, how many there are
-        status            Shows brokers and partitions; cluster tells how they, exporters and backups are
-        backup [ID]       Takes a backup, over the Monitoring API of a broker (--monitoring URL, else
-                          http://127.0.0.1:9600); backups lists them
-        scale             Adds and removes brokers, replicas and partitions, likewise
-        reset-time        Sets the time of partitions back after a wrong clock, likewise
-        login, logout     Sign in at the identity provider, and out again
-        completion        Writes a script for the shell, to complete these names
-      Each of these tells more with --help.
+        instance KEY      Shows an instance with its incidents, wait states and variables
+        history KEY       Shows the timeline of an instance
+        set KEY           Sets variables
+        business-id KEY ID
+                          Assigns a business ID
+        incidents         Lists incidents
+        retry KEY         Resolves an incident and retries the failed step
+        cancel KEY..      Cancels instances
+        suspend KEY..     Suspends instances
+        resume KEY..      Resumes suspended instances
+        migrate KEY       Migrates an instance to another version or process
+        modify KEY        Moves tokens, and activates and terminates elements
+        restart KEY..     Restarts finished instances
+        delete KEY..      Deletes finished instances from the history
+        erase KEY..       Erases finished instances from the history and from all files
+        operations        Lists and controls batch operations, which use a filter instead of keys
+        durations PROCESS Shows the durations of instances and elements
+        throughput        Shows the number of instances and incidents over time
+
+      Jobs and user tasks:
+        jobs              Lists jobs
+        job KEY           Shows a job, or ends its backoff
+        complete KEY      Completes a job or a user task
+        fail KEY          Fails a job, or throws a BPMN error for it
+        workers           Lists job types with their backlog and workers
+        limit [TYPE]      Lists or sets job limits
+        retry-policy [TYPE]
+                          Lists or sets retry policies
+        pause-jobs        Pauses job activation for a job type or a process
+        resume-jobs       Resumes job activation
+        tasks             Lists user tasks
+        task KEY          Shows a user task, or changes its dates or priority
+        claim KEY USER    Assigns an unassigned user task
+        assign KEY USER   Assigns a user task, replacing any current assignee
+        unassign KEY      Removes the assignee of a user task
+
+      Messages, signals and timers:
+        publish MESSAGE   Publishes a message
+        messages          Lists published messages, or explains why one was not correlated
+        broadcast SIGNAL  Broadcasts a signal
+        timers            Lists scheduled timers
+        fire KEY          Fires a timer now
+        reschedule KEY    Changes the due date of a timer
+        start-timers      Pauses or resumes the timer start events of a process
+
+      Access:
+        login             Signs in at the identity provider
+        logout            Signs out
+        directory         Lists users, groups, roles and other identity data
+        member            Adds a member to a group, role or tenant, or removes one
+        grant             Grants permissions
+        revoke KEY        Deletes an authorization
+        why OWNER         Explains an owner's permissions
+        audit             Lists audit log entries
+
+      Moving between engines:
+        convert FILE..    Converts Camunda 7 and Operaton models
+        export [KEY..]    Exports running instances and their models to a file
+        import FILE       Imports instances from a file, Skep, Camunda 8, Camunda 7 or Operaton
+
+      Cluster:
+        status            Shows brokers and partitions
+        cluster           Shows the health of brokers, partitions, exporters and backups
+        backup [ID]       Takes a backup
+        backups           Lists, checks or deletes backups
+        scale             Adds and removes brokers, replicas and partitions
+        reset-time        Resets partition time after a wrong clock
+
+      Shell:
+        completion        Prints a completion script for bash and zsh
+
+      Client commands use a gateway's REST API (--address URL, default http://127.0.0.1:8080). The commands
+      backup, backups, scale and reset-time use a broker's Monitoring API (--monitoring URL, default
+      http://127.0.0.1:9600). Run 'skep COMMAND --help' for the options of a client command.
       """;
 
   /// Those that the program around [Terminal] takes.

@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "completion",
     description = {
-      "Writes a script by which bash and zsh complete these commands:",
+      "Prints a completion script for bash and zsh. To load it, run:",
       "  source <(skep completion)"
     })
 final class Completion implements Runnable {

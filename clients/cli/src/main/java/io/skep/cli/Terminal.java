@@ -26,7 +26,7 @@ import picocli.CommandLine.ScopeType;
 /// any gateway will do.
 @Command(
     name = "skep",
-    description = "Deploys processes, starts them, shows what they wait for, and repairs them.",
+    description = "Deploys, starts, inspects and repairs processes.",
     synopsisSubcommandLabel = "COMMAND")
 public final class Terminal {
   /// The server refused, or was not there.
@@ -39,7 +39,7 @@ public final class Terminal {
       names = {"--help", "-h"},
       usageHelp = true,
       scope = ScopeType.INHERIT,
-      description = "Shows this")
+      description = "Show this help")
   @SuppressWarnings("unused") // The library acts on it.
   private boolean help;
 

@@ -32,29 +32,29 @@ class ArgumentsTest {
           start order -v {                       | Expected variables as a JSON object
           start order -v @/not/there             | Expected variables in '/not/there'
           start order -s =1                      | Expected NAME=VALUE
-          set 5                                  | Expected what to set
+          set 5                                  | Expected variables to set
           cancel five                            | Expected a whole number
           cancel -y --tag a --incidents=         | Expected true or false after --incidents=
           instance a^b                           | expected a whole number
-          start a --process-version 0            | Expected a version from 1 on
+          start a --process-version 0            | Expected a version of 1 or higher
           instnces                               | Did you mean: skep instances
           deploy /not/there                      | read '/not/there', but there is no such file
           status --address ftp://x               | Expected an address such as
-          task 7 --due Friday                    | Expected --due to be a time, but it is 'Friday'
+          task 7 --due Friday                    | Expected --due to be a time, but got 'Friday'
           throughput --last=week                 | Expected --last such as
           throughput --every=0s                  | Expected --every such as
           throughput --from=monday               | Expected --from such as
-          throughput --version=1                 | Expected a process beside --version
+          throughput --version=1                 | Expected a process ID with --version
           throughput --from=2026-01-01 --last=1d | Expected either
           import                                 | Expected one file, or --from
-          import http://127.0.0.1                | Say by --from
+          import http://127.0.0.1                | Specify the type of source
           import --from nothing x                | Expected one of skep
           import --from skep x --suspend-source --delete-source | but got both
           import f --process=                    | one is empty
           import f --allow-gaps                  | Expected --allow-gaps with --from records
           import --from skep x --index-prefix z  | with --from elasticsearch
           export 1 --process p                   | but got both
-          export --state completed               | instances that run
+          export --state completed               | running instances
           """)
   void shouldSayWhatIsWrong(String line, String message) {
     String error = errorOf(line);

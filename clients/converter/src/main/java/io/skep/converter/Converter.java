@@ -100,7 +100,7 @@ public final class Converter {
     try {
       return read(resource, neighbours);
     } catch (UnreadableException e) {
-      return failed(resource, e.line(), String.valueOf(e.getMessage()), "Repair the file.");
+      return failed(resource, e.line(), String.valueOf(e.getMessage()), "Fix the file.");
     } catch (UntranslatableException e) {
       return failed(
           resource, 0, "An expression cannot be written: " + e.getMessage(), "Shorten it.");
@@ -147,9 +147,9 @@ public final class Converter {
               Severity.REVIEW,
               "",
               1,
-              "The file is not in the encoding that it claims, and was read as %s."
+              "The file is not in its declared encoding, and was read as %s."
                   .formatted(decoded.guess()),
-              "Check the letters beyond ASCII in the result."));
+              "Check non-ASCII characters in the result."));
     }
     return new Conversion(result, isChanged, forms, report.findings(), messages);
   }

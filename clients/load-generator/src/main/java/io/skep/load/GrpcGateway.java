@@ -109,7 +109,7 @@ final class GrpcGateway extends Gateway {
           .deployResource(DeployResourceRequest.newBuilder().addResources(resource).build());
     } catch (StatusRuntimeException e) {
       throw new GatewayException(
-          "Expected %s to take %s, but %s".formatted(target.address(), name, reason(e)));
+          "Expected %s to accept %s, but %s".formatted(target.address(), name, reason(e)));
     }
   }
 

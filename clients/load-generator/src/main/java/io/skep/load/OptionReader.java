@@ -75,7 +75,7 @@ final class OptionReader {
             "Expected a value after %s, but there is nothing".formatted(argument));
       }
       if (given.put(name, value) != null) {
-        throw new UsageException("Expected %s once, but it is there twice".formatted(name));
+        throw new UsageException("Expected %s once, but got it twice".formatted(name));
       }
     }
   }
@@ -129,14 +129,14 @@ final class OptionReader {
     boolean isGiven = given.containsKey("--rest-address");
     if (isGiven && !isApart) {
       throw new UsageException(
-          "Expected --rest-address with realistic by grpc, but this is %s by %s. Use --address"
+          "Expected --rest-address only with the realistic scenario over grpc, but this is %s over %s. Use --address"
               .formatted(scenario.text(), target.protocol().text()));
     }
     if (!isApart) return scenario == Scenario.REALISTIC ? target : null;
     // At the usual port there may be another server, with tasks of the same keys.
     if (!isGiven && given.containsKey("--address")) {
       throw new UsageException(
-          "Expected --rest-address beside --address, as gRPC cannot complete the user task of realistic, but there is none");
+          "Expected --rest-address with --address, because gRPC cannot complete the user task of the realistic scenario");
     }
     return target(Protocol.REST, "--rest-address", Options.DEFAULT_REST_CONNECTIONS);
   }
@@ -159,7 +159,7 @@ final class OptionReader {
     Path ca = file("--ca");
     if (ca != null && !Files.isReadable(ca)) {
       throw new UsageException(
-          "Expected a PEM file at --ca %s, but none can be read there".formatted(ca));
+          "Expected a PEM file at --ca %s, but it cannot be read".formatted(ca));
     }
     return new Target(
         protocol, host, port, connections, ca != null || tls.equals("true"), ca, user());
@@ -185,7 +185,7 @@ final class OptionReader {
     }
     if (!(perSecond >= 0.01 && perSecond <= 1_000_000)) {
       throw new UsageException(
-          "Expected operations a second, 0.01 to 1000000, for --rate, but got '%s'"
+          "Expected operations per second, 0.01 to 1000000, for --rate, but got '%s'"
               .formatted(rate));
     }
     return new Pace.Open(

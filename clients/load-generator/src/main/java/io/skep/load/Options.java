@@ -72,44 +72,44 @@ record Options(
       """
       Usage: skep bench [OPTION VALUE ...]
 
-      Puts load on a gateway that speaks the Zeebe protocol, and measures it.
+      Runs a load test against a gateway that supports the Zeebe protocol. Defaults are in parentheses.
 
-        --scenario NAME       create     create an instance that waits at a task which nobody works on;
-                                         the instances stay
-                              task       create an instance, get its job, complete it (the default);
+        --scenario NAME       create     create an instance that waits at a task without a worker;
+                                         the instances remain active
+                              task       create an instance, activate its job, complete it (the default);
                                          latency is from the creation to the job's completion
-                              result     create an instance that decides by a FEEL condition, with result
-                              ten-tasks  as task, with ten tasks in a row
+                              result     create an instance with a FEEL condition and await its result
+                              ten-tasks  like task, with ten tasks in sequence
                               realistic  an order of 11 KB: a decision, a call activity, five service
                                          tasks in a multi-instance, a message, a timer that does not
                                          fire, a user task
-        --protocol grpc|rest  What carries the calls (grpc)
-        --address HOST:PORT   Of the gateway (127.0.0.1:26500; by REST 127.0.0.1:8080)
+        --protocol grpc|rest  API to use (grpc)
+        --address HOST:PORT   Gateway address (127.0.0.1:26500; for REST 127.0.0.1:8080)
         --rest-address HOST:PORT
-                              Of its REST API, for the user task of 'realistic' by gRPC, which has no
-                              call for it. Needed if --address is given (127.0.0.1:8080)
-        --duration SECONDS    How long to measure (20)
-        --warm-up SECONDS     How long to run before that (10)
-        --in-flight N         Operations under way at any time (64); with --rate, at most (4096)
-        --rate N              Starts N operations a second by the clock. Latency counts from when an
-                              operation was due, even if it could start only later. Without it, one
-                              operation starts when another ends
+                              REST API address, for the user task of 'realistic', which gRPC cannot
+                              complete. Required if --address is given (127.0.0.1:8080)
+        --duration SECONDS    Measurement time (20)
+        --warm-up SECONDS     Warm-up time before the measurement (10)
+        --in-flight N         Concurrent operations (64); with --rate, their maximum (4096)
+        --rate N              Start N operations per second. Latency is measured from when an operation
+                              was due, even if it started later. Without --rate, an operation starts
+                              when another ends
         --jobs poll|stream    How the worker gets its jobs (poll); REST has no streams
         --variables-bytes N   Size of the variables of each instance (100; 11264 for 'realistic')
-        --connections N       Connections to the gateway (1); by REST the most for commands (100)
-        --process ID          What ids of processes and types of jobs begin with (skep-bench). Runs at
-                              the same time need different ones, else they take each other's jobs
-        --tls                 Speaks TLS
-        --ca FILE             Speaks TLS and trusts the authorities in this PEM file
-        --json FILE           Writes all figures, and those of each second
-        --plot FILE.svg       Draws throughput and latency over time
-        --help, -h            Shows this
+        --connections N       Connections to the gateway (1); for REST, the maximum for commands (100)
+        --process ID          Prefix of process IDs and job types (skep-bench). Concurrent runs need
+                              different prefixes, or they activate each other's jobs
+        --tls                 Use TLS
+        --ca FILE             Use TLS and trust the certificate authorities in this PEM file
+        --json FILE           Write all results, including those of each second
+        --plot FILE.svg       Plot throughput and latency over time
+        --help, -h            Show this help
 
-      A user and a password are taken from CAMUNDA_BASIC_AUTH_USERNAME and _PASSWORD.
+      Credentials are read from CAMUNDA_BASIC_AUTH_USERNAME and CAMUNDA_BASIC_AUTH_PASSWORD.
 
-      Refusals with RESOURCE_EXHAUSTED are no failures: the request is sent again a little later, and
-      its latency runs on. Exit code 0 if all operations ended well, 1 if not or if there is no gateway,
-      2 if the options make no sense.
+      A request rejected with RESOURCE_EXHAUSTED is not a failure: it is retried, and the delay counts toward
+      its latency. The exit code is 0 if all operations succeeded, 1 if any failed or the gateway is
+      unreachable, and 2 if the options are invalid.
       """;
 
   /// Options that make no sense. The message says what was expected.

@@ -72,7 +72,7 @@ final class Plot {
         "latency in ms",
         LATENCIES,
         Scale.logarithmic(plot.least(LATENCIES), plot.most(LATENCIES)));
-    plot.text(WIDTH / 2, height - 12, "middle", "seconds; warm-up is grey");
+    plot.text(WIDTH / 2, height - 12, "middle", "seconds; warm-up is gray");
     return plot.svg.append("</svg>\n").toString();
   }
 

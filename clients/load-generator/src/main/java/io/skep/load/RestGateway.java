@@ -99,7 +99,7 @@ final class RestGateway extends Gateway {
           _ -> Empty.getDefaultInstance());
     } catch (StatusRuntimeException e) {
       throw new GatewayException(
-          "Expected %s to take %s, but %s".formatted(target.address(), name, reason(e)));
+          "Expected %s to accept %s, but %s".formatted(target.address(), name, reason(e)));
     }
   }
 

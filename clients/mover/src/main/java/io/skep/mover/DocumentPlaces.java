@@ -63,7 +63,7 @@ final class DocumentPlaces {
   String store(String id, String tenantId, DocumentMetadata metadata, byte[] content) {
     if (support() == Support.MISSING)
       throw new ClientException(
-          "Expected to store document '%s' for tenant '%s' only, but this version of the cluster would give it to all of your tenants. Upgrade the cluster first"
+          "Expected to store document '%s' for tenant '%s' only, but this version of the cluster would expose it to all of your tenants. Upgrade the cluster first"
               .formatted(id, tenantId));
     String hash = hash(content);
     String copyId = copyId(id, tenantId);
@@ -126,7 +126,7 @@ final class DocumentPlaces {
     byte[] content = read(id, tenantId);
     if (content == null || hash(content).equals(hash)) return content != null;
     throw new ClientException(
-        "Expected to store document '%s', but one with other content has that id here"
+        "Expected to store document '%s', but a document with different content already has that ID"
             .formatted(id));
   }
 

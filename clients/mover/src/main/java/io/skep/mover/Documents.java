@@ -62,14 +62,14 @@ final class Documents {
       var use = new Use(tenantId, id);
       Stored here = stored.containsKey(use) ? stored.get(use) : store(use, reference);
       if (here == null) {
-        notes.lost("", "The source does not give document '%s'; the reference stays".formatted(id));
+        notes.lost("", "The source does not provide document '%s'; the reference is kept".formatted(id));
         continue;
       }
       notes.read("", "Document '%s' of %d bytes".formatted(id, here.size));
       if (!here.id.equals(id))
         notes.workedOut(
             "",
-            "Document '%s' has the id '%s' here, since another tenant has its id"
+            "Document '%s' has the ID '%s' here, because another tenant uses its original ID"
                 .formatted(id, here.id));
       reference.put("documentId", here.id).put("storeId", STORE).put("contentHash", here.hash);
       if (new DocumentReference(reference).metadata().json() instanceof ObjectNode metadata)

@@ -115,7 +115,7 @@ public final class Export {
       byte[] content = Documents.content(source, reference, use.tenantId());
       if (content == null) {
         missingDocuments.add(use);
-        losses.add("A variable refers to document '%s', which is not there".formatted(id));
+        losses.add("A variable refers to document '%s', which does not exist".formatted(id));
         continue;
       }
       documentIds.add(id);

@@ -141,7 +141,7 @@ final class Handover {
       journal.put(KIND, passage.candidate.id(), entry);
       running.forEach(there::suspend);
     }
-    throw new ClientException("Expected to suspend it at the source, but it goes on there");
+    throw new ClientException("Expected to suspend it at the source, but it is still running there");
   }
 
   /// @param read as the source has told it
@@ -153,9 +153,9 @@ final class Handover {
       if (held.isEmpty() && (copy != null || here.isCompleted(key))) return;
       throw new ClientException(
           copy == null
-              ? "Expected to install it, but an earlier import has, as %s, which has ended here. It stays at the source; --again installs it again"
+              ? "Expected to import it, but it was already imported as %s, which has ended here. It stays at the source; use --again to import it again"
                   .formatted(key)
-              : "Expected to install it, but an earlier import has, as %s, and it runs both here and at the source. Cancel one of them; --again then installs it again"
+              : "Expected to import it, but it was already imported as %s, and it runs both here and at the source. Cancel one of them; --again then imports it again"
                   .formatted(key));
     }
     try {
@@ -164,11 +164,11 @@ final class Handover {
       List<String> missing = Comparison.missing(passage.instance, copy);
       if (!missing.isEmpty())
         throw new ClientException(
-            "Expected it to be here as it was read, but this differs: "
+            "Expected the imported copy to match the source, but this differs: "
                 + String.join(", ", missing));
       Reading again = passage.candidate.read();
       if (again == null || !Comparison.isSame(read, again.instance()))
-        throw new ClientException("Expected it to stand still at the source, but it has changed");
+        throw new ClientException("Expected it to remain unchanged at the source, but it has changed");
     } catch (ClientException.Unavailable e) {
       throw e;
     } catch (ClientException e) {
@@ -191,7 +191,7 @@ final class Handover {
   private ClientException discard(String key, ClientException reason) {
     here.delete(key);
     return new ClientException(
-        reason.getMessage() + ". Its copy here is canceled; --again installs it again", reason);
+        reason.getMessage() + ". Its copy here is canceled; use --again to import it again", reason);
   }
 
   /// Whether an earlier import is as this one would be: that of an interrupted run is.

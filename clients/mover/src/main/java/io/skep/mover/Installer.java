@@ -49,7 +49,7 @@ final class Installer {
     passage.attempt(() -> documents.bring(passage.instance, tenantId, passage.notes));
     boolean isLossy = !passage.notes.of(Notes.Kind.LOST).isEmpty();
     if (passage.isOpen() && isLossy && options.has(Flag.STRICT))
-      passage.refuse("Expected nothing to be lost, as --strict says, but something would be");
+      passage.refuse("Expected no data loss because of --strict, but some data would be lost");
   }
 
   /// Reads and installs some, in as few requests as their sizes allow.
@@ -93,7 +93,7 @@ final class Installer {
       if (rest.isEmpty()) return;
       if (tries == MAX_TRIES)
         throw new ClientException.Unavailable(
-            "Expected the cluster to take instances, but: "
+            "Expected the cluster to accept instances, but: "
                 + rest.getFirst().passage.result.faults().stream()
                     .findFirst()
                     .map(InstanceImportFinding::message)
@@ -114,7 +114,7 @@ final class Installer {
     } catch (Refusal e) {
       if (e.status() != 400 && e.status() != 413)
         throw new ClientException.Unavailable(
-            "Expected %s to take instances, but: %s".formatted(api.base(), e.detail()), e);
+            "Expected %s to accept instances, but: %s".formatted(api.base(), e.detail()), e);
       // One of them is beyond a limit of requests, or all together are.
       if (batch.size() == 1) batch.getFirst().passage.refuse(e.detail());
       else batch.forEach(one -> install(List.of(one)));

@@ -69,7 +69,7 @@ public final class Move {
               .formatted(source.name()));
     if (source instanceof SkepSource skep && skep.isSameAs(target.api()))
       throw new ClientException.Misuse(
-          "Expected another cluster as the source, but %s is the one at %s, or a restored copy of it. --address names the cluster to move into"
+          "Expected another cluster as the source, but %s is the one at %s, or a restored copy of it. Use --address to set the target cluster"
               .formatted(source.name(), target.api().base()));
     try (Journal journal = journal();
         KeyTable table =
@@ -150,7 +150,7 @@ public final class Move {
     }
     if (!missing.isEmpty())
       summary.problems.add(
-          "Expected running instances that no other has called, but the source has none with the id "
+          "Expected running root instances, but the source has none with the ID "
               + String.join(", ", missing));
     return Needs.of(ofTenants, used::contains, false);
   }
@@ -189,7 +189,7 @@ public final class Move {
     }
     if (summary.instances(Outcome.State.REFUSED) == 0) return true;
     summary.problems.add(
-        "No instance of %s was installed. Mend it, or have --skip-refused install the others"
+        "No instance of %s was imported. Fix the file, or use --skip-refused to import the valid instances"
             .formatted(source.name()));
     return false;
   }
@@ -219,7 +219,7 @@ public final class Move {
     }
     if (withoutDocuments > 0)
       summary.losses.add(
-          "Buffered messages that refer to documents which the source does not give: %d"
+          "Buffered messages that refer to documents that the source does not provide: %d"
               .formatted(withoutDocuments));
     if (refused > MAX_TOLD_MESSAGES)
       summary.problems.add("%d more messages are refused".formatted(refused - MAX_TOLD_MESSAGES));

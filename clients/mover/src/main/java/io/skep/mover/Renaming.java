@@ -99,7 +99,7 @@ final class Renaming {
     } else if (form.remove("version") != null) {
       passage.notes.workedOut(
           part.elementId(),
-          "The task has the newest version of its form, as %s has not come along"
+          "The task uses the latest version of its form, because %s was not imported"
               .formatted(version));
     }
   }

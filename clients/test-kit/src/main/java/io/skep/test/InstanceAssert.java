@@ -180,7 +180,7 @@ public final class InstanceAssert {
     }
 
     String waitsFor(String elementId) {
-      List<String> what = waiting().getOrDefault(elementId, List.of("what is in it"));
+      List<String> what = waiting().getOrDefault(elementId, List.of("its child elements"));
       return String.join("; and ", what);
     }
 
@@ -194,7 +194,7 @@ public final class InstanceAssert {
       return switch (state()) {
         case "COMPLETED" -> "is completed";
         case "TERMINATED" -> "is terminated";
-        default -> active().isEmpty() ? "is on its way" : "waits";
+        default -> active().isEmpty() ? "is still in progress" : "waits";
       };
     }
   }

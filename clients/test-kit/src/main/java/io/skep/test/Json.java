@@ -49,7 +49,7 @@ final class Json {
       case Boolean flag -> to.append(flag);
       case Number number when !Double.isFinite(number.doubleValue()) ->
           throw new IllegalArgumentException(
-              "Expected a number that JSON has, but it is " + number);
+              "Expected a number that JSON can represent, but it is " + number);
       case Number number -> to.append(number);
       case CharSequence characters -> quote(characters.toString(), to);
       case Enum<?> constant -> quote(constant.name(), to);
@@ -58,7 +58,7 @@ final class Json {
       case TemporalAmount span -> quote(span.toString(), to);
       default ->
           throw new IllegalArgumentException(
-              "Expected a map, list, text, number, boolean, date or null as a variable, but it is a %s: %s"
+              "Expected a map, list, string, number, boolean, date or null as a variable, but it is a %s: %s"
                   .formatted(value.getClass().getName(), value));
     }
   }

@@ -26,7 +26,7 @@ public final class SkepAssertions {
       // Said below.
     }
     throw new IllegalArgumentException(
-        "Expected a process instance, its key, or a client's answer that has one, but it is a %s"
+        "Expected a process instance, its key, or a client response that contains one, but it is a %s"
             .formatted(processInstance.getClass().getName()));
   }
 }

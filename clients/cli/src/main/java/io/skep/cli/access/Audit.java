@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "audit",
-    description = "Lists who changed what and when, and who was refused; the newest first.")
+    description = "Lists audit log entries (changes and denied requests), newest first.")
 public final class Audit implements Runnable {
   enum Category {
     DEPLOYED_RESOURCES,
@@ -29,34 +29,34 @@ public final class Audit implements Runnable {
   @Parameters(
       arity = "0..1",
       paramLabel = "PROCESS",
-      description = "Only entries of this process; 'order*' for all that begin like that")
+      description = "Filter by process ID; 'order*' matches a prefix")
   private @Nullable String process;
 
-  @Option(names = "--actor", paramLabel = "NAME", description = "Only those of this user or client")
+  @Option(names = "--actor", paramLabel = "NAME", description = "Filter by user or client")
   private @Nullable String actor;
 
-  @Option(names = "--instance", paramLabel = "KEY", description = "Only those of this instance")
+  @Option(names = "--instance", paramLabel = "KEY", description = "Filter by process instance key")
   private @Nullable String instance;
 
   @Option(
       names = "--about",
       paramLabel = "KEY",
-      description = "Only those about this task, user, group or other thing, by its key or id")
+      description = "Filter by the key or ID of the affected entity, such as a task, user or group")
   private @Nullable String about;
 
-  @Option(names = "--batch", paramLabel = "KEY", description = "Only those of this batch operation")
+  @Option(names = "--batch", paramLabel = "KEY", description = "Filter by batch operation key")
   private @Nullable String batch;
 
-  @Option(names = "--category", paramLabel = "CATEGORY", description = "${COMPLETION-CANDIDATES}")
+  @Option(names = "--category", paramLabel = "CATEGORY", description = "Filter by category: ${COMPLETION-CANDIDATES}")
   private @Nullable Category category;
 
-  @Option(names = "--failed", description = "Only attempts that were refused")
+  @Option(names = "--failed", description = "Show only failed attempts")
   private boolean failed;
 
-  @Option(names = "--last", paramLabel = "SPAN", description = "Only those of the last 12h, 7d ...")
+  @Option(names = "--last", paramLabel = "SPAN", description = "Show only the most recent period, such as 12h or 7d")
   private @Nullable String last;
 
-  @Option(names = "--limit", paramLabel = "N", description = "How many at most: 50")
+  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -95,7 +95,7 @@ public final class Audit implements Runnable {
           entry.processDefinitionId(),
           result(entry),
           details(entry));
-    output.page(answer, answer.page(), table, "The audit log has no such entries");
+    output.page(answer, answer.page(), table, "No matching audit log entries");
   }
 
   private static String result(AuditLog entry) {

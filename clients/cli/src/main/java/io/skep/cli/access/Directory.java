@@ -20,17 +20,17 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "directory",
-    description = "Lists users, groups and the like, or the members of one.")
+    description = "Lists identity data, or the members of a group, role or tenant.")
 public final class Directory implements Runnable {
   private static final String LISTS =
       "users, groups, roles, mapping-rules, tenants, authorizations";
 
   @Parameters(
       paramLabel = "WHAT",
-      description = LISTS + "; or group:ID, role:ID or tenant:ID for all its members")
+      description = LISTS + "; or group:ID, role:ID or tenant:ID to list its members")
   private String what;
 
-  @Option(names = "--limit", paramLabel = "N", description = "How many of a list at most: 100")
+  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results per list (default: 100)")
   private int limit = 100;
 
   @Mixin private Server server;

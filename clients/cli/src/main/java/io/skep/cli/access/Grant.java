@@ -9,19 +9,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "grant", description = "Gives an owner permissions on a resource.")
+@Command(name = "grant", description = "Grants an owner permissions on a resource.")
 public final class Grant implements Runnable {
   @Parameters(index = "0", paramLabel = "OWNER", description = OwnerArgument.OWNERS)
   private String owner;
 
-  @Parameters(index = "1", paramLabel = "TYPE", description = "Such as process-definition")
+  @Parameters(index = "1", paramLabel = "TYPE", description = "Resource type, such as process-definition")
   private String type;
 
   @Parameters(
       index = "2",
       paramLabel = "ID",
       description =
-          "Of the resource, or '*'. For user-task: assignee, candidateUsers, candidateGroups or '*'")
+          "Resource ID, or '*'. For user-task: assignee, candidateUsers, candidateGroups or '*'")
   private String id;
 
   @Parameters(
@@ -29,7 +29,7 @@ public final class Grant implements Runnable {
       arity = "1..*",
       split = ",",
       paramLabel = "PERMISSION",
-      description = "Such as read-process-instance")
+      description = "Permission, such as read-process-instance")
   private List<String> permissions;
 
   @Mixin private Server server;
@@ -49,6 +49,6 @@ public final class Grant implements Runnable {
         .forEach(body.putArray("permissionTypes")::add);
     var answer = new AuthorizationCreated(server.post("/authorizations", body));
     if (!output.tookJson(answer))
-      output.say("Granted, as authorization %s", answer.authorizationKey());
+      output.say("Created authorization %s", answer.authorizationKey());
   }
 }

@@ -18,29 +18,29 @@ import picocli.CommandLine.Option;
 @Command(
     name = "login",
     description =
-        "Signs in at the gateway's identity provider, with a browser on any device. Later commands to the same address use that.")
+        "Signs in at the gateway's identity provider, using a browser on any device. Later commands to the same address use this sign-in.")
 public final class Login implements Runnable {
   @Mixin private Server server;
   @Mixin private Output output;
 
-  @Option(names = "--provider", paramLabel = "ID", description = "Which one, if there are several")
+  @Option(names = "--provider", paramLabel = "ID", description = "Identity provider to use, if there are several")
   private @Nullable String providerId;
 
   @Option(
       names = "--client-id",
       paramLabel = "ID",
-      description = "A public client of the provider; else the one that the gateway names")
+      description = "ID of a public client at the provider (default: set by the gateway)")
   private @Nullable String clientId;
 
   @Option(
       names = "--scope",
       paramLabel = "WORDS",
-      description = "What to ask the provider for; else what the gateway names")
+      description = "OAuth scopes to request (default: set by the gateway)")
   private @Nullable String scope;
 
   @Option(
       names = "--show-token",
-      description = "Only prints an access token of the present sign-in, for other programs")
+      description = "Print an access token for the current sign-in, for use in other programs")
   private boolean showsToken;
 
   @Override
@@ -61,12 +61,12 @@ public final class Login implements Runnable {
     var me = new CurrentUser(server.getAs(tokens.header(), "/v2/authentication/me"));
     login.save(tokens);
     if (!(CredentialVariables.of(server.variables(), login.server()) instanceof SavedLogin))
-      output.warn("The environment has credentials too, and commands take those first");
+      output.warn("Credentials are also set in the environment, and take precedence over this sign-in");
     if (output.tookJson(me)) return;
     output.say("Signed in at %s as %s", login.server(), me.username());
     if (tokens.refreshToken().isEmpty())
       output.say(
-          "That ends with the provider's token. For longer, add offline_access to the --scope");
+          "The sign-in ends when the access token expires. To stay signed in, add offline_access to --scope");
   }
 
   private void showToken(SavedLogin login) {
@@ -97,9 +97,9 @@ public final class Login implements Runnable {
 
   private static String otherWay(SignInMethods ways) {
     if (ways.passwords())
-      return "it has users with passwords: set CAMUNDA_BASIC_AUTH_USERNAME and CAMUNDA_BASIC_AUTH_PASSWORD";
+      return "it uses basic authentication: set CAMUNDA_BASIC_AUTH_USERNAME and CAMUNDA_BASIC_AUTH_PASSWORD";
     return ways.tokens()
-        ? "it knows only the provider's keys: set SKEP_TOKEN"
-        : "it asks nobody to sign in";
+        ? "it is configured with the provider's keys only: set SKEP_TOKEN"
+        : "authentication is off";
   }
 }

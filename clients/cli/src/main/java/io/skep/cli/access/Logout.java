@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
     name = "logout",
-    description = "Forgets the tokens of 'skep login', and has the provider revoke their renewal.")
+    description = "Deletes the tokens of 'skep login' and revokes the refresh token.")
 public final class Logout implements Runnable {
   @Mixin private Server server;
   @Mixin private Output output;
@@ -41,7 +41,7 @@ public final class Logout implements Runnable {
               "token_type_hint", "refresh_token",
               "client_id", tokens.clientId()));
     } catch (Problem e) {
-      output.warn("The tokens are forgotten here, but not revoked. " + e.getMessage());
+      output.warn("The tokens were deleted locally, but not revoked. " + e.getMessage());
     }
   }
 }

@@ -17,7 +17,7 @@ public final class Member implements Runnable {
   @Parameters(index = "1", paramLabel = "MEMBER", description = OwnerArgument.OWNERS)
   private String member;
 
-  @Option(names = "--unassign", description = "Takes the member out")
+  @Option(names = "--unassign", description = "Remove the member instead")
   private boolean unassign;
 
   @Mixin private Server server;

@@ -87,7 +87,7 @@ record OwnerArgument(Kind kind, String id) {
   String path() {
     // A proxy resolves these, so that the call would be about something else.
     if (id.equals(".") || id.equals(".."))
-      throw new Problem.Misuse("Expected an id, but got '%s'".formatted(id));
+      throw new Problem.Misuse("Expected an ID, but got '%s'".formatted(id));
     return kind.plural() + "/" + URLEncoder.encode(id, StandardCharsets.UTF_8).replace("+", "%20");
   }
 

@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "revoke", description = "Deletes an authorization.")
 public final class Revoke implements Runnable {
-  @Parameters(paramLabel = "KEY", description = "As 'skep why OWNER' lists it")
+  @Parameters(paramLabel = "KEY", description = "Authorization key, as listed by 'skep why OWNER'")
   private long key;
 
   @Mixin private Server server;

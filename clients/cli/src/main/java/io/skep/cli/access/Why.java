@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "why",
-    description = "Tells why an owner has a permission or not; without one, all that it has.")
+    description = "Explains whether an owner has a permission, or lists all of the owner's permissions.")
 public final class Why implements Runnable {
   @Parameters(index = "0", paramLabel = "OWNER", description = OwnerArgument.OWNERS)
   private String owner;
@@ -22,21 +22,21 @@ public final class Why implements Runnable {
       index = "1",
       arity = "0..1",
       paramLabel = "TYPE",
-      description = "Such as process-definition")
+      description = "Resource type, such as process-definition")
   private @Nullable String type;
 
   @Parameters(
       index = "2",
       arity = "0..1",
       paramLabel = "ID",
-      description = "Of the resource, or '*'")
+      description = "Resource ID, or '*'")
   private @Nullable String id;
 
   @Parameters(
       index = "3",
       arity = "0..1",
       paramLabel = "PERMISSION",
-      description = "Such as read-process-instance")
+      description = "Permission, such as read-process-instance")
   private @Nullable String permission;
 
   @Mixin private Server server;
@@ -55,7 +55,7 @@ public final class Why implements Runnable {
     answer.notes().forEach(note -> output.lines(0, note));
     if (!answer.reasons().isEmpty()) output.table(AuthorizationTable.ofReasons(answer.reasons()));
     else if (!answer.nearMisses().isEmpty()) {
-      output.say("These are about another resource or another permission:");
+      output.say("These authorizations apply to a different resource or permission:");
       output.table(AuthorizationTable.ofReasons(answer.nearMisses()));
     } else if (permission == null) output.say("No authorizations");
   }
@@ -65,7 +65,7 @@ public final class Why implements Runnable {
     if (type == null) return question;
     if (permission == null)
       throw new Problem.Misuse(
-          "Expected an id and a permission behind the type, but one is missing. '*' is the id of all");
+          "Expected a resource ID and a permission after the type, but one is missing. Use '*' for all resources");
     return question
         .put("resourceType", OwnerArgument.constant(type))
         .put("resourceId", id)

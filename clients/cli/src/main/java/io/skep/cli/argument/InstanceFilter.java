@@ -19,10 +19,21 @@ import picocli.CommandLine.ParameterException;
 public final class InstanceFilter {
   enum State {
     ACTIVE,
+    RUNNING,
     COMPLETED,
     TERMINATED,
+    CANCELED,
     SUSPENDED,
-    ALL
+    ALL;
+
+    /// The console shows two states under other names than the API has for them.
+    String apiName() {
+      return switch (this) {
+        case RUNNING -> "ACTIVE";
+        case CANCELED -> "TERMINATED";
+        default -> name();
+      };
+    }
   }
 
   /// The library would read an empty value, as from an unset shell variable, as false.
@@ -37,46 +48,46 @@ public final class InstanceFilter {
     }
   }
 
-  @Option(names = "--process", paramLabel = "ID", description = "Of this process; * is any text")
+  @Option(names = "--process", paramLabel = "ID", description = "Filter by process ID; * matches any text")
   private @Nullable String process;
 
-  @Option(names = "--version", paramLabel = "N", description = "Of this version of the process")
+  @Option(names = "--version", paramLabel = "N", description = "Filter by process version")
   private @Nullable Long version;
 
-  @Option(names = "--tenant", paramLabel = "ID", description = "Of this tenant")
+  @Option(names = "--tenant", paramLabel = "ID", description = "Filter by tenant ID")
   private @Nullable String tenant;
 
-  @Option(names = "--state", paramLabel = "STATE", description = "${COMPLETION-CANDIDATES}")
+  @Option(names = "--state", paramLabel = "STATE", description = "Filter by state: ACTIVE (or RUNNING), COMPLETED, TERMINATED (or CANCELED), SUSPENDED or ALL")
   private @Nullable State state;
 
   @Option(
       names = "--incidents",
       preprocessor = NotEmpty.class,
-      description = "With incidents; --incidents=false: without")
+      description = "Select instances with incidents; --incidents=false selects those without")
   private @Nullable Boolean incidents;
 
   @Option(
       names = "--error",
       paramLabel = "TEXT",
-      description = "With an incident whose message contains this")
+      description = "Filter by text in an incident's error message")
   private @Nullable String error;
 
-  @Option(names = "--element", paramLabel = "ID", description = "In which this element is active")
+  @Option(names = "--element", paramLabel = "ID", description = "Filter by the ID of an active element")
   private @Nullable String element;
 
   @Option(
       names = {"--business-id", "-b"},
       paramLabel = "ID",
-      description = "With this business id; * is any text, ? any character")
+      description = "Filter by business ID; * matches any text, ? one character")
   private @Nullable String businessId;
 
   @Option(
       names = "--tag",
       paramLabel = "TAG",
-      description = "With this tag; several must all be there")
+      description = "Filter by tag; if repeated, all tags must match")
   private List<String> tags = List.of();
 
-  @Option(names = "--trace", paramLabel = "ID", description = "In the trace with this id")
+  @Option(names = "--trace", paramLabel = "ID", description = "Filter by trace ID")
   private @Nullable String trace;
 
   @Mixin private VariableFilter variables;
@@ -85,19 +96,19 @@ public final class InstanceFilter {
       names = "--started-after",
       paramLabel = "TIME",
       description =
-          "Begun from this time on: 2026-01-31, 2026-01-31T12:00 (UTC), or an age: 30m, 2h, 7d")
+          "Started at or after this time: 2026-01-31, 2026-01-31T12:00 (UTC), or an age such as 30m, 2h, 7d")
   private @Nullable String startedAfter;
 
   @Option(
       names = "--started-before",
       paramLabel = "TIME",
-      description = "Begun before this time or age")
+      description = "Started before this time or age")
   private @Nullable String startedBefore;
 
   @Option(
       names = "--ended-after",
       paramLabel = "TIME",
-      description = "Ended from this time or age on")
+      description = "Ended at or after this time or age")
   private @Nullable String endedAfter;
 
   @Option(
@@ -115,7 +126,7 @@ public final class InstanceFilter {
     if (process != null) match(filter, "processDefinitionId", filled("--process", process));
     if (tenant != null) filter.put("tenantId", filled("--tenant", tenant));
     if (version != null) filter.put("processDefinitionVersion", version);
-    if (state != null && state != State.ALL) filter.put("state", state.name());
+    if (state != null && state != State.ALL) filter.put("state", state.apiName());
     if (incidents != null) filter.put("hasIncident", incidents);
     if (error != null) {
       String literal = filled("--error", error).replaceAll("[\\\\*?]", "\\\\$0");

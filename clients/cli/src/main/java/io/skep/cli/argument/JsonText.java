@@ -30,7 +30,7 @@ final class JsonText {
     try (JsonParser parser = Json.MAPPER.createParser(text)) {
       JsonNode node = Json.MAPPER.reader().readTree(parser);
       if (parser.nextToken() != null)
-        throw new Broken(place(parser.currentTokenLocation()) + ": more follows after its end");
+        throw new Broken(place(parser.currentTokenLocation()) + ": there is more text after the value");
       return node;
     } catch (JsonProcessingException e) {
       String reason = reason(e, text);
@@ -49,16 +49,16 @@ final class JsonText {
   }
 
   private static String place(JsonLocation at) {
-    return "it is broken at line %d, column %d".formatted(at.getLineNr(), at.getColumnNr());
+    return "it is invalid at line %d, column %d".formatted(at.getLineNr(), at.getColumnNr());
   }
 
   private static String reason(JsonProcessingException failure, String text) {
     String message = failure.getOriginalMessage();
     if (failure instanceof JsonEOFException || message.startsWith("Unexpected end-of-input"))
       return "it ends too early; a bracket or a quote is not closed";
-    if (message.startsWith("Unrecognized token")) return "a text needs double quotes";
+    if (message.startsWith("Unrecognized token")) return "a string needs double quotes";
     if (message.contains("comment")) return "JSON has no comments";
-    if (followsComma(failure.getLocation(), text)) return "there is a comma too many";
+    if (followsComma(failure.getLocation(), text)) return "there is an extra comma";
     // The rest is advice for programmers.
     return message.replaceFirst("(?s)(: enable `|,? from `| \\(for \\w+ starting at).*", "");
   }

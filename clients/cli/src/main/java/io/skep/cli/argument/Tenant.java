@@ -7,7 +7,7 @@ public final class Tenant {
   @Option(
       names = "--tenant",
       paramLabel = "ID",
-      description = "Whose it is, where tenants are kept apart: <default>")
+      description = "Tenant ID, if multi-tenancy is enabled (default: <default>)")
   private String id = "<default>";
 
   public String id() {

@@ -21,22 +21,22 @@ public final class TimeFilter {
   @Option(
       names = "--last",
       paramLabel = "SPAN",
-      description = "How long the period is, such as 12h: 7d")
+      description = "Length of the period, such as 12h (default: 7d)")
   private @Nullable String last;
 
   @Option(
       names = "--from",
       paramLabel = "TIME",
-      description = "When it begins instead, such as 2026-03-01 or 2026-03-01T09:00, in UTC")
+      description = "Start of the period in UTC, such as 2026-03-01 or 2026-03-01T09:00; replaces --last")
   private @Nullable String from;
 
-  @Option(names = "--to", paramLabel = "TIME", description = "When it ends: now")
+  @Option(names = "--to", paramLabel = "TIME", description = "End of the period (default: now)")
   private @Nullable String to;
 
-  @Option(names = "--version", paramLabel = "N", description = "Only this version of the process")
+  @Option(names = "--version", paramLabel = "N", description = "Filter by process version")
   private @Nullable Long version;
 
-  @Option(names = "--tenant", paramLabel = "ID", description = "Only what this tenant has")
+  @Option(names = "--tenant", paramLabel = "ID", description = "Filter by tenant ID")
   private @Nullable String tenant;
 
   /// Epoch milliseconds; the end is not included.
@@ -49,7 +49,7 @@ public final class TimeFilter {
 
   public Period period() {
     if (from != null && last != null)
-      throw new Problem.Misuse("Expected either --from or --last, but there are both");
+      throw new Problem.Misuse("Expected either --from or --last, but got both");
     long toMs = to == null ? System.currentTimeMillis() : time("--to", to);
     long fromMs =
         from != null
@@ -89,7 +89,7 @@ public final class TimeFilter {
 
   private String key(Server server, @Nullable String process, long version) {
     if (process == null)
-      throw new Problem.Misuse("Expected a process beside --version, but there is none");
+      throw new Problem.Misuse("Expected a process ID with --version, but got none");
     var found =
         new Search("process-definitions")
             .where("processDefinitionId", process)
@@ -112,7 +112,7 @@ public final class TimeFilter {
   public static void tellCoverage(
       boolean isIncomplete, String oldestEndDate, Period period, Output output) {
     if (isIncomplete)
-      output.say("The history has a gap in this period: what ended in it is not counted");
+      output.say("The history has a gap in this period. Instances that ended during the gap are not counted");
     if (!oldestEndDate.isEmpty() && Instant.parse(oldestEndDate).toEpochMilli() > period.fromMs)
       output.say("The history has no instance that ended before %s", Output.text(oldestEndDate));
   }

@@ -23,20 +23,20 @@ public final class Values {
   @Option(
       names = {"--variables", "-v"},
       paramLabel = "JSON",
-      description = "An object such as '{\"amount\": 20}', or @FILE that holds one")
+      description = "Variables as a JSON object, such as '{\"amount\": 20}', or @FILE to read them from a file")
   private @Nullable String all;
 
   @Option(
       names = {"--set", "-s"},
       paramLabel = "NAME=VALUE",
       description =
-          "One variable: -s amount=20 -s name=Ada. What is no JSON is a text, unless it begins with { or [")
+          "Set one variable: -s amount=20 -s name=Ada. A value that is not JSON is a string, unless it starts with { or [")
   private List<String> single = List.of();
 
   @Option(
       names = "--set-text",
       paramLabel = "NAME=TEXT",
-      description = "One variable that is a text, whatever it looks like: --set-text zip=8001")
+      description = "Set one variable as a string, without parsing it: --set-text zip=8001")
   private List<String> texts = List.of();
 
   public boolean isEmpty() {
@@ -80,7 +80,7 @@ public final class Values {
       boolean isFileName = !isFile && all.endsWith(".json");
       throw new Problem.Misuse(
           "%s, but %s%s"
-              .formatted(expected, e.getMessage(), isFileName ? ". A file is -v @" + all : ""));
+              .formatted(expected, e.getMessage(), isFileName ? ". To read a file, use -v @" + all : ""));
     }
   }
 
@@ -107,7 +107,7 @@ public final class Values {
     } catch (JsonText.Broken e) {
       if (!JsonText.looksLikeContainer(text)) return JsonNodeFactory.instance.textNode(text);
       throw new Problem.Misuse(
-          "Expected JSON as the value of '%s', but %s. If it is a text, give it by --set-text %s=..."
+          "Expected JSON as the value of '%s', but %s. To set a string, use --set-text %s=..."
               .formatted(name, e.getMessage(), name));
     }
   }

@@ -11,7 +11,7 @@ public final class VariableFilter {
       names = {"--where", "-w"},
       paramLabel = "NAME=VALUE",
       description =
-          "With such a variable; also != > >= < <=, zip=80*, customer.name=Ada. Several must all hold")
+          "Filter by variable: zip=80*, customer.name=Ada, or with != > >= < <=. If repeated, all conditions must match")
   private List<String> terms = List.of();
 
   public boolean isEmpty() {

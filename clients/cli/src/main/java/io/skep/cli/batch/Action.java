@@ -5,7 +5,7 @@ import java.util.List;
 
 /// What can be done to one instance by its key, or to many by a filter.
 public enum Action {
-  CANCEL("cancellation", "Cancel", "that run and are not called by another", "ACTIVE", "SUSPENDED"),
+  CANCEL("cancellation", "Cancel", "that are running and have no parent", "ACTIVE", "SUSPENDED"),
   RETRY(
       "incident-resolution",
       "Retry all incidents of",
@@ -14,8 +14,8 @@ public enum Action {
       "SUSPENDED"),
   SUSPEND("suspension", "Suspend", "that are active", "ACTIVE"),
   RESUME("resumption", "Resume", "that are suspended", "SUSPENDED"),
-  MIGRATE("migration", "Migrate", "that run", "ACTIVE", "SUSPENDED"),
-  MODIFY("modification", "Modify", "that run", "ACTIVE", "SUSPENDED"),
+  MIGRATE("migration", "Migrate", "that are running", "ACTIVE", "SUSPENDED"),
+  MODIFY("modification", "Modify", "that are running", "ACTIVE", "SUSPENDED"),
   DELETE("deletion", "Delete the history of", "that have ended", "COMPLETED", "TERMINATED");
 
   private final String call;

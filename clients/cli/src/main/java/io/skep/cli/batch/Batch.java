@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 public final class Batch {
   @Mixin private InstanceFilter filter;
 
-  @Option(names = "--all", description = "All instances, in place of keys or a filter")
+  @Option(names = "--all", description = "Select all instances, instead of keys or a filter")
   private boolean all;
 
   @Mixin private Confirmation confirmation;

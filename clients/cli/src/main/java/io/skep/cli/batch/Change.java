@@ -19,14 +19,14 @@ import picocli.CommandLine.Parameters;
 /// Options of migrations and modifications: the target, one instance or a batch, and whether it is
 /// a dry run.
 public final class Change {
-  @Parameters(arity = "0..1", paramLabel = "KEY", description = "Of the instance; else a filter")
+  @Parameters(arity = "0..1", paramLabel = "KEY", description = "Process instance key; omit it to use a filter")
   private @Nullable Long key;
 
   @Mixin private Batch batch;
 
   @Option(
       names = "--dry-run",
-      description = "Tells what would happen or why not, and changes nothing")
+      description = "Show what would happen, without changing anything")
   private boolean isDryRun;
 
   /// Whether it is for all instances that a filter finds.
@@ -87,13 +87,13 @@ public final class Change {
       if (isDryRun && isBatch()) DryRunReport.ofBatch(dryRun, output);
       else if (isDryRun) DryRunReport.ofInstance(new DryRun(answer), output);
       else if (isBatch())
-        output.say("Began batch %s", new CreatedBatchOperation(answer).batchOperationKey());
+        output.say("Started batch operation %s", new CreatedBatchOperation(answer).batchOperationKey());
       else output.say("%s the instance%s", action == Action.MIGRATE ? "Migrated" : "Modified", how);
     }
     long refused = dryRun.refusedCount();
     if (refused > 0)
       throw new Problem(
-          "%d of %s instances would be refused".formatted(refused, dryRun.selectedCount()));
+          "%d of %s instances would be rejected".formatted(refused, dryRun.selectedCount()));
   }
 
   /// Splits `SOURCE=TARGET`. The target may be empty.

@@ -17,10 +17,10 @@ import picocli.CommandLine.Option;
 public final class Confirmation {
   @Option(
       names = {"--yes", "-y"},
-      description = "Does not ask before it acts by a filter; needed without a terminal")
+      description = "Skip the confirmation when using a filter; required without a terminal")
   private boolean yes;
 
-  @Option(names = "--detach", description = "Begins the operation and does not wait for its end")
+  @Option(names = {"--detach", "--no-wait"}, description = "Start the batch operation and do not wait for it to finish")
   private boolean detach;
 
   private Keyboard keyboard = Keyboard.ofProcess();
@@ -41,7 +41,7 @@ public final class Confirmation {
               + (hasKeys ? "both" : "neither"));
     if (hasFilter && isOpen)
       throw new Problem.Misuse(
-          "Expected a filter that selects some %s, but it would take any. Add --all if that is meant"
+          "Expected a filter that selects some %s, but it matches all of them. Add --all to confirm"
               .formatted(items));
   }
 
@@ -59,7 +59,7 @@ public final class Confirmation {
   /// Reports that a filter matches no items.
   public static void reportNone(String items, JsonNode conditions, Output output) {
     if (!output.tookJson(Json.object().put("operationsTotalCount", 0)))
-      output.say("Nothing to do: the filter finds no %s", items);
+      output.say("Nothing to do: the filter matches no %s", items);
     FilterReading.print(conditions, output);
   }
 
@@ -72,7 +72,7 @@ public final class Confirmation {
     String what = yes ? "" : question.get();
     if (isImpossible())
       throw new Problem.Misuse(
-          "%s? Expected --yes, as there is no terminal to ask at. Nothing was changed\n%s"
+          "%s? Expected --yes, because there is no terminal to confirm on. Nothing was changed\n%s"
               .formatted(what, FilterReading.of(conditions))
               .strip());
     FilterReading.print(conditions, output);
@@ -86,7 +86,7 @@ public final class Confirmation {
   public @Nullable String follow(JsonNode begun, Server server, Output output) {
     String key = new CreatedBatchOperation(begun).batchOperationKey();
     output.progress(
-        "Began operation %s. It goes on without this command: see 'skep operations %s'"
+        "Started operation %s. It continues in the background: see 'skep operations %s'"
             .formatted(key, key));
     if (detach) output.tookJson(begun);
     else new Operation(key, server, output).follow();

@@ -30,7 +30,7 @@ final class DryRunReport {
         output.say(
             "Incident at %s: %s",
             Table.printable(place(effect)), Table.whole(effect.errorMessage()));
-    if (answer.hasMoreSteps()) output.say("More steps would follow, which were not tried.");
+    if (answer.hasMoreSteps()) output.say("Further steps would follow but were not simulated.");
     output.say(
         "Instance %s would be %s. Nothing was changed.",
         answer.processInstanceKey(), Output.words(answer.resultingState()));
@@ -38,7 +38,7 @@ final class DryRunReport {
 
   static void ofBatch(BatchDryRun answer, Output output) {
     output.say(
-        "Of %s instances %s would be changed: %s completed, %s terminated, %s with a new incident.",
+        "Of %s instances, %s would be changed: %s completed, %s terminated, %s with a new incident.",
         answer.selectedCount(),
         answer.acceptedCount(),
         answer.completedCount(),
@@ -49,11 +49,13 @@ final class DryRunReport {
       table.row(Output.words(effect.subject()), Output.words(effect.action()), effect.count());
     if (!table.isEmpty()) output.table(table);
     if (answer.incompleteCount() > 0)
-      output.say("In %s of them more would happen than is counted.", answer.incompleteCount());
+      output.say("In %s of them, further steps would follow but were not simulated.", answer.incompleteCount());
     for (var refusal : answer.refusals())
       output.say(
-          "%s refused, such as %s: %s",
+          "%s rejected, such as %s: %s",
           refusal.count(), some(refusal), Table.whole(refusal.message()));
+    if (answer.refusals().stream().anyMatch(refusal -> MappingHint.appliesTo(refusal.message())))
+      output.warn(MappingHint.TEXT);
     output.say("Nothing was changed.");
   }
 

@@ -44,7 +44,7 @@ public final class Operation {
     long failed = batch.operationsFailedCount();
     if (!batch.state().equals("COMPLETED") || failed > 0)
       throw new Problem(
-          "Expected operation %s to be done to all, but it is %s".formatted(key, progress(batch)));
+          "Expected operation %s to succeed for all items, but it is %s".formatted(key, progress(batch)));
   }
 
   private BatchOperation awaitEnd() {
@@ -64,9 +64,9 @@ public final class Operation {
         if (e instanceof Problem.Refusal refusal && refusal.isNotFound()) throw e;
         if (e instanceof Problem.Refusal refusal && refusal.isForbidden())
           throw new Problem(
-              "%s%nOperation %s is not stopped by this".formatted(e.getMessage(), key), e);
+              "%s%nThis error does not stop operation %s".formatted(e.getMessage(), key), e);
         throw new Problem(
-            "%s%nThe operation is not stopped by this: 'skep operations %s --wait' follows it"
+            "%s%nThis error does not stop the operation. Run 'skep operations %s --wait' to follow it"
                 .formatted(e.getMessage(), key),
             e);
       }
@@ -90,13 +90,16 @@ public final class Operation {
     for (var error : batch.errors()) output.lines(2, error.message());
     if (failed == 0) return;
     var table = new Table("FAILED INSTANCE", "WHY");
-    for (var item : items.limit(SHOWN_FAILURES).ask(server, BatchOperationItemPage::new).items())
+    var shown = items.limit(SHOWN_FAILURES).ask(server, BatchOperationItemPage::new).items();
+    for (var item : shown)
       table.wholeRow(
           item.hasProcessInstanceKey() ? item.processInstanceKey() : item.itemKey(),
           item.errorMessage());
     output.table(table);
     if (failed > SHOWN_FAILURES)
-      output.say("and %,d more; 'skep operations %s --json' has all", failed - SHOWN_FAILURES, key);
+      output.say("and %,d more; 'skep operations %s --json' lists all of them", failed - SHOWN_FAILURES, key);
+    if (shown.stream().anyMatch(item -> MappingHint.appliesTo(item.errorMessage())))
+      output.warn(MappingHint.TEXT);
   }
 
   static String kind(BatchOperation batch) {

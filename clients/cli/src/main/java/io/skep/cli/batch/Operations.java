@@ -17,24 +17,24 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "operations",
     description =
-        "Lists operations on many instances, the newest first; shows, pauses, resumes or stops one.")
+        "Lists batch operations, newest first, or shows, pauses, resumes or stops one.")
 public final class Operations implements Runnable {
-  @Parameters(arity = "0..1", paramLabel = "KEY", description = "Of an operation")
+  @Parameters(arity = "0..1", paramLabel = "KEY", description = "Batch operation key")
   private @Nullable Long key;
 
-  @Option(names = "--pause", description = "Has it stand still")
+  @Option(names = {"--pause", "--suspend"}, description = "Pause the operation")
   private boolean pause;
 
-  @Option(names = "--resume", description = "Has it go on")
+  @Option(names = "--resume", description = "Resume the operation")
   private boolean resume;
 
-  @Option(names = "--stop", description = "Ends it for good; what is done stays done")
+  @Option(names = {"--stop", "--cancel"}, description = "Stop the operation permanently; completed items are not undone")
   private boolean stop;
 
-  @Option(names = "--wait", description = "Follows it to its end; exit code 1 unless all was done")
+  @Option(names = "--wait", description = "Wait until the operation ends; exit code 1 unless all items succeeded")
   private boolean await;
 
-  @Option(names = "--limit", paramLabel = "N", description = "How many at most: 50")
+  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -78,6 +78,6 @@ public final class Operations implements Runnable {
           item.operationsFailedCount(),
           item.startDate(),
           item.actorId());
-    output.page(answer, answer.page(), table, "There are no operations");
+    output.page(answer, answer.page(), table, "No batch operations");
   }
 }

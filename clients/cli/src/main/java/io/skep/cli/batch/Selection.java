@@ -12,14 +12,14 @@ import picocli.CommandLine.Parameters;
 
 /// The instances of a command that needs no more than them: by their keys, or by a filter.
 public final class Selection {
-  @Parameters(arity = "0..*", paramLabel = "KEY", description = "Of the instances; else a filter")
+  @Parameters(arity = "0..*", paramLabel = "KEY", description = "Process instance keys; omit them to use a filter")
   private List<String> words = List.of();
 
   @Mixin private Batch batch;
 
   /// Applies the action to the selected instances.
   ///
-  /// @param done is said of each key, such as "Cancelled"
+  /// @param done is said of each key, such as "Canceled"
   /// @throws Problem if it was not done to all
   public void apply(Action action, String done, Server server, Output output) {
     List<Long> keys = words.stream().map(Selection::key).toList();
@@ -45,7 +45,7 @@ public final class Selection {
     if (missing.length() > 0)
       problems.add(
           "Expected keys of instances %s, but there is none with %s. 'skep instances' lists them"
-              .formatted(action == Action.DELETE ? action.which() : "that run", missing));
+              .formatted(action == Action.DELETE ? action.which() : "that are running", missing));
     if (problems.length() > 0) throw new Problem(problems.toString());
   }
 

@@ -19,9 +19,9 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "cluster",
-    description = "Shows how brokers, partitions, histories, exporters and backups are.")
+    description = "Shows the health of brokers, partitions, history, exporters and backups.")
 public final class Cluster implements Runnable {
-  @Option(names = "--check", description = "Fails unless the cluster is healthy")
+  @Option(names = "--check", description = "Exit with code 1 if the cluster is unhealthy")
   private boolean check;
 
   @Mixin private Server server;
@@ -35,8 +35,8 @@ public final class Cluster implements Runnable {
     var answer = new io.skep.api.model.Cluster(server.get("/cluster"));
     boolean isHealthy = answer.isHealthy();
     if (!output.tookJson(answer)) {
-      output.say("The cluster is %s", isHealthy ? "healthy" : "not healthy");
-      if (answer.brokers().isEmpty()) problems.add("The gateway knows no broker");
+      output.say("The cluster is %s", isHealthy ? "healthy" : "unhealthy");
+      if (answer.brokers().isEmpty()) problems.add("The gateway has not discovered any brokers");
       show(brokers(answer.brokers()));
       show(partitions(answer.partitions()));
       show(exporters(answer.exporters()));
@@ -44,7 +44,7 @@ public final class Cluster implements Runnable {
       if (!problems.isEmpty()) output.say("");
       problems.stream().distinct().forEach(problem -> output.say("%s", Table.whole(problem)));
     }
-    if (check && !isHealthy) throw new Problem("Expected a healthy cluster, but it is not");
+    if (check && !isHealthy) throw new Problem("Expected a healthy cluster, but it is unhealthy");
   }
 
   private void show(Table table) {

@@ -12,9 +12,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "reset-time",
     description =
-        "Sets the time of partitions back to the brokers' clocks, after a wrong clock has moved it ahead. Correct the clocks first.")
+        "Resets partition time to the brokers' clocks after a wrong clock moved it ahead. Correct the clocks first.")
 public final class ResetTime implements Runnable {
-  @Option(names = "--partition", paramLabel = "ID", description = "Only this partition")
+  @Option(names = "--partition", paramLabel = "ID", description = "Reset only this partition")
   private @Nullable Integer partitionId;
 
   @Mixin private Monitoring monitoring;

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "scale",
     description =
-        "Adds and removes brokers, replicas and partitions while the cluster works. Without options it follows the change under way.")
+        "Adds and removes brokers, replicas and partitions in a running cluster. Without options, shows the progress of the current change.")
 public final class Scale implements Runnable {
   private static final long LOOK_MS = 200;
 
@@ -29,22 +29,22 @@ public final class Scale implements Runnable {
   @Option(names = "--remove", split = ",", paramLabel = "ID", description = "Brokers to remove")
   private @Nullable List<Integer> removed;
 
-  @Option(names = "--partitions", paramLabel = "N", description = "How many there should be")
+  @Option(names = "--partitions", paramLabel = "N", description = "Target number of partitions")
   private @Nullable Integer partitions;
 
   @Option(
-      names = "--replicas",
+      names = {"--replicas", "--replication-factor"},
       paramLabel = "N",
-      description = "How many each partition should have")
+      description = "Target replication factor")
   private @Nullable Integer replicas;
 
-  @Option(names = "--dry-run", description = "Shows the steps, and takes none")
+  @Option(names = "--dry-run", description = "Show the steps without performing them")
   private boolean dryRun;
 
-  @Option(names = "--cancel", description = "Gives up the rest of the change under way")
+  @Option(names = "--cancel", description = "Cancel the remaining steps of the current change")
   private boolean cancel;
 
-  @Option(names = "--no-wait", description = "Returns without following the change to its end")
+  @Option(names = "--no-wait", description = "Do not wait for the change to finish")
   private boolean noWait;
 
   @Mixin private Monitoring monitoring;
@@ -55,7 +55,7 @@ public final class Scale implements Runnable {
     boolean isChange = added != null || removed != null || partitions != null || replicas != null;
     if (cancel && (isChange || dryRun))
       throw new Problem(
-          "Expected --cancel without another change or --dry-run: do one after the other");
+          "Expected --cancel without another change or --dry-run. Run them as separate commands");
     if (cancel) cancel();
     if (isChange || dryRun) change();
     else show(follow());
@@ -64,7 +64,7 @@ public final class Scale implements Runnable {
   private void cancel() {
     Layout cluster = cluster();
     if (!cluster.hasPendingChange())
-      throw new Problem("Expected a change to cancel, but none is under way");
+      throw new Problem("Expected a change to cancel, but none is in progress");
     monitoring.send("DELETE", "/cluster/changes/" + cluster.pendingChange().id(), null);
   }
 
@@ -76,7 +76,7 @@ public final class Scale implements Runnable {
     var steps = plan.plannedChanges();
     if (dryRun || noWait || steps.isEmpty()) {
       if (output.tookJson(plan)) return;
-      if (steps.isEmpty()) output.say("The cluster is like that already");
+      if (steps.isEmpty()) output.say("The cluster already has this configuration");
       steps.forEach(step -> output.say("%s", describe(step)));
       plan.warnings().forEach(warning -> output.say("Warning: %s", warning));
       return;
@@ -85,7 +85,7 @@ public final class Scale implements Runnable {
     show(cluster);
     if (cluster.lastChange().status().equals("CANCELLED"))
       throw new Problem(
-          "Expected change %s to be completed, but it was cancelled".formatted(plan.changeId()));
+          "Expected change %s to complete, but it was canceled".formatted(plan.changeId()));
   }
 
   private Layout cluster() {
@@ -105,7 +105,7 @@ public final class Scale implements Runnable {
         Thread.sleep(LOOK_MS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new Problem("Interrupted. The change goes on: skep scale follows it", e);
+        throw new Problem("Interrupted. The change continues: run 'skep scale' to follow it", e);
       }
     }
   }
@@ -119,7 +119,7 @@ public final class Scale implements Runnable {
             done + 1,
             done + pending.size(),
             describe(pending.getFirst()),
-            waitingFor.isEmpty() ? "" : "; waits for " + waitingFor);
+            waitingFor.isEmpty() ? "" : "; waiting for " + waitingFor);
   }
 
   private static String describe(LayoutStep step) {

@@ -18,15 +18,15 @@ import picocli.CommandLine.Parameters;
     name = "backups",
     description = "Lists the backups of the cluster, or shows, checks or deletes one.")
 public final class ShowBackups implements Runnable {
-  @Parameters(arity = "0..1", paramLabel = "ID", description = "Of the backup to be shown")
+  @Parameters(arity = "0..1", paramLabel = "ID", description = "Backup ID")
   private @Nullable Long id;
 
-  @Option(names = "--delete", description = "Deletes the backup instead")
+  @Option(names = "--delete", description = "Delete the backup")
   private boolean delete;
 
   @Option(
       names = "--check",
-      description = "Reads all files of the backup first, and compares lengths and checksums")
+      description = "Read all files of the backup and verify their sizes and checksums")
   private boolean check;
 
   @Mixin private Monitoring monitoring;
@@ -35,7 +35,7 @@ public final class ShowBackups implements Runnable {
   @Override
   public void run() {
     if (delete && check)
-      throw new Problem.Misuse("Expected either --check or --delete, but there are both");
+      throw new Problem.Misuse("Expected either --check or --delete, but got both");
     if (delete) delete();
     else if (check) check();
     else if (id == null) list(monitoring.send("GET", "/backups", null));
@@ -44,14 +44,14 @@ public final class ShowBackups implements Runnable {
 
   private void delete() {
     if (id == null)
-      throw new Problem.Misuse("Expected the id of the backup to be deleted, but there is none");
+      throw new Problem.Misuse("Expected the ID of the backup to delete, but got none");
     JsonNode answer = monitoring.send("DELETE", "/backups/" + id, null);
     if (!output.tookJson(answer)) output.say("Deleted backup %d", id);
   }
 
   private void check() {
     if (id == null)
-      throw new Problem.Misuse("Expected the id of the backup to be checked, but there is none");
+      throw new Problem.Misuse("Expected the ID of the backup to check, but got none");
     showComplete(
         new StoredBackup(monitoring.send("POST", "/backups/" + id + "/check", null)), output);
   }
@@ -68,7 +68,7 @@ public final class ShowBackups implements Runnable {
           "%,d".formatted(parts.stream().mapToLong(StoredBackupPart::sizeInBytes).sum()),
           parts.isEmpty() ? "" : parts.getFirst().createdAt());
     }
-    output.table(table, "There are no backups: skep backup takes one");
+    output.table(table, "No backups yet. Run 'skep backup' to take one");
   }
 
   /// Shows a backup, and fails unless it can be restored.

@@ -1,6 +1,7 @@
 package io.skep.cli.cluster;
 
 import io.skep.api.model.Topology;
+import io.skep.cli.batch.Operation;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
@@ -9,7 +10,7 @@ import java.util.LinkedHashSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "status", description = "Shows the brokers, their partitions and who leads them.")
+@Command(name = "status", description = "Shows the brokers and the partitions that they lead or follow.")
 public final class Status implements Runnable {
   @Mixin private Server server;
   @Mixin private Output output;
@@ -19,12 +20,12 @@ public final class Status implements Runnable {
     var answer = new Topology(server.get("/topology"));
     if (output.tookJson(answer)) return;
     output.say(
-        "%d brokers, %d partitions, %d replicas of each, version %s",
-        answer.clusterSize(),
-        answer.partitionsCount(),
+        "%s, %s, replication factor %d, compatible with Zeebe %s",
+        Operation.counted(answer.clusterSize(), "broker"),
+        Operation.counted(answer.partitionsCount(), "partition"),
         answer.replicationFactor(),
         answer.gatewayVersion());
-    var table = new Table("BROKER", "ADDRESS", "VERSION", "LEADS", "FOLLOWS", "NOT WELL");
+    var table = new Table("BROKER", "ADDRESS", "VERSION", "LEADS", "FOLLOWS", "UNHEALTHY");
     var leaderless = new LinkedHashSet<String>();
     for (int id = 1; id <= answer.partitionsCount(); id++) leaderless.add(Integer.toString(id));
     boolean isAnyUnhealthy = false;
@@ -59,6 +60,6 @@ public final class Status implements Runnable {
     int away = answer.clusterSize() - answer.brokers().size();
     if (away > 0)
       output.say(
-          "%d %s away: skep cluster tells more", away, away == 1 ? "broker is" : "brokers are");
+          "%d %s unreachable. Run 'skep cluster' for details.", away, away == 1 ? "broker is" : "brokers are");
   }
 }

@@ -14,17 +14,17 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "backup",
-    description = "Takes a backup of the cluster while it works, and waits until it is complete.")
+    description = "Takes a backup of the running cluster and waits until it is complete.")
 public final class TakeBackup implements Runnable {
   private static final long LOOK_MS = 200;
 
   @Parameters(
       arity = "0..1",
       paramLabel = "ID",
-      description = "Higher than those before; the time in seconds if none is given")
+      description = "Backup ID, higher than all earlier ones (default: the current time in seconds)")
   private @Nullable Long id;
 
-  @Option(names = "--no-wait", description = "Returns once the backup has begun")
+  @Option(names = "--no-wait", description = "Do not wait for the backup to complete")
   private boolean noWait;
 
   @Mixin private Monitoring monitoring;
@@ -35,7 +35,7 @@ public final class TakeBackup implements Runnable {
     long backupId = id == null ? Instant.now().getEpochSecond() : id;
     JsonNode begun = monitoring.send("POST", "/backups", ShowBackups.request(backupId));
     if (noWait) {
-      if (!output.tookJson(begun)) output.say("Backup %d has begun", backupId);
+      if (!output.tookJson(begun)) output.say("Started backup %d", backupId);
       return;
     }
     ShowBackups.showComplete(await(backupId), output);

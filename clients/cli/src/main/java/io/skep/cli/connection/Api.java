@@ -12,7 +12,9 @@ import java.net.ConnectException;
 import java.net.ProtocolException;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
+import javax.net.ssl.SSLException;
 
 /// Sends a command's requests without retries, and turns failures into readable messages.
 final class Api {
@@ -45,7 +47,7 @@ final class Api {
     if (response.isSuccess()) return body;
     // The Monitoring API names its pages, and the REST API has a detail for all that it refuses.
     if (response.status() == 404 && root.equals("/v2") && body.has("path") && !body.has("detail"))
-      throw new Problem(elsewhere("another API answers there, such as that for monitoring"));
+      throw new Problem(elsewhere("a different API responded, such as the Monitoring API"));
     throw refusal(response, body);
   }
 
@@ -60,24 +62,41 @@ final class Api {
       return connection.send(request);
     } catch (ConnectException | HttpConnectTimeoutException e) {
       throw new Problem(
-          "Expected a gateway at %s, but nobody answers there. Start one with 'skep broker', or name another by %s"
+          "Expected a gateway at %s, but it is unreachable. Start one with 'skep broker', or set another address with %s"
               .formatted(base, options),
           e);
     } catch (IOException e) {
       String reason = String.valueOf(e.getMessage());
       if (e instanceof ProtocolException || reason.contains("STATUS_LINE"))
         throw new Problem(
-            elsewhere("what answers there speaks no HTTP/1.1, like a port for gRPC"), e);
-      throw new Problem(
-          "Lost the connection to %s: %s".formatted(base, Table.printable(reason)), e);
+            elsewhere("the server does not use HTTP/1.1 and may be a gRPC port"), e);
+      throw new Problem(connectionFailure(base, e), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new Problem("Interrupted before %s had answered".formatted(base), e);
+      throw new Problem("Interrupted while waiting for %s".formatted(base), e);
     }
   }
 
+  /// Describes a failed exchange, with a hint if TLS may be the cause.
+  static String connectionFailure(URI base, IOException failure) {
+    String reason = Table.printable(String.valueOf(failure.getMessage()));
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (!(cause instanceof CertificateException)) continue;
+      return "Expected a trusted certificate for this host at %s, but it was rejected: %s%nCheck the host name. If the server uses your own certificate, add it to a trust store and set JAVA_OPTS=\"-Djavax.net.ssl.trustStore=FILE -Djavax.net.ssl.trustStorePassword=PASSWORD\""
+          .formatted(base, reason);
+    }
+    if (failure instanceof SSLException)
+      return "Expected a TLS connection to %s, but it failed: %s%nIf the server does not use TLS, use an address with http://"
+          .formatted(base, reason);
+    // A TLS server closes a plain connection without a response.
+    if ("http".equalsIgnoreCase(base.getScheme()) && reason.contains("received no bytes"))
+      return "Lost the connection to %s: the server closed it without a response%nIf the server uses TLS, use an address with https://"
+          .formatted(base);
+    return "Lost the connection to %s: %s".formatted(base, reason);
+  }
+
   private String elsewhere(String found) {
-    return "Expected %s at %s, but %s. Name another by %s"
+    return "Expected %s at %s, but %s. Set another address with %s"
         .formatted(
             root.equals("/actuator") ? "the Monitoring API" : "the REST API", base, found, options);
   }
@@ -87,7 +106,7 @@ final class Api {
     if (response.body().length > 0 && !type.contains("json"))
       throw new Problem(
           "Expected the REST API of a gateway at %s, but got status %d and %s"
-              .formatted(base, response.status(), type.isEmpty() ? "no type" : type));
+              .formatted(base, response.status(), type.isEmpty() ? "no content type" : type));
     try {
       return response.json();
     } catch (IOException e) {
@@ -103,10 +122,10 @@ final class Api {
         switch (status) {
           case 401 ->
               response.hadCredentials()
-                  ? "%s does not take your credentials: %s".formatted(base, detail)
-                  : "%s wants to know who you are: %sset CAMUNDA_BASIC_AUTH_USERNAME and CAMUNDA_BASIC_AUTH_PASSWORD; CAMUNDA_CLIENT_ID, CAMUNDA_CLIENT_SECRET and CAMUNDA_AUTHORIZATION_SERVER_URL; or SKEP_TOKEN"
+                  ? "%s rejected your credentials: %s".formatted(base, detail)
+                  : "%s requires authentication: %sset CAMUNDA_BASIC_AUTH_USERNAME and CAMUNDA_BASIC_AUTH_PASSWORD; CAMUNDA_CLIENT_ID, CAMUNDA_CLIENT_SECRET and CAMUNDA_AUTHORIZATION_SERVER_URL; or SKEP_TOKEN"
                       .formatted(base, root.equals("/v2") ? "run 'skep login', or " : "");
-          case 403 -> "You may not do that: " + detail;
+          case 403 -> "Permission denied: " + detail;
           case 503 -> detail + ". Try again in a moment";
           default -> detail;
         });

@@ -23,7 +23,7 @@ public record DeviceFlow(String issuer, String clientId, String scope, String au
     String start = provider.path("device_authorization_endpoint").asText("");
     if (start.isEmpty())
       throw new Problem(
-          "Expected %s to offer the device flow, but it does not. Turn it on there, or set SKEP_TOKEN"
+          "Expected %s to offer the device flow, but it does not. Enable it at the identity provider, or set SKEP_TOKEN"
               .formatted(issuer));
     JsonNode codes;
     try {
@@ -32,7 +32,7 @@ public record DeviceFlow(String issuer, String clientId, String scope, String au
               start, Map.of("client_id", clientId, "scope", scope, "audience", audience));
     } catch (Denial e) {
       throw new Problem(
-          "Expected a public client '%s' that may use the device flow; --client-id names another. %s"
+          "Expected a public client '%s' that may use the device flow; use --client-id to choose another. %s"
               .formatted(clientId, e.getMessage()),
           e);
     }

@@ -23,7 +23,7 @@ public final class IdentityProvider {
 
     Denial(String code, String description) {
       super(
-          "The identity provider has refused: "
+          "The identity provider rejected the request: "
               + (description.isEmpty() ? code : "%s (%s)".formatted(description, code)));
       this.code = code;
     }
@@ -66,11 +66,11 @@ public final class IdentityProvider {
       throw new Problem(
           "Expected the address of an identity provider, but got '%s'".formatted(url), e);
     } catch (IOException e) {
-      String reason = e.getMessage() == null ? "nobody answers there" : "got: " + e.getMessage();
+      String reason = e.getMessage() == null ? "it is unreachable" : "got: " + e.getMessage();
       throw new Problem("Expected an identity provider at %s, but %s".formatted(url, reason), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new Problem("Interrupted before %s had answered".formatted(url), e);
+      throw new Problem("Interrupted while waiting for %s".formatted(url), e);
     }
   }
 }

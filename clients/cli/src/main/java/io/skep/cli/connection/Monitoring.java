@@ -17,7 +17,7 @@ public final class Monitoring {
       names = "--monitoring",
       paramLabel = "URL",
       description =
-          "Where the Monitoring API of a broker is; else " + VARIABLE + ", else " + DEFAULT)
+          "Address of a broker's Monitoring API. Default: " + VARIABLE + ", or " + DEFAULT)
   private @Nullable String address;
 
   private Map<String, String> variables = Map.of();

@@ -41,7 +41,7 @@ public record SavedLogin(URI server, TokenFile file) implements Credentials {
     String fresh = tokens.freshHeader();
     // Another command was first.
     if (fresh != null && !fresh.equals(refused)) return tokens;
-    String ended = "Your sign-in at %s has ended. Run 'skep login' again".formatted(server);
+    String ended = "Your sign-in at %s has expired. Run 'skep login' again".formatted(server);
     if (tokens.refreshToken().isEmpty()) throw new Problem(ended);
     try {
       return tokens.with(

@@ -19,7 +19,7 @@ public final class Server implements Search.Client {
   @Option(
       names = "--address",
       paramLabel = "URL",
-      description = "Where the REST API is; else SKEP_ADDRESS, else " + DEFAULT)
+      description = "Address of the REST API. Default: SKEP_ADDRESS, or " + DEFAULT)
   private @Nullable String address;
 
   private Map<String, String> variables = Map.of();

@@ -41,7 +41,7 @@ public final class TokenFile {
   /// @throws Problem if the file cannot be written
   @Nullable Tokens update(String name, UnaryOperator<@Nullable Tokens> change) {
     if (file == null)
-      throw new Problem("Expected HOME or XDG_CONFIG_HOME, to keep tokens, but neither is set");
+      throw new Problem("Expected HOME or XDG_CONFIG_HOME for storing tokens, but neither is set");
     Path lock = file.resolveSibling("tokens.lock");
     Path folder = file.resolveSibling(".").normalize();
     try {

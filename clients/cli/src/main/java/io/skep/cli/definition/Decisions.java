@@ -20,21 +20,21 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "decisions",
     description =
-        "Lists evaluations of decisions with the rules that matched, the newest first; or shows one.")
+        "Lists decision evaluations with their matched rules, newest first, or shows one.")
 public final class Decisions implements Runnable {
   @Parameters(
       arity = "0..1",
       paramLabel = "DECISION|KEY",
-      description = "Only those of this decision; or the key of an evaluation, to show it")
+      description = "Decision ID to filter by, or the key of an evaluation to show")
   private @Nullable String which;
 
-  @Option(names = "--instance", paramLabel = "KEY", description = "Only those of this instance")
+  @Option(names = "--instance", paramLabel = "KEY", description = "Filter by process instance key")
   private @Nullable Long instance;
 
-  @Option(names = "--failed", description = "Only those that have failed")
+  @Option(names = "--failed", description = "Show only failed evaluations")
   private boolean failed;
 
-  @Option(names = "--limit", paramLabel = "N", description = "How many at most: 50")
+  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -71,7 +71,7 @@ public final class Decisions implements Runnable {
           rules.toString(),
           failure.isEmpty() ? item.result() : "failed: " + failure);
     }
-    output.page(answer, answer.page(), table, "There are no such evaluations");
+    output.page(answer, answer.page(), table, "No matching evaluations");
   }
 
   /// With all decisions that were evaluated together, each after those that it requires.

@@ -21,14 +21,14 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "deploy",
-    description = "Deploys processes, decisions and forms, all of them or none.")
+    description = "Deploys processes, decisions and forms in one atomic deployment.")
 public final class Deploy implements Runnable {
   private static final List<String> ENDINGS = List.of(".bpmn", ".dmn", ".form");
 
   @Parameters(
       arity = "1..*",
       paramLabel = "FILE",
-      description = "Files, or folders whose .bpmn, .dmn and .form files are taken")
+      description = "Files, or directories with .bpmn, .dmn and .form files")
   private List<Path> files;
 
   @Mixin private Tenant tenant;
@@ -89,7 +89,7 @@ public final class Deploy implements Runnable {
               "Expected .bpmn, .dmn or .form files in '%s', but there are none".formatted(file));
       } catch (IOException e) {
         throw new Problem.Misuse(
-            "Expected to look into '%s', but %s".formatted(file, Problem.reason(e)));
+            "Expected to list '%s', but %s".formatted(file, Problem.reason(e)));
       }
     }
     return all;

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 public final class Evaluate implements Runnable {
   @Parameters(
       paramLabel = "DECISION|=EXPRESSION",
-      description = "The id or key of a deployed decision, or an expression such as '=amount * 2'")
+      description = "ID or key of a deployed decision, or an expression such as '=amount * 2'")
   private String what;
 
   @Mixin private Values variables;
@@ -50,7 +50,7 @@ public final class Evaluate implements Runnable {
       answer = new DecisionEvaluation(server.post("/decision-definitions/evaluation", body));
     } catch (Problem.Refusal e) {
       if (what.matches("[\\p{L}\\w.-]+")) throw e;
-      throw new Problem(e.getMessage() + ". An expression begins with =", e);
+      throw new Problem(e.getMessage() + ". An expression starts with =", e);
     }
     String failed = answer.failedDecisionDefinitionId();
     String failure = answer.failureMessage();

@@ -11,12 +11,12 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "processes",
-    description = "Lists the processes that are deployed, in their newest version.")
+    description = "Lists the latest version of each deployed process.")
 public final class Processes implements Runnable {
-  @Option(names = "--all-versions", description = "Older versions, too")
+  @Option(names = "--all-versions", description = "Include older versions")
   private boolean allVersions;
 
-  @Option(names = "--limit", paramLabel = "N", description = "How many at most: 50")
+  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -36,6 +36,6 @@ public final class Processes implements Runnable {
           item.name(),
           item.resourceName(),
           item.processDefinitionKey());
-    output.page(answer, answer.page(), table, "Nothing is deployed: skep deploy FILE");
+    output.page(answer, answer.page(), table, "Nothing is deployed. Run 'skep deploy FILE'");
   }
 }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "resources",
-    description = "Lists deployed files with time and author, or downloads one.")
+    description = "Lists deployed files with their deployment time and author, or downloads one.")
 public final class Resources implements Runnable {
 
   private static final List<String> KINDS = List.of("process", "decisions", "form", "other");
@@ -32,25 +32,25 @@ public final class Resources implements Runnable {
       arity = "0..1",
       paramLabel = "ID",
       description =
-          "Of a process, of decisions, of a form or of another file; * stands for any text")
+          "ID of a process, decision requirements graph, form or other resource; * matches any text")
   private @Nullable String id;
 
-  @Option(names = "--kind", paramLabel = "KIND", description = "process, decisions, form or other")
+  @Option(names = "--kind", paramLabel = "KIND", description = "Filter by kind: process, decisions, form or other")
   private @Nullable String kind;
 
   @Option(
       names = "--download",
       paramLabel = "KEY",
-      description = "Saves that file as it was deployed")
+      description = "Download the resource with this key")
   private @Nullable Long key;
 
   @Option(
       names = "--to",
       paramLabel = "PATH",
-      description = "The new file, or its folder; else this folder")
+      description = "File or directory to download to (default: the current directory)")
   private @Nullable Path to;
 
-  @Option(names = "--limit", paramLabel = "N", description = "How many at most: 50")
+  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -59,10 +59,10 @@ public final class Resources implements Runnable {
   @Override
   public void run() {
     if (key == null && to != null)
-      throw new Problem.Misuse("Expected --download KEY beside --to, but there is none");
+      throw new Problem.Misuse("Expected --download KEY with --to, but it is missing");
     if (key != null && (id != null || kind != null))
       throw new Problem.Misuse(
-          "Expected either --download KEY or what to list, but there are both");
+          "Expected either --download KEY or a filter, but got both");
     if (key == null) list();
     else download("/deployed-files/" + key);
   }
@@ -94,8 +94,8 @@ public final class Resources implements Runnable {
         answer.page(),
         table,
         id == null && kind == null
-            ? "Nothing is deployed: skep deploy FILE"
-            : "No such file is deployed");
+            ? "Nothing is deployed. Run 'skep deploy FILE'"
+            : "No matching resources");
   }
 
   private void download(String path) {
@@ -107,7 +107,7 @@ public final class Resources implements Runnable {
       Files.write(file, content, StandardOpenOption.CREATE_NEW);
     } catch (FileAlreadyExistsException e) {
       throw new Problem(
-          "Expected a new file, but %s is there: name another by --to"
+          "Expected a new file, but %s already exists. Choose another with --to"
               .formatted(Table.whole(file.toString())),
           e);
     } catch (IOException e) {
@@ -128,7 +128,7 @@ public final class Resources implements Runnable {
       // Told below.
     }
     throw new Problem(
-        "Expected a plain name for the file, but it is '%s': name one by --to"
+        "Expected a plain file name, but the resource is named '%s'. Choose a name with --to"
             .formatted(Table.printable(resourceName)));
   }
 }

@@ -10,9 +10,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "broadcast", description = "Broadcasts a signal to all who listen.")
+@Command(name = "broadcast", description = "Broadcasts a signal.")
 public final class Broadcast implements Runnable {
-  @Parameters(paramLabel = "SIGNAL", description = "Its name, as in the model")
+  @Parameters(paramLabel = "SIGNAL", description = "Signal name, as in the model")
   private String name;
 
   @Mixin private Values variables;

@@ -8,7 +8,7 @@ import io.skep.cli.output.Output;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "fire", description = "Has timers fire now. A cycle keeps its next date.")
+@Command(name = "fire", description = "Fires timers now. A cycle keeps its next due date.")
 public final class Fire implements Runnable {
   @Mixin private TimerSelection selection;
   @Mixin private Server server;

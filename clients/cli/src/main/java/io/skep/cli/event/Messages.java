@@ -16,36 +16,41 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "messages",
-    description = "Lists published messages, the newest first, or tells why one met nobody.")
+    description = "Lists published messages, newest first, or explains why one was not correlated.")
 public final class Messages implements Runnable {
   enum State {
+    BUFFERED,
     KEPT,
     CORRELATED,
-    EXPIRED
+    EXPIRED;
+
+    String apiName() {
+      return this == BUFFERED ? "KEPT" : name();
+    }
   }
 
   @Parameters(
       arity = "0..1",
       paramLabel = "NAME",
-      description = "Only those of this name; 'order*' for all that begin like that")
+      description = "Filter by message name; 'order*' matches a prefix")
   private @Nullable String name;
 
-  @Option(names = "--key", paramLabel = "KEY", description = "Only those with this correlation key")
+  @Option(names = {"--key", "--correlation-key"}, paramLabel = "KEY", description = "Filter by correlation key")
   private @Nullable String correlationKey;
 
-  @Option(names = "--state", paramLabel = "STATE", description = "${COMPLETION-CANDIDATES}")
+  @Option(names = "--state", paramLabel = "STATE", description = "Filter by state: BUFFERED (or KEPT), CORRELATED or EXPIRED")
   private @Nullable State state;
 
-  @Option(names = "--subscriptions", description = "Lists what instances wait for instead")
+  @Option(names = "--subscriptions", description = "List open subscriptions instead of messages")
   private boolean subscriptions;
 
   @Option(
       names = "--why",
       paramLabel = "MESSAGE",
-      description = "Tells which instances have had the message of this key, or why none has")
+      description = "Show where the message with this key was correlated, or why it was not")
   private @Nullable Long why;
 
-  @Option(names = "--limit", paramLabel = "N", description = "How many at most: 50")
+  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -55,10 +60,10 @@ public final class Messages implements Runnable {
   public void run() {
     if (why != null && (name != null || correlationKey != null || state != null || subscriptions))
       throw new Problem.Misuse(
-          "Expected --why without a filter, but there is one: it names one message");
+          "Expected either --why or a filter, but got both");
     if (subscriptions && state != null)
       throw new Problem.Misuse(
-          "Expected --state or --subscriptions, but there are both: only messages have these states");
+          "Expected either --state or --subscriptions, but got both. --state applies only to messages");
     if (why != null) explain(new MessageDiagnosis(server.get("/messages/" + why + "/diagnosis")));
     else if (subscriptions) listSubscriptions();
     else listMessages();
@@ -69,12 +74,12 @@ public final class Messages implements Runnable {
         new Search("messages")
             .where("name", name)
             .where("correlationKey", correlationKey)
-            .where("state", state == null ? null : state.name())
+            .where("state", state == null ? null : state.apiName())
             .newestFirst("publishDate")
             .limit(limit)
             .ask(server, MessagePage::new);
     var table =
-        new Table("MESSAGE", "NAME", "CORRELATION KEY", "ID", "STATE", "PUBLISHED", "KEPT UNTIL");
+        new Table("MESSAGE", "NAME", "CORRELATION KEY", "ID", "STATE", "PUBLISHED", "BUFFERED UNTIL");
     for (var item : answer.items())
       table.row(
           item.messageKey(),
@@ -84,7 +89,7 @@ public final class Messages implements Runnable {
           item.state(),
           item.publishDate(),
           item.deadline());
-    output.page(answer, answer.page(), table, "There are no such messages");
+    output.page(answer, answer.page(), table, "No matching messages");
   }
 
   private void listSubscriptions() {
@@ -105,7 +110,7 @@ public final class Messages implements Runnable {
           item.elementId(),
           item.processInstanceKey(),
           item.lastUpdatedDate());
-    output.page(answer, answer.page(), table, "No instance waits for such a message");
+    output.page(answer, answer.page(), table, "No matching subscriptions");
   }
 
   private void explain(MessageDiagnosis answer) {
@@ -118,7 +123,7 @@ public final class Messages implements Runnable {
         Output.text(message.publishDate()),
         message.state());
     for (var each : answer.correlations())
-      sayPlace("Went to", each.elementId(), each.processDefinitionId(), each.processInstanceKey());
+      sayPlace("Correlated to", each.elementId(), each.processDefinitionId(), each.processInstanceKey());
     if (message.state().equals("CORRELATED")) return;
     var nearest = answer.nearest();
     if (!answer.hasNearest()) {
@@ -126,7 +131,7 @@ public final class Messages implements Runnable {
       return;
     }
     sayPlace(
-        "Nearest is",
+        "The closest match is",
         nearest.elementId(),
         nearest.processDefinitionId(),
         nearest.processInstanceKey());

@@ -12,30 +12,30 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "publish", description = "Publishes a message to those who wait for it.")
+@Command(name = "publish", description = "Publishes a message.")
 public final class Publish implements Runnable {
-  @Parameters(paramLabel = "MESSAGE", description = "Its name, as in the model")
+  @Parameters(paramLabel = "MESSAGE", description = "Message name, as in the model")
   private String name;
 
-  @Option(names = "--key", paramLabel = "TEXT", description = "The correlation key: for whom it is")
+  @Option(names = {"--key", "--correlation-key"}, paramLabel = "TEXT", description = "Correlation key")
   private String correlationKey = "";
 
   @Option(
-      names = "--keep",
+      names = {"--keep", "--ttl"},
       paramLabel = "SECONDS",
-      description = "How long it is buffered for a subscriber: 0")
+      description = "Time to live: how long the message is buffered (default: 0)")
   private long keepSeconds;
 
   @Option(
-      names = "--id",
+      names = {"--id", "--message-id"},
       paramLabel = "TEXT",
-      description = "While it is kept, no second one of this id is taken")
+      description = "Message ID; duplicates are rejected while the message is buffered")
   private @Nullable String id;
 
   @Option(
       names = "--business-id",
       paramLabel = "ID",
-      description = "Only instances with it take the message; one that it starts gets it")
+      description = "Correlate only to instances with this business ID, and assign it to an instance that the message starts")
   private @Nullable String businessId;
 
   @Mixin private Values variables;

@@ -16,18 +16,18 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "reschedule",
-    description = "Changes when timers fire next. A cycle keeps its later dates.")
+    description = "Changes the next due date of timers. A cycle keeps its later dates.")
 public final class Reschedule implements Runnable {
   @Option(
       names = "--to",
       paramLabel = "TIME",
-      description = "The new date, such as 2026-03-01T09:00, in UTC")
+      description = "New due date in UTC, such as 2026-03-01T09:00")
   private @Nullable String to;
 
   @Option(
       names = "--by",
       paramLabel = "SPAN",
-      description = "So much later than it is due, such as 2d; or earlier: -30m")
+      description = "Shift the due date: later, such as 2d, or earlier, such as -30m")
   private @Nullable String by;
 
   @Mixin private TimerSelection selection;

@@ -15,25 +15,25 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "start-timers",
-    description = "Pauses or resumes the timers that start a process, in all its versions.")
+    description = "Pauses or resumes the timer start events of all versions of a process.")
 public final class StartTimers implements Runnable {
   enum Change {
     PAUSE,
     RESUME
   }
 
-  @Parameters(index = "0", paramLabel = "pause|resume", description = "What to do")
+  @Parameters(index = "0", paramLabel = "pause|resume", description = "pause or resume")
   private Change change = Change.PAUSE;
 
-  @Parameters(index = "1", paramLabel = "PROCESS", description = "Its id")
+  @Parameters(index = "1", paramLabel = "PROCESS", description = "Process ID")
   private String process = "";
 
-  @Option(names = "--in-advance", description = "With pause: it need not be deployed yet")
+  @Option(names = "--in-advance", description = "With pause: allow a process that is not deployed yet")
   private boolean inAdvance;
 
   @Option(
       names = "--catch-up",
-      description = "With resume: a timer that has missed dates fires once; else they are skipped")
+      description = "With resume: fire a timer once if it missed due dates (default: skip them)")
   private boolean catchUp;
 
   @Mixin private Tenant tenant;
@@ -45,7 +45,7 @@ public final class StartTimers implements Runnable {
     boolean pauses = change == Change.PAUSE;
     if (pauses ? catchUp : inAdvance)
       throw new Problem.Misuse(
-          "Expected --in-advance with pause and --catch-up with resume, but got the other");
+          "Expected --in-advance only with pause, and --catch-up only with resume");
     ObjectNode body =
         JsonNodeFactory.instance
             .objectNode()

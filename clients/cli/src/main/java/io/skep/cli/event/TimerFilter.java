@@ -10,25 +10,25 @@ import picocli.CommandLine.Option;
 
 /// Options that narrow timers down, alike for listing and for changing them.
 final class TimerFilter {
-  @Option(names = "--instance", paramLabel = "KEY", description = "Only those of this instance")
+  @Option(names = "--instance", paramLabel = "KEY", description = "Filter by process instance key")
   private @Nullable String instance;
 
-  @Option(names = "--type", paramLabel = "TYPE", description = "${COMPLETION-CANDIDATES}")
+  @Option(names = "--type", paramLabel = "TYPE", description = "Filter by type: ${COMPLETION-CANDIDATES}")
   private Timers.@Nullable Type type;
 
-  @Option(names = "--element", paramLabel = "ID", description = "Only those of this event")
+  @Option(names = "--element", paramLabel = "ID", description = "Filter by the element ID of the timer event")
   private @Nullable String element;
 
-  @Option(names = "--tenant", paramLabel = "ID", description = "Only those of this tenant")
+  @Option(names = "--tenant", paramLabel = "ID", description = "Filter by tenant ID")
   private @Nullable String tenant;
 
   @Option(
       names = "--due-from",
       paramLabel = "TIME",
-      description = "Only those due then or later, such as 2026-03-01T09:00, in UTC")
+      description = "Due at or after this time in UTC, such as 2026-03-01T09:00")
   private @Nullable String from;
 
-  @Option(names = "--due-before", paramLabel = "TIME", description = "Only those due earlier")
+  @Option(names = "--due-before", paramLabel = "TIME", description = "Due before this time")
   private @Nullable String before;
 
   /// The filter as the API has it.

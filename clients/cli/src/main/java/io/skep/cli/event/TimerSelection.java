@@ -18,18 +18,18 @@ public final class TimerSelection {
   @Parameters(
       arity = "0..1",
       paramLabel = "KEY",
-      description = "Of a timer, as 'skep timers' lists it; else a filter")
+      description = "Timer key, as listed by 'skep timers'; omit it to use a filter")
   private @Nullable Long key;
 
   @Option(
       names = "--process",
       paramLabel = "ID",
-      description = "Only those of this process; 'order*' for all that begin like that")
+      description = "Filter by process ID; 'order*' matches a prefix")
   private @Nullable String process;
 
   @Mixin private TimerFilter filter;
 
-  @Option(names = "--all", description = "All timers, in place of a key or a filter")
+  @Option(names = "--all", description = "Select all timers, instead of a key or a filter")
   private boolean all;
 
   @Mixin private Confirmation confirmation;

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "timers",
     description =
-        "Lists timers that are set, of instances and of start events; the next one first.")
+        "Lists the scheduled timers of instances and start events, earliest first.")
 public final class Timers implements Runnable {
   enum Type {
     CATCH_EVENT,
@@ -27,12 +27,12 @@ public final class Timers implements Runnable {
   @Parameters(
       arity = "0..1",
       paramLabel = "PROCESS",
-      description = "Only those of this process; 'order*' for all that begin like that")
+      description = "Filter by process ID; 'order*' matches a prefix")
   private @Nullable String process;
 
   @Mixin private TimerFilter filter;
 
-  @Option(names = "--limit", paramLabel = "N", description = "How many at most: 50")
+  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -56,7 +56,7 @@ public final class Timers implements Runnable {
           timer.processInstanceKey(),
           fires(timer),
           timer.timerKey());
-    output.page(answer, answer.page(), table, "There are no such timers");
+    output.page(answer, answer.page(), table, "No matching timers");
   }
 
   private static String fires(Timer timer) {
@@ -64,7 +64,7 @@ public final class Timers implements Runnable {
     String often =
         times == 1
             ? "once"
-            : "%s (%s)".formatted(times < 0 ? "for ever" : times + " times", timer.interval());
+            : "%s (%s)".formatted(times < 0 ? "indefinitely" : times + " times", timer.interval());
     return timer.isSuspended() ? often + ", when resumed" : often;
   }
 }

@@ -10,12 +10,12 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "business-id",
-    description = "Gives a business id to a running instance that has none. It cannot be changed.")
+    description = "Assigns a business ID to a running instance that has none. It cannot be changed later.")
 public final class AssignBusinessId implements Runnable {
-  @Parameters(index = "0", paramLabel = "KEY", description = "Of the instance")
+  @Parameters(index = "0", paramLabel = "KEY", description = "Process instance key")
   private long key;
 
-  @Parameters(index = "1", paramLabel = "ID", description = "Up to 256 characters")
+  @Parameters(index = "1", paramLabel = "ID", description = "Business ID, up to 256 characters")
   private String businessId;
 
   @Mixin private Server server;
@@ -26,6 +26,6 @@ public final class AssignBusinessId implements Runnable {
     var body = Json.object().put("businessId", businessId);
     var answer = server.post("/process-instances/" + key + "/business-id-assignment", body);
     if (!output.tookJson(answer))
-      output.say("Instance %d has the business id %s", key, Table.whole(businessId));
+      output.say("Instance %d has the business ID %s", key, Table.whole(businessId));
   }
 }

@@ -7,7 +7,7 @@ import io.skep.cli.output.Output;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "cancel", description = "Cancels instances.")
+@Command(name = "cancel", description = "Cancels process instances.")
 public final class Cancel implements Runnable {
   @Mixin private Selection selection;
   @Mixin private Server server;
@@ -15,6 +15,6 @@ public final class Cancel implements Runnable {
 
   @Override
   public void run() {
-    selection.apply(Action.CANCEL, "Cancelled", server, output);
+    selection.apply(Action.CANCEL, "Canceled", server, output);
   }
 }

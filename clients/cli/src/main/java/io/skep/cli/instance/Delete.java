@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
     name = "delete",
-    description = "Deletes instances that have ended from the history, for good.")
+    description = "Permanently deletes finished instances from the history.")
 public final class Delete implements Runnable {
   @Mixin private Selection selection;
   @Mixin private Server server;

@@ -26,24 +26,24 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "erase",
     description =
-        "Erases instances that have ended, with those they have called and their documents, from the history and from all files.")
+        "Erases finished instances, with their child instances and documents, from the history and from all files.")
 public final class Erase implements Runnable {
   private static final String CALL = "/process-instances/erasure";
 
-  @Parameters(arity = "0..*", paramLabel = "KEY", description = "Of the instances; else a filter")
+  @Parameters(arity = "0..*", paramLabel = "KEY", description = "Process instance keys; omit them to use a filter")
   private List<Long> keys = List.of();
 
   @Mixin private Batch batch;
 
-  @Option(names = "--dry-run", description = "Only says how many it would erase")
+  @Option(names = "--dry-run", description = "Show how many instances would be erased, without erasing them")
   private boolean dryRun;
 
   @Option(
       names = "--status",
-      description = "Only says where values of the last erasure may still be")
+      description = "Show where values of the last erasure may remain")
   private boolean status;
 
-  @Option(names = "--wait", description = "Ends once they have left the files of all brokers")
+  @Option(names = "--wait", description = "Wait until the values are removed from the files of all brokers")
   private boolean waits;
 
   @Mixin private Server server;
@@ -67,13 +67,13 @@ public final class Erase implements Runnable {
       result.setAll(erase(body));
     } else if (dryRun || !keys.isEmpty() || !batch.filter().read().isEmpty()) {
       throw new Problem.Misuse(
-          "Expected --status without instances or --dry-run: it is of all erasures");
+          "Expected --status without instances or --dry-run, because it covers all erasures");
     }
     ErasureStatus left = readStatus();
     if (!output.tookJson(result.<JsonNode>setAll((ObjectNode) left.json()))) tellStatus(left);
     if (waits && !left.files().isEmpty())
       throw new Problem(
-          "Expected the values to have left all files by now, but see the list above");
+          "Expected the values to be removed from all files by now, but they may remain in those listed above");
   }
 
   private ObjectNode filter() {
@@ -93,7 +93,7 @@ public final class Erase implements Runnable {
     batch
         .confirmation()
         .ask(
-            () -> "Erase %s for good".formatted(instances(extent(body))), conditions(body), output);
+            () -> "Permanently erase %s".formatted(instances(extent(body))), conditions(body), output);
     var begun = new Erasure(server.post(CALL, body));
     if (!output.isJson()) {
       tell(
@@ -125,7 +125,7 @@ public final class Erase implements Runnable {
 
     if (shared > 0)
       output.say(
-          "Kept, as other instances or cluster variables refer to them: %s",
+          "Not erased, because other instances or cluster variables refer to them: %s",
           Operation.counted(shared, "document"));
   }
 
@@ -147,14 +147,14 @@ public final class Erase implements Runnable {
     }
     if (files.isEmpty()) {
       output.say(
-          "What was erased up to %s UTC is in no file of any broker", Output.text(left.erasedAt()));
+          "Values erased up to %s UTC have been removed from all broker files", Output.text(left.erasedAt()));
     } else {
       if (left.hasFilesGoneBy())
         output.say(
-            "The last log, state and record files with the values are gone by %s UTC, if all brokers run and exporters keep up",
+            "The values will be removed from all log, state and record files by %s UTC, if all brokers are running and exporters keep up",
             Output.text(left.filesGoneBy()));
       if (status || waits) tellFiles(files);
-      else output.say("'skep erase --status' tells what is left");
+      else output.say("Run 'skep erase --status' to see what remains");
     }
     tellBackups(left);
   }
@@ -171,14 +171,14 @@ public final class Erase implements Runnable {
             .map(each -> String.valueOf(each.backupId()))
             .collect(Collectors.joining(", "));
     if (left.hasBackupsProblem()) output.say("Backups cannot be listed: %s", left.backupsProblem());
-    else if (ids.isEmpty()) output.say("No backup has them");
+    else if (ids.isEmpty()) output.say("No backup contains them");
     else if (left.hasBackupsGoneBy())
       output.say(
-          "Backups that may have them: %s. The schedule deletes the last by %s UTC",
+          "Backups that may still contain them: %s. The backup schedule deletes the last of them by %s UTC",
           ids, Output.text(left.backupsGoneBy()));
     else
       output.say(
-          "Backups that may have them: %s. No schedule deletes these: take a new one, then delete them",
+          "Backups that may still contain them: %s. These are not scheduled for deletion: take a new backup, then delete them",
           ids);
   }
 }

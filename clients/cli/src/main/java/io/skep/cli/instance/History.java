@@ -20,9 +20,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "history",
     description =
-        "Shows what has happened in an instance, in order: elements, incidents, variables, operations.")
+        "Shows the timeline of an instance: elements, incidents, variables and operations.")
 public final class History implements Runnable {
-  @Parameters(paramLabel = "KEY", description = "Of the instance")
+  @Parameters(paramLabel = "KEY", description = "Process instance key")
   private long key;
 
   @Mixin private Server server;

@@ -10,18 +10,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "incidents", description = "Lists what went wrong and waits for a repair.")
+@Command(name = "incidents", description = "Lists open incidents.")
 public final class Incidents implements Runnable {
-  @Option(names = "--process", paramLabel = "ID", description = "Only those of this process")
+  @Option(names = "--process", paramLabel = "ID", description = "Filter by process ID")
   private @Nullable String process;
 
-  @Option(names = "--instance", paramLabel = "KEY", description = "Only those of this instance")
+  @Option(names = "--instance", paramLabel = "KEY", description = "Filter by process instance key")
   private @Nullable String instance;
 
-  @Option(names = "--all", description = "Those that are resolved, too")
+  @Option(names = "--all", description = "Include resolved incidents")
   private boolean all;
 
-  @Option(names = "--limit", paramLabel = "N", description = "How many at most: 50")
+  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -47,6 +47,6 @@ public final class Incidents implements Runnable {
           item.processInstanceKey(),
           item.creationTime(),
           item.errorMessage());
-    output.page(answer, answer.page(), table, "There are no incidents");
+    output.page(answer, answer.page(), table, "No incidents");
   }
 }

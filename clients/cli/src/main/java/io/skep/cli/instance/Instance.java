@@ -25,18 +25,18 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "instance",
     description =
-        "Shows an instance: its incidents, what it waits for, what else can move it, and its variables.")
+        "Shows an instance with its incidents, wait states, other triggers and variables.")
 public final class Instance implements Runnable {
   /// More would push the incidents off the screen.
   private static final int SHOWN_ROWS = 30;
 
-  @Parameters(paramLabel = "KEY", description = "Of the instance")
+  @Parameters(paramLabel = "KEY", description = "Process instance key")
   private long key;
 
   @Option(
       names = "--all",
       description =
-          "Shows all rows where there are more than " + SHOWN_ROWS + ", and large values whole")
+          "Show all rows of lists longer than " + SHOWN_ROWS + ", and do not truncate values")
   private boolean isAll;
 
   @Mixin private Server server;
@@ -68,7 +68,7 @@ public final class Instance implements Runnable {
     showWaits(instance, active, !incidents.isEmpty());
     showTable(
         triggers,
-        new Table("ALSO MOVED BY", "AT", "ON"),
+        new Table("OTHER TRIGGER", "AT", "ON"),
         item -> List.of(item.description(), item.elementId(), item.attachedTo()));
     showVariables(variables, active);
   }
@@ -98,13 +98,13 @@ public final class Instance implements Runnable {
           Table.whole(instance.importSource()),
           instance.hasImportId() ? ", as " + Table.whole(Output.text(instance.importId())) : "");
     if (instance.hasBusinessId())
-      output.say("Business id: %s", Table.whole(Output.text(instance.businessId())));
+      output.say("Business ID: %s", Table.whole(Output.text(instance.businessId())));
     if (!instance.tags().isEmpty())
       output.say("Tags: %s", Table.whole(String.join(", ", instance.tags())));
     if (instance.hasTraceId()) showTrace();
     if (instance.hasParentProcessInstanceKey())
       output.say("Called by instance %s", instance.parentProcessInstanceKey());
-    if (state.equals("suspended")) output.say("Nothing moves it before 'skep resume %d'", key);
+    if (state.equals("suspended")) output.say("Suspended. Run 'skep resume %d' to continue", key);
   }
 
   private void showTrace() {
@@ -159,8 +159,8 @@ public final class Instance implements Runnable {
     // A token at a join is no element instance, so no wait state names it.
     if (!hasReason && instance.state().equals("ACTIVE"))
       output.say(
-          "%nNo element waits. If it stays so, tokens wait at a joining gateway for a branch that does not come:%n"
-              + "skep modify %s --activate GATEWAY stands in for that branch.",
+          "%nNo element is waiting. If this persists, tokens are stuck at a joining gateway, waiting for a branch that never arrives.%n"
+              + "Run 'skep modify %s --activate GATEWAY' to replace that branch.",
           instanceKey);
   }
 

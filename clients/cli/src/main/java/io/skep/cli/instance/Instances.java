@@ -21,19 +21,19 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "instances",
     description = {
-      "Lists instances, the newest first: the active ones, unless --state says otherwise.",
-      "A search by business id, by trace or by the time of their end is among all."
+      "Lists process instances, newest first. Shows active instances unless you set --state.",
+      "A search by business ID, trace or end time includes all states."
     })
 public final class Instances implements Runnable {
   @Parameters(
       arity = "0..1",
       paramLabel = "PROCESS",
-      description = "Only those of this process; 'order*' for all that begin like that")
+      description = "Filter by process ID; 'order*' matches a prefix")
   private @Nullable String process;
 
   @Mixin private InstanceFilter filter;
 
-  @Option(names = "--limit", paramLabel = "N", description = "How many at most: 50")
+  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -45,7 +45,7 @@ public final class Instances implements Runnable {
       throw new Problem.Misuse("Expected either PROCESS or --process, but got both");
     if (process != null && process.matches(".*[=<>].*"))
       throw new Problem.Misuse(
-          "Expected the id of a process, but got '%s'. Variables are searched by --where"
+          "Expected a process ID, but got '%s'. To filter by variable, use --where"
               .formatted(process));
     ObjectNode conditions = filter.read();
     boolean isOfActive =
@@ -65,8 +65,8 @@ public final class Instances implements Runnable {
         answer,
         answer.page(),
         table(answer.items()),
-        "There are no such instances"
-            + (isOfActive ? " that are active; --state ALL looks among all" : ""));
+        "No matching instances"
+            + (isOfActive ? " are active; use --state ALL to include all states" : ""));
   }
 
   private static Table table(List<ProcessInstance> items) {

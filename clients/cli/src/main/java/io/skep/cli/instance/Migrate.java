@@ -8,6 +8,7 @@ import io.skep.api.model.ProcessDefinition;
 import io.skep.api.model.ProcessInstance;
 import io.skep.cli.batch.Action;
 import io.skep.cli.batch.Change;
+import io.skep.cli.batch.MappingHint;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -24,21 +25,21 @@ import picocli.CommandLine.Option;
 @Command(
     name = "migrate",
     description =
-        "Has instances go on by another version or process. Elements with the same id are mapped to each other.")
+        "Migrates instances to another version or process. Elements with the same ID are mapped automatically.")
 public final class Migrate implements Runnable {
   @Mixin private Change change;
 
-  @Option(names = "--to-process", paramLabel = "ID", description = "The target: the same process")
+  @Option(names = "--to-process", paramLabel = "ID", description = "Target process ID (default: the same process)")
   private @Nullable String toProcess;
 
-  @Option(names = "--to-version", paramLabel = "N", description = "Of the target: the newest")
+  @Option(names = "--to-version", paramLabel = "N", description = "Target version (default: the latest)")
   private @Nullable Long toVersion;
 
   @Option(
       names = {"--map", "-m"},
       paramLabel = "SOURCE=TARGET",
       description =
-          "Ids of an element or sequence flow and of what takes its place. SOURCE= maps it to nothing: a timer is then set anew")
+          "Map a source element or sequence flow to a target. SOURCE= removes the mapping, which restarts a timer")
   private List<String> mapped = List.of();
 
   @Mixin private Server server;
@@ -50,7 +51,7 @@ public final class Migrate implements Runnable {
     for (String each : mapped) mappings.put(Change.pair(each)[0], Change.pair(each)[1]);
     if (change.isBatch() && !isOfOneVersion())
       throw new Problem.Misuse(
-          "Expected --process without * and --version in the filter: a mapping is for one version");
+          "Expected --version, and --process without *, because a mapping applies to one version");
     @SuppressWarnings("NullAway") // A batch has a process.
     Model source =
         change.isBatch()
@@ -67,7 +68,12 @@ public final class Migrate implements Runnable {
         " to %s, version %s"
             .formatted(Table.printable(target.processDefinitionId()), target.version());
     ObjectNode body = change.isBatch() ? change.batch().set("migrationPlan", plan) : plan;
-    change.send(Action.MIGRATE, body, how, server, output);
+    try {
+      change.send(Action.MIGRATE, body, how, server, output);
+    } catch (Problem.Refusal e) {
+      if (!MappingHint.appliesTo(String.valueOf(e.getMessage()))) throw e;
+      throw new Problem("%s%n%s".formatted(e.getMessage(), MappingHint.TEXT), e);
+    }
   }
 
   private boolean isOfOneVersion() {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "modify",
     description =
-        "Moves tokens of instances, activates elements and terminates them, all or nothing.")
+        "Moves tokens, and activates and terminates elements, in one atomic modification.")
 public final class Modify implements Runnable {
   @Mixin private Change change;
 
@@ -25,19 +25,19 @@ public final class Modify implements Runnable {
       names = "--move",
       paramLabel = "SOURCE=TARGET",
       description =
-          "From all instances of an element, or from the one with a key, to another element")
+          "Move tokens from an element (by ID) or an element instance (by key) to another element")
   private List<String> moves = List.of();
 
   @Option(
       names = "--activate",
       paramLabel = "ID[@KEY]",
-      description = "An element; with KEY within that element instance")
+      description = "Activate an element; with KEY, inside that element instance")
   private List<String> activations = List.of();
 
   @Option(
       names = "--terminate",
       paramLabel = "ID|KEY",
-      description = "All instances of an element, or the one with a key")
+      description = "Terminate all instances of an element (by ID), or one element instance (by key)")
   private List<String> terminations = List.of();
 
   @Mixin private Values values;
@@ -54,7 +54,7 @@ public final class Modify implements Runnable {
 
   private ObjectNode ofBatch() {
     if (!activations.isEmpty() || !terminations.isEmpty() || !values.isEmpty())
-      throw new Problem.Misuse("Expected only --move with a filter: a batch can do nothing else");
+      throw new Problem.Misuse("Expected only --move with a filter, because a batch modification supports nothing else");
     ObjectNode body = change.batch();
     ArrayNode instructions = body.putArray("moveInstructions");
     for (String each : moves) {
@@ -81,7 +81,7 @@ public final class Modify implements Runnable {
     // Variables travel with an instruction, and are set in the process.
     if (!((activated.isEmpty() ? moved : activated).path(0) instanceof ObjectNode first))
       throw new Problem.Misuse(
-          "Expected variables with --move or --activate. 'skep set' sets them alone");
+          "Expected variables only with --move or --activate. To set variables alone, use 'skep set'");
     first.putArray("variableInstructions").addObject().set("variables", values.read());
     return body;
   }

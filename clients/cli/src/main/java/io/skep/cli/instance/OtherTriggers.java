@@ -74,10 +74,10 @@ final class OtherTriggers {
   }
 
   private static String words(Timer timer) {
-    String time = "the time " + Output.text(timer.dueDate());
+    String time = "timer, due " + Output.text(timer.dueDate());
     long left = timer.repetitions();
-    if (left < 0) return time + ", again and again";
-    return left > 1 ? time + ", and " + Operation.counted(left - 1, "time") + " more" : time;
+    if (left < 0) return time + ", repeating indefinitely";
+    return left > 1 ? time + ", then " + Operation.counted(left - 1, "more time") : time;
   }
 
   private static List<MessageSubscription> messages(String key, Server server) {

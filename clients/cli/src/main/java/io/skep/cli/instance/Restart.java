@@ -27,12 +27,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restart",
     description =
-        "Begins instances that have ended anew, with their variables: from their start, or at an element.")
+        "Restarts finished instances with their variables, from the start event or at an element.")
 public final class Restart implements Runnable {
   /// How many instances go into one call.
   private static final int AT_ONCE = 100;
 
-  @Parameters(arity = "0..*", paramLabel = "KEY", description = "Of the instances; else a filter")
+  @Parameters(arity = "0..*", paramLabel = "KEY", description = "Process instance keys; omit them to use a filter")
   private List<Long> keys = List.of();
 
   @Mixin private Batch batch;
@@ -40,18 +40,18 @@ public final class Restart implements Runnable {
   @Option(
       names = "--at",
       paramLabel = "ELEMENT",
-      description = "Begins there; may be given several times")
+      description = "Start at this element; can be repeated")
   private List<String> elementIds = List.of();
 
   @Option(
       names = "--to-version",
       paramLabel = "N",
-      description = "Runs this version of the process; -1 is the newest")
+      description = "Process version to run; -1 is the latest")
   private @Nullable Long version;
 
   @Mixin private Values values;
 
-  @Option(names = "--again", description = "Also those that were restarted before")
+  @Option(names = "--again", description = "Include instances that were already restarted")
   private boolean again;
 
   @Mixin private Server server;
@@ -71,7 +71,7 @@ public final class Restart implements Runnable {
     long failed = answer.results().stream().filter(result -> result.hasMessage()).count();
     if (failed > 0)
       throw new Problem(
-          "Expected to restart %s, but %,d were not. The same command restarts none twice, unless it has --again"
+          "Expected to restart %s, but %,d were not restarted. You can repeat the command: without --again, it skips restarted instances"
               .formatted(Operation.counted(results.size(), "instance"), failed));
   }
 
@@ -105,7 +105,7 @@ public final class Restart implements Runnable {
         keysOf(new Search("process-instances").matching(filter).all(server, ProcessInstance::new));
     if (found.isEmpty()) {
       if (!output.isJson())
-        output.say("Nothing to do: the filter finds no root instances that have ended");
+        output.say("Nothing to do: the filter matches no root instances that have ended");
       FilterReading.print(conditions, output);
       return;
     }

@@ -7,7 +7,7 @@ import io.skep.cli.output.Output;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "resume", description = "Has suspended instances go on.")
+@Command(name = "resume", description = "Resumes suspended instances.")
 public final class Resume implements Runnable {
   @Mixin private Selection selection;
   @Mixin private Server server;

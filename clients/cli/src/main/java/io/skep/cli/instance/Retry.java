@@ -28,26 +28,26 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "retry",
     description = {
-      "Retries a failed step: gives its job new retries if it has one, and resolves the incident.",
-      "The exit code is 1 if an incident comes again."
+      "Resolves an incident and retries the failed step. A failed job gets new retries.",
+      "The exit code is 1 if the incident occurs again."
     })
 public final class Retry implements Runnable {
   @Parameters(
       arity = "0..1",
       paramLabel = "KEY",
-      description = "Of an incident, or of an instance with all its incidents; else a filter")
+      description = "Incident key, or a process instance key for all of its incidents; omit it to use a filter")
   private @Nullable Long key;
 
   @Option(
       names = "--retries",
       paramLabel = "N",
-      description = "With a KEY: how often the job may fail: 1")
+      description = "With a KEY: the number of retries to give the job (default: 1)")
   private @Nullable Integer retries;
 
   @Option(
       names = "--wait",
       paramLabel = "SECONDS",
-      description = "With a KEY: waits so long for a worker to do the job or to fail again")
+      description = "With a KEY: how long to wait for the job to complete or fail again")
   private @Nullable Integer waitSeconds;
 
   @Mixin private Batch batch;
@@ -72,7 +72,7 @@ public final class Retry implements Runnable {
     long count = again.limit(1).ask(server, ProcessInstancePage::new).page().totalItems();
     if (count > 0)
       throw new Problem(
-          "It has failed again in %s: see 'skep incidents'"
+          "The retry failed in %s: see 'skep incidents'"
               .formatted(Operation.counted(count, "instance")));
   }
 
@@ -114,7 +114,7 @@ public final class Retry implements Runnable {
     String path = "/incidents/" + incident.incidentKey() + "/resolution";
     if (!output.tookJson(server.post(path, Json.object())))
       output.say(
-          "Tried %s again in instance %s",
+          "Retried %s in instance %s",
           Table.printable(incident.elementId()), incident.processInstanceKey());
   }
 
@@ -130,11 +130,11 @@ public final class Retry implements Runnable {
           active("incidents").where("elementInstanceKey", resolved.elementInstanceKey());
       for (var incident : atElement.ask(server, IncidentPage::new).items())
         if (!incident.incidentKey().equals(resolved.incidentKey()))
-          return "It has failed again, incident %s: %s"
+          return "The retry failed with incident %s: %s"
               .formatted(incident.incidentKey(), incident.errorMessage());
       if (!isAwaited) return null;
       if (!Instant.now().isBefore(deadline))
-        return "Expected a worker to do job %s within %d s, but it is still open"
+        return "Expected a worker to complete job %s within %d s, but it is still open"
             .formatted(job, waitSeconds);
       TimeArguments.pause(looks);
     }

@@ -12,10 +12,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "set", description = "Sets variables of an instance or of one of its elements.")
 public final class SetVariables implements Runnable {
-  @Parameters(paramLabel = "KEY", description = "Of the instance, or of an element in it")
+  @Parameters(paramLabel = "KEY", description = "Process instance key or element instance key")
   private long key;
 
-  @Option(names = "--local", description = "Only there, and not in the scopes above")
+  @Option(names = "--local", description = "Set the variables in this scope only, without propagating them to parent scopes")
   private boolean local;
 
   @Mixin private Values variables;
@@ -25,7 +25,7 @@ public final class SetVariables implements Runnable {
   @Override
   public void run() {
     if (variables.isEmpty())
-      throw new Problem.Misuse("Expected what to set, such as -s amount=20, but there is nothing");
+      throw new Problem.Misuse("Expected variables to set, such as -s amount=20, but got none");
     var body = Json.object();
     body.set("variables", variables.read());
     body.put("local", local);

@@ -21,12 +21,12 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "start", description = "Starts an instance of a process.")
+@Command(name = "start", description = "Starts a process instance.")
 public final class Start implements Runnable {
-  @Parameters(paramLabel = "PROCESS", description = "The id of the process, as in its model")
+  @Parameters(paramLabel = "PROCESS", description = "Process ID, as in the model")
   private String process;
 
-  @Option(names = "--process-version", paramLabel = "N", description = "Else the newest")
+  @Option(names = "--process-version", paramLabel = "N", description = "Process version (default: the latest)")
   private int version = -1;
 
   @Option(
@@ -35,16 +35,16 @@ public final class Start implements Runnable {
       arity = "0..1",
       fallbackValue = "60",
       preprocessor = OnlyNumbers.class,
-      description = "Waits for the end and shows the variables; 60 if no number is given")
+      description = "Wait for the instance to complete and show its variables; 60 seconds if no value is given")
   private @Nullable Integer waitSeconds;
 
   @Option(
       names = {"--business-id", "-b"},
       paramLabel = "ID",
-      description = "What the instance is about, such as the number of an order")
+      description = "Your own identifier for the instance, such as an order number")
   private @Nullable String businessId;
 
-  @Option(names = "--tag", paramLabel = "TAG", description = "A word to find it by; up to 10")
+  @Option(names = "--tag", paramLabel = "TAG", description = "Tag for the instance; can be repeated up to 10 times")
   private List<String> tags = List.of();
 
   @Mixin private Values variables;
@@ -55,7 +55,7 @@ public final class Start implements Runnable {
   @Override
   public void run() {
     if (version < 1 && version != -1)
-      throw new Problem.Misuse("Expected a version from 1 on, but got " + version);
+      throw new Problem.Misuse("Expected a version of 1 or higher, but got " + version);
     var body = Json.object();
     body.put("processDefinitionId", process);
     if (version > 0) body.put("processDefinitionVersion", version);
@@ -98,7 +98,7 @@ public final class Start implements Runnable {
     } catch (Problem.Refusal e) {
       if (waitSeconds == null || !e.isTimeOut()) throw e;
       throw new Problem(
-          "Expected the instance to end within %d s, but it has not. It is not cancelled: see 'skep instances %s'"
+          "Expected the instance to end within %d s, but it is still running. See 'skep instances %s'"
               .formatted(waitSeconds, process),
           e);
     }

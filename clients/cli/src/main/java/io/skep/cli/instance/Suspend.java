@@ -7,7 +7,7 @@ import io.skep.cli.output.Output;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "suspend", description = "Has instances stand still until they are resumed.")
+@Command(name = "suspend", description = "Suspends instances until they are resumed.")
 public final class Suspend implements Runnable {
   @Mixin private Selection selection;
   @Mixin private Server server;

@@ -126,7 +126,7 @@ final class Timeline {
     timed.sort(Comparator.comparing(Entry::time).thenComparingLong(Entry::rank));
     var entries = new ArrayList<Entry>();
     long version = instance.processDefinitionVersion();
-    entries.add(ofInstance(instance.startDate(), "started; it has version " + version));
+    entries.add(ofInstance(instance.startDate(), "started with version " + version));
     var pending = new TreeMap<>(firstValues);
     for (Entry entry : timed) {
       Map<Long, Entry> before = pending.headMap(entry.key());

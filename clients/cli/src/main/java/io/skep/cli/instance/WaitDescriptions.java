@@ -53,7 +53,7 @@ final class WaitDescriptions {
       return "its incident to be resolved" + (known == null ? "" : "; " + known);
     if (known != null) return known;
     boolean isCall = element.type().equals("CALL_ACTIVITY");
-    return isCall ? "the instance that it has called" : "";
+    return isCall ? "its child instance" : "";
   }
 
   private String words(WaitStateDetails details) {
@@ -61,10 +61,10 @@ final class WaitDescriptions {
       case "JOB" -> "job " + details.jobType() + job(jobs.get(details.jobKey()));
       case "USER_TASK" -> task(tasks.get(details.taskKey()));
       case "MESSAGE" -> message(details.messageName(), details.correlationKey());
-      case "TIMER" -> "the time " + Output.time(details.dueDate().asLong());
+      case "TIMER" -> "timer, due " + Output.time(details.dueDate().asLong());
       case "SIGNAL" -> "signal " + details.signalName();
       case "CONDITION" -> ("condition " + details.expression()).strip();
-      case "AD_HOC_ACTIVATION" -> "somebody to activate one of its activities";
+      case "AD_HOC_ACTIVATION" -> "one of its activities to be activated";
       default -> "";
     };
   }
@@ -76,8 +76,8 @@ final class WaitDescriptions {
   private String job(@Nullable Job job) {
     if (job == null) return "";
     return jobState(job)
-        + (job.hasNextRetryTime() ? "; next try at " + Output.text(job.nextRetryTime()) : "")
-        + (job.isLeased() ? "; only workers with leases get it" : "");
+        + (job.hasNextRetryTime() ? "; next retry at " + Output.text(job.nextRetryTime()) : "")
+        + (job.isLeased() ? "; only workers with leases can activate it" : "");
   }
 
   /// A job keeps its last worker and deadline when it fails, and its state when it is activated
@@ -97,11 +97,11 @@ final class WaitDescriptions {
       return ", which has failed and has %d %s left"
           .formatted(retries, retries == 1 ? "retry" : "retries");
     String who = worker.isEmpty() ? "a worker" : "worker " + worker;
-    if (isWithinDeadline) return ", which %s has".formatted(who);
+    if (isWithinDeadline) return ", activated by %s".formatted(who);
     String waits =
         state.equals("TIMED_OUT")
             ? ", which %s did not finish in time".formatted(who)
-            : ", which no worker has";
+            : ", not activated by any worker";
     return waits + controls.ofJob(job);
   }
 
@@ -109,7 +109,7 @@ final class WaitDescriptions {
   private static String task(@Nullable UserTask task) {
     if (task == null || !task.state().equals("CREATED")) return "";
     String assignee = task.assignee();
-    return assignee.isEmpty() ? "somebody to take the task" : assignee + " to do the task";
+    return assignee.isEmpty() ? "the task to be claimed" : assignee + " to complete the task";
   }
 
   private static Search of(String entity, String instance) {

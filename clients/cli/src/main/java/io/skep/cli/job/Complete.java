@@ -15,15 +15,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "complete", description = "Completes a job, or a task for people.")
+@Command(name = "complete", description = "Completes a job or a user task.")
 public final class Complete implements Runnable {
-  @Parameters(paramLabel = "KEY", description = "Of the job or task")
+  @Parameters(paramLabel = "KEY", description = "Job key or user task key")
   private long key;
 
   @Option(
       names = "--as",
       paramLabel = "USER",
-      description = "Who completes the task; refused if it is assigned to somebody else")
+      description = "User who completes the task; rejected if the task is assigned to another user")
   private @Nullable String user;
 
   @Mixin private Values variables;

@@ -18,33 +18,33 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "fail",
-    description = "Fails a job as a worker would, or has it throw a BPMN error.")
+    description = "Fails a job, or throws a BPMN error for it, as a worker would.")
 public final class Fail implements Runnable {
-  @Parameters(paramLabel = "KEY", description = "Of the job")
+  @Parameters(paramLabel = "KEY", description = "Job key")
   private long key;
 
   @Option(
       names = {"--message", "-m"},
       paramLabel = "TEXT",
-      description = "What went wrong")
+      description = "Error message")
   private String message = "Failed from the command line";
 
   @Option(
       names = "--retries",
       paramLabel = "N",
-      description = "How often it may be tried again: 0, which raises an incident")
+      description = "Remaining retries (default: 0, which raises an incident)")
   private @Nullable Integer retries;
 
   @Option(
       names = "--backoff",
       paramLabel = "SECONDS",
-      description = "With --retries: how long no worker gets it")
+      description = "With --retries: the delay before the job can be activated again")
   private @Nullable Integer backoffSeconds;
 
   @Option(
       names = "--error",
       paramLabel = "CODE",
-      description = "Throws a BPMN error with this code, for the model to catch")
+      description = "Throw a BPMN error with this code")
   private @Nullable String errorCode;
 
   @Mixin private Values variables;
@@ -77,12 +77,12 @@ public final class Fail implements Runnable {
       return body.put("errorCode", errorCode);
     }
     if (retriesLeft() < 0)
-      throw new Problem.Misuse("Expected retries from 0 on, but got " + retries);
+      throw new Problem.Misuse("Expected retries of 0 or more, but got " + retries);
     body.put("retries", retriesLeft());
     if (backoffSeconds == null) return body;
     if (retriesLeft() == 0 || backoffSeconds < 0)
       throw new Problem.Misuse(
-          "Expected a backoff from 0 s on and --retries 1 or more, but got %d s and %d retries"
+          "Expected a backoff of 0 s or more and --retries 1 or more, but got %d s and %d retries"
               .formatted(backoffSeconds, retriesLeft()));
     return body.put("retryBackOff", backoffSeconds * 1000L);
   }

@@ -11,12 +11,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "job", description = "Shows a job with its next try and its errors so far.")
+@Command(name = "job", description = "Shows a job with its next retry and previous errors.")
 public final class Job implements Runnable {
-  @Parameters(paramLabel = "KEY", description = "Of the job")
+  @Parameters(paramLabel = "KEY", description = "Job key")
   private long key;
 
-  @Option(names = "--retry-now", description = "Ends its back-off instead")
+  @Option(names = "--retry-now", description = "End the job's backoff so that it is retried now")
   private boolean retryNow;
 
   @Mixin private Server server;
@@ -31,7 +31,7 @@ public final class Job implements Runnable {
   private void retry() {
     String path = "/jobs/%d/retry".formatted(key);
     if (!output.tookJson(server.post(path, Json.object())))
-      output.say("Job %d waits for a worker", key);
+      output.say("Job %d is waiting for a worker", key);
   }
 
   private void show() {
@@ -49,7 +49,7 @@ public final class Job implements Runnable {
         job.processInstanceKey(),
         Output.words(job.state()),
         job.retries());
-    if (job.hasNextRetryTime()) output.say("Next try at %s", Output.text(job.nextRetryTime()));
+    if (job.hasNextRetryTime()) output.say("Next retry at %s", Output.text(job.nextRetryTime()));
     var failures = job.failures();
     if (failures.isEmpty()) return;
     var table = new Table("FAILURE", "TIME", "RETRIES", "ERROR");

@@ -41,7 +41,7 @@ public final class JobControls {
     int ofType = parts.size();
     if (limit.hasMaxActivePerKey()) parts.add(limit.maxActivePerKey() + " at once" + each);
     if (limit.hasRatePerKey()) parts.add(limit.ratePerKey() + period + each);
-    if (limit.hasKey() && parts.size() == ofType) parts.add("in turn by " + limit.key());
+    if (limit.hasKey() && parts.size() == ofType) parts.add("round-robin by " + limit.key());
     return String.join(", ", parts);
   }
 

@@ -31,7 +31,7 @@ public abstract class JobPause implements Runnable {
   @Command(
       name = "pause-jobs",
       description =
-          "Hands out no more jobs of a type or a process. Workers finish those that they have.")
+          "Pauses job activation for a job type or a process. Workers can finish the jobs that they already activated.")
   public static final class Begin extends JobPause {
     @Override
     public void run() {
@@ -39,7 +39,7 @@ public abstract class JobPause implements Runnable {
     }
   }
 
-  @Command(name = "resume-jobs", description = "Hands out the jobs of a type or a process again.")
+  @Command(name = "resume-jobs", description = "Resumes job activation for a job type or a process.")
   public static final class End extends JobPause {
     @Override
     public void run() {

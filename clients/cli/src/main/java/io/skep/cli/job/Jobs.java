@@ -11,21 +11,21 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "jobs", description = "Lists jobs: what waits for workers, and what they have.")
+@Command(name = "jobs", description = "Lists jobs, newest first.")
 public final class Jobs implements Runnable {
-  @Option(names = "--type", paramLabel = "TYPE", description = "Only those of this type")
+  @Option(names = "--type", paramLabel = "TYPE", description = "Filter by job type")
   private @Nullable String type;
 
   @Option(
       names = "--state",
       paramLabel = "STATE",
-      description = "Such as CREATED, FAILED, TIMED_OUT, ERROR_THROWN, COMPLETED")
+      description = "Filter by state, such as CREATED, FAILED, TIMED_OUT, ERROR_THROWN or COMPLETED")
   private @Nullable String state;
 
-  @Option(names = "--instance", paramLabel = "KEY", description = "Only those of this instance")
+  @Option(names = "--instance", paramLabel = "KEY", description = "Filter by process instance key")
   private @Nullable String instance;
 
-  @Option(names = "--limit", paramLabel = "N", description = "How many at most: 50")
+  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -51,7 +51,7 @@ public final class Jobs implements Runnable {
             "ELEMENT",
             "INSTANCE",
             "ERROR",
-            "NEXT TRY");
+            "NEXT RETRY");
     for (var item : answer.items())
       table.row(
           item.jobKey(),
@@ -63,6 +63,6 @@ public final class Jobs implements Runnable {
           item.processInstanceKey(),
           item.errorMessage(),
           item.nextRetryTime());
-    output.page(answer, answer.page(), table, "There are no such jobs");
+    output.page(answer, answer.page(), table, "No matching jobs");
   }
 }

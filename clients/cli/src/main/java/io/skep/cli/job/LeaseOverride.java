@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 
 /// The option of the commands that end a job in place of its worker.
 final class LeaseOverride {
-  @Option(names = "--override-lease", description = "Also if a worker has leased the job")
+  @Option(names = "--override-lease", description = "Proceed even if a worker has leased the job")
   private boolean isWanted;
 
   /// Sends what ends a job.
@@ -20,7 +20,7 @@ final class LeaseOverride {
     } catch (Problem.Refusal e) {
       if (!String.valueOf(e.getMessage()).contains("a lease token must be provided")) throw e;
       throw new Problem(
-          "Expected a job without a lease, but a worker has leased it and may still be at work. To end it nevertheless, add --override-lease",
+          "Expected a job without a lease, but a worker has leased it and may still be working on it. To proceed anyway, add --override-lease",
           e);
     }
   }

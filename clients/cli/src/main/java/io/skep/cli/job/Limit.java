@@ -19,44 +19,44 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "limit",
     description = {
-      "Lists limits and pauses of jobs, or sets the limit of a type in place of the one before.",
-      "A limit holds over the whole cluster."
+      "Lists job limits and pauses, or sets or replaces the limit of a job type.",
+      "A limit applies to the whole cluster."
     })
 public final class Limit implements Runnable {
-  @Parameters(arity = "0..1", paramLabel = "TYPE", description = "The job type")
+  @Parameters(arity = "0..1", paramLabel = "TYPE", description = "Job type")
   private @Nullable String type;
 
   @Option(
       names = "--max-active",
       paramLabel = "N",
-      description = "How many jobs workers may have at once")
+      description = "Maximum number of activated jobs at a time")
   private @Nullable Long maxActive;
 
-  @Option(names = "--rate", paramLabel = "N", description = "How many are handed out in any period")
+  @Option(names = "--rate", paramLabel = "N", description = "Maximum number of activations per period")
   private @Nullable Long rate;
 
-  @Option(names = "--period", paramLabel = "SPAN", description = "Of the rates, such as 1m: 1s")
+  @Option(names = "--period", paramLabel = "SPAN", description = "Period for the rates, such as 1m (default: 1s)")
   private @Nullable String period;
 
   @Option(
       names = "--key",
       paramLabel = "VARIABLE",
-      description = "Jobs take turns by its value, such as order.customerId")
+      description = "Variable whose values share the job type fairly, such as order.customerId")
   private @Nullable String key;
 
   @Option(
       names = "--max-active-per-key",
       paramLabel = "N",
-      description = "As --max-active, for each value of the key")
+      description = "Like --max-active, for each value of the key")
   private @Nullable Long maxActivePerKey;
 
   @Option(
       names = "--rate-per-key",
       paramLabel = "N",
-      description = "As --rate, for each value of the key")
+      description = "Like --rate, for each value of the key")
   private @Nullable Long ratePerKey;
 
-  @Option(names = "--remove", description = "Removes the limit of the type")
+  @Option(names = "--remove", description = "Remove the limit of the job type")
   private boolean remove;
 
   @Mixin private Tenant tenant;
@@ -67,7 +67,7 @@ public final class Limit implements Runnable {
   public void run() {
     ObjectNode limit = limit();
     if (limit.isEmpty() && !remove) list();
-    else if (type == null) throw new Problem.Misuse("Expected a TYPE, but there is none");
+    else if (type == null) throw new Problem.Misuse("Expected a job TYPE, but got none");
     else if (remove && !limit.isEmpty())
       throw new Problem.Misuse("Expected either --remove or a limit, but got both");
     else change(type, limit);
@@ -112,8 +112,8 @@ public final class Limit implements Runnable {
     }
 
     if (output.tookJson(answer)) return;
-    output.table(table, "No such job type is limited or paused");
-    if (!all.isComplete()) output.say("The counts lack a partition that does not answer");
+    output.table(table, "No matching job type is limited or paused");
+    if (!all.isComplete()) output.say("The counts are incomplete because a partition is not responding");
     for (var process : all.pausedProcesses())
       output.say(
           "The jobs of process %s (%s) are paused",

@@ -22,42 +22,42 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "retry-policy",
     description = {
-      "Lists the retry policies of job types, or sets that of one in place of the one before.",
-      "It comes before the model's, and after a back-off that the worker names."
+      "Lists retry policies, or sets or replaces the policy of a job type.",
+      "The policy overrides the model's policy. A worker's backoff overrides both."
     })
 public final class RetryPolicies implements Runnable {
-  @Parameters(arity = "0..1", paramLabel = "TYPE", description = "The job type")
+  @Parameters(arity = "0..1", paramLabel = "TYPE", description = "Job type")
   private @Nullable String type;
 
   @Option(
       names = "--backoff",
       paramLabel = "SPAN",
       split = ",",
-      description = "After the first failure, such as 10s; or after each in turn: 1m,5m,1h")
+      description = "Delay after the first failure, such as 10s, or after each failure in turn: 1m,5m,1h")
   private List<String> backoffs = new ArrayList<>();
 
   @Option(
       names = "--multiplier",
       paramLabel = "N",
-      description = "By which the last back-off grows with each further failure: 1")
+      description = "Factor by which the last backoff grows with each further failure (default: 1)")
   private @Nullable BigDecimal multiplier;
 
-  @Option(names = "--max-backoff", paramLabel = "SPAN", description = "The longest back-off")
+  @Option(names = "--max-backoff", paramLabel = "SPAN", description = "Maximum backoff")
   private @Nullable String maxBackoff;
 
   @Option(
       names = "--jitter",
       paramLabel = "SHARE",
-      description = "How much of a back-off may be taken off at random, 0 to 1: 0")
+      description = "Fraction by which a backoff may be randomly shortened, from 0 to 1 (default: 0)")
   private @Nullable BigDecimal jitter;
 
   @Option(
       names = "--no-retry-on",
       paramLabel = "TEXT",
-      description = "An error message with this text is an incident at once; may be repeated")
+      description = "Raise an incident immediately if the error message contains this text; can be repeated")
   private List<String> noRetryOn = new ArrayList<>();
 
-  @Option(names = "--remove", description = "Removes the policy of the type")
+  @Option(names = "--remove", description = "Remove the policy of the job type")
   private boolean remove;
 
   @Mixin private Tenant tenant;
@@ -68,7 +68,7 @@ public final class RetryPolicies implements Runnable {
   public void run() {
     ObjectNode policy = policy();
     if (policy.isEmpty() && !remove) list();
-    else if (type == null) throw new Problem.Misuse("Expected a TYPE, but there is none");
+    else if (type == null) throw new Problem.Misuse("Expected a job TYPE, but got none");
     else if (remove && !policy.isEmpty())
       throw new Problem.Misuse("Expected either --remove or a policy, but got both");
     else change(type, policy);
@@ -119,6 +119,6 @@ public final class RetryPolicies implements Runnable {
           String.join("\n", policy.noRetryOn()));
     }
     if (!output.tookJson(answer))
-      output.table(table, "There are no such policies; models may have their own");
+      output.table(table, "No matching retry policies. Models may define their own");
   }
 }

@@ -20,18 +20,18 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "workers",
-    description = "Lists job types with their backlog, rate and failures, and who asks for them.")
+    description = "Lists job types with their backlog, completion rate, failures and workers.")
 public final class Workers implements Runnable {
   @Parameters(
       arity = "0..1",
       paramLabel = "TYPE",
-      description = "Only this type, with each of its workers")
+      description = "Show only this job type, with each of its workers")
   private @Nullable String type;
 
   @Option(
       names = "--minutes",
       paramLabel = "N",
-      description = "How far back completed and failed jobs are counted: 15")
+      description = "Period in which completed and failed jobs are counted (default: 15)")
   private int minutes = 15;
 
   @Mixin private Server server;
@@ -44,7 +44,7 @@ public final class Workers implements Runnable {
     if (output.tookJson(answer)) return;
     var items = answer.items();
     if (items.isEmpty()) {
-      output.say("There are no such jobs, and nobody asks for any");
+      output.say("No matching jobs or workers");
       return;
     }
     var table =
@@ -71,11 +71,11 @@ public final class Workers implements Runnable {
       if (!control.isEmpty()) output.say("'%s' is %s", name(item), control);
     }
     if (!answer.isComplete()) {
-      output.say("Not all workers are known: there are too many, or a broker is away");
+      output.say("The list of workers is incomplete: there are too many, or a broker is unreachable");
       return;
     }
     for (var item : items)
-      if (lacksWorker(item)) output.say("Nobody asks for '%s'%s", name(item), nearest(item));
+      if (lacksWorker(item)) output.say("No worker for '%s'%s", name(item), nearest(item));
   }
 
   /// The jobs of user tasks wait for people.
@@ -101,7 +101,7 @@ public final class Workers implements Runnable {
   }
 
   private void showPollers(List<JobTypeWorkers> items) {
-    var table = new Table("WORKER", "TYPE", "ASKS BY", "OPEN", "LAST SEEN");
+    var table = new Table("WORKER", "TYPE", "MODE", "OPEN", "LAST SEEN");
     for (var item : items)
       for (var poller : item.pollers())
         table.row(worker(poller), name(item), poller.kind(), poller.open(), poller.lastSeen());
@@ -124,7 +124,7 @@ public final class Workers implements Runnable {
 
   private static String nearest(JobTypeWorkers item) {
     String name = name(item.nearest().jobType(), item.nearest().tenantId());
-    return item.hasNearest() ? "; the nearest type that somebody asks for is '" + name + "'" : "";
+    return item.hasNearest() ? "; the closest job type with a worker is '" + name + "'" : "";
   }
 
   private static String age(String time) {

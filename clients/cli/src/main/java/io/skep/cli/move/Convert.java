@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "convert",
     description = {
-      "Converts processes, decisions and forms of Camunda 7 and Operaton, and says what is left to do. Needs no server.",
+      "Converts Camunda 7 and Operaton processes, decisions and forms, and reports the remaining manual work. Needs no server.",
       "Exit code 1 if a file cannot be read or will not deploy."
     })
 public final class Convert implements Callable<Integer> {
@@ -31,43 +31,43 @@ public final class Convert implements Callable<Integer> {
       arity = "1..*",
       paramLabel = "FILE",
       description =
-          "Files, or folders whose .bpmn, .bpmn20.xml, .dmn, .dmn11.xml and .form files are taken. Give models together with their decisions and forms")
+          "Files, or directories with .bpmn, .bpmn20.xml, .dmn, .dmn11.xml and .form files. Convert models together with their decisions and forms")
   private List<Path> files = List.of();
 
   @Option(
       names = {"--out", "-o"},
       paramLabel = "FOLDER",
-      description = "Where the results go; else ./converted")
+      description = "Output directory (default: ./converted)")
   private @Nullable Path out;
 
-  @Option(names = "--in-place", description = "Replaces the files by their results")
+  @Option(names = "--in-place", description = "Overwrite the input files")
   private boolean inPlace;
 
-  @Option(names = "--dry-run", description = "Reports, and writes nothing")
+  @Option(names = "--dry-run", description = "Report findings without writing files")
   private boolean dryRun;
 
-  @Option(names = "--force", description = "Replaces results of an earlier run that differ")
+  @Option(names = "--force", description = "Overwrite output files of an earlier run that differ")
   private boolean force;
 
   @Option(
       names = "--correlation-key",
       paramLabel = "FEEL",
-      description = "The correlation key of messages; else the business id, or the instance's key")
+      description = "Correlation key for all messages (default: the business ID, or the instance key)")
   private @Nullable String correlationKey;
 
   @Option(
       names = "--message-key",
       paramLabel = "MESSAGE=FEEL",
-      description = "The correlation key of the message with that name")
+      description = "Correlation key for the message with this name")
   private Map<String, String> messageKeys = Map.of();
 
   @Option(
       names = "--fail-on",
       paramLabel = "SEVERITY",
-      description = "The least finding that gives exit code 1: error (default), handwork or review")
+      description = "Lowest severity that causes exit code 1: error (default), handwork or review")
   private Severity failOn = Severity.ERROR;
 
-  @Option(names = "--notes", description = "Also shows notes on what has kept its meaning")
+  @Option(names = "--notes", description = "Also show notes on changes that preserve behavior")
   private boolean showsNotes;
 
   @Mixin private Output output;

@@ -86,7 +86,7 @@ final class ConvertedFiles {
                     .formatted(
                         file,
                         result.source().file(),
-                        isInPlace ? "Rename it" : "Give another --out, or --in-place"));
+                        isInPlace ? "Rename it" : "Use another --out, or --in-place"));
           if (!force) taken.add(file.toString());
         }
         writes.put(exists ? file.toRealPath() : file, result.resource());
@@ -147,15 +147,15 @@ final class ConvertedFiles {
     String named = String.join(", ", files.subList(0, Math.min(files.size(), MOST_NAMED)));
     if (files.size() > MOST_NAMED) named += " and %d more".formatted(files.size() - MOST_NAMED);
     return new Problem.Misuse(
-        "Expected to replace nothing, but these are there with other content: %s. Nothing was written. Give --force, or another --out"
+        "Expected to overwrite nothing, but these files exist with different content: %s. Nothing was written. Use --force, or another --out"
             .formatted(named));
   }
 
   private static Problem unwritable(Path file, IOException failure) {
     String reason =
         switch (failure) {
-          case AccessDeniedException _ -> "you may not";
-          case FileAlreadyExistsException inTheWay -> "'" + inTheWay.getFile() + "' is no folder";
+          case AccessDeniedException _ -> "permission is denied";
+          case FileAlreadyExistsException inTheWay -> "'" + inTheWay.getFile() + "' is not a directory";
           default -> Problem.reason(failure);
         };
     return new Problem("Expected to write '%s', but %s".formatted(file, reason), failure);

@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "export",
     description =
-        "Writes running instances to a file for 'skep import', with those they have called, their documents and their models. They go on here.")
+        "Exports running instances, with their child instances, documents and models, to a file for 'skep import'. The instances keep running.")
 public final class ExportCommand implements Runnable {
   private static final int MAX_TOLD = 20;
 
@@ -51,7 +51,7 @@ public final class ExportCommand implements Runnable {
   @Parameters(
       arity = "0..*",
       paramLabel = "KEY",
-      description = "Of the instances; else those of a filter, or all")
+      description = "Process instance keys; omit them to export all instances that match the filter")
   private List<Long> keys = List.of();
 
   @Mixin private InstanceFilter filter;
@@ -59,19 +59,19 @@ public final class ExportCommand implements Runnable {
   @Option(
       names = {"--output", "-o"},
       paramLabel = "FILE",
-      description = "Compressed if it ends in .gz; else standard output")
+      description = "Output file, compressed if it ends in .gz (default: standard output)")
   private @Nullable Path file;
 
   @Option(
       names = "--models",
       paramLabel = "WHICH",
-      description = "NEEDED by the instances, which is the default; ALL that are deployed; NONE")
+      description = "Models to include: NEEDED by the instances (default), ALL or NONE")
   private Export.Models models = Export.Models.NEEDED;
 
   @Option(
       names = "--source-name",
       paramLabel = "NAME",
-      description = "What the file calls this cluster; each that is imported needs its own")
+      description = "Name of this cluster in the file; must be unique among the clusters that you import from")
   private String sourceName = SkepSource.USUAL_NAME;
 
   @Mixin private ProgressBar progress;
@@ -85,7 +85,7 @@ public final class ExportCommand implements Runnable {
     String state = selection.path("state").asText();
     if (state.equals("COMPLETED") || state.equals("TERMINATED") || selection.has("endDate"))
       throw new Problem.Misuse(
-          "Expected a filter for instances that run, but it is for ended ones");
+          "Expected a filter for running instances, but it selects finished ones");
     if (file != null && Files.isDirectory(file))
       throw new Problem.Misuse("Expected a file, but '%s' is a directory".formatted(file));
     MoverCalls.run(server, api -> tell(export(api, selection)));
@@ -166,7 +166,7 @@ public final class ExportCommand implements Runnable {
                 file == null ? "" : " to " + file));
     if (result.running() > 0)
       lines.add(
-          "Not suspended, and going on here: %,d. For a move, 'skep import --from skep' suspends them first"
+          "Not suspended, and still running here: %,d. To move instances, use 'skep import --from skep', which suspends them first"
               .formatted(result.running()));
     lines.addAll(result.losses());
     lines.forEach(line -> command.commandLine().getErr().println(Controls.shown(line)));
@@ -175,7 +175,7 @@ public final class ExportCommand implements Runnable {
       problems.add("%,d more are not exported".formatted(result.refused().size() - MAX_TOLD));
     if (!keys.isEmpty() && !result.ended().isEmpty())
       problems.add(
-          "Expected keys of instances that run, but there is none with "
+          "Expected keys of running instances, but there is none with "
               + String.join(", ", result.ended()));
     if (!problems.isEmpty()) throw new Problem(String.join("\n", problems));
   }

@@ -35,95 +35,95 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "import",
     description =
-        "Installs running instances with their models: from a file of 'skep export', or from another engine. Run it again after an interruption: nothing comes twice.")
+        "Imports running instances and their models from a 'skep export' file or from another engine. After an interruption, run it again: nothing is imported twice.")
 public final class ImportCommand implements Runnable {
   @Parameters(
       arity = "0..*",
       paramLabel = "LOCATION",
-      description = "A file, or - for standard input; with --from, what that source takes")
+      description = "File, or - for standard input; with --from, the location of that source")
   private List<String> locations = List.of();
 
-  @Option(names = "--from", paramLabel = "SOURCE", description = "One of those below")
+  @Option(names = "--from", paramLabel = "SOURCE", description = "Type of source, from the list below")
   private @Nullable String from;
 
   @Option(
       names = "--dry-run",
-      description = "Tells of each instance what is read, worked out and lost, and changes nothing")
+      description = "Report what would be read, derived and lost for each instance, without changing anything")
   private boolean dryRun;
 
-  @Option(names = "--process", paramLabel = "ID", description = "Only instances of this process")
+  @Option(names = "--process", paramLabel = "ID", description = "Filter by process ID")
   private List<String> processIds = List.of();
 
-  @Option(names = "--tenant", paramLabel = "ID", description = "Only those of this tenant there")
+  @Option(names = "--tenant", paramLabel = "ID", description = "Filter by tenant ID at the source")
   private List<String> tenantIds = List.of();
 
-  @Option(names = "--instance", paramLabel = "ID", description = "Only the one with this id there")
+  @Option(names = "--instance", paramLabel = "ID", description = "Filter by instance ID at the source")
   private List<String> instanceIds = List.of();
 
   @Option(
       names = "--map-tenant",
       paramLabel = "THERE=HERE",
-      description = "Gives a tenant another id")
+      description = "Map a source tenant to another tenant ID")
   private Map<String, String> tenants = Map.of();
 
   @Option(
       names = "--suspend-source",
-      description = "Suspends each instance at the source, and leaves it so")
+      description = "Suspend each instance at the source and leave it suspended")
   private boolean suspendsSource;
 
   @Option(
       names = "--delete-source",
-      description = "Suspends each instance at the source, and deletes it there once it is here")
+      description = "Suspend each instance at the source, and delete it there after the import")
   private boolean deletesSource;
 
-  @Option(names = "--suspended", description = "Leaves the instances suspended here")
+  @Option(names = "--suspended", description = "Leave the imported instances suspended")
   private boolean suspended;
 
-  @Option(names = "--models-only", description = "Deploys, and installs no instance")
+  @Option(names = "--models-only", description = "Deploy the models without importing instances")
   private boolean modelsOnly;
 
   @Option(
       names = "--start-timers",
-      description = "Has timer start events run here; else those of new processes are paused")
+      description = "Activate timer start events (default: paused for new processes)")
   private boolean startTimers;
 
-  @Option(names = "--strict", description = "Refuses an instance of which something would be lost")
+  @Option(names = "--strict", description = "Refuse an instance if any of its data would be lost")
   private boolean strict;
 
   @Option(
       names = "--skip-refused",
-      description = "Installs the other instances of a file although some are refused")
+      description = "Import the other instances of a file even if some are refused")
   private boolean skipsRefused;
 
   @Option(
       names = "--again",
-      description = "Installs an instance again whose earlier import has ended or was canceled")
+      description = "Import an instance again if its earlier copy has ended or was canceled")
   private boolean again;
 
   @Option(
       names = "--source-name",
       paramLabel = "NAME",
-      description = "Tells this source from another of its kind, whose instances have the same ids")
+      description = "Name that distinguishes this source from others with the same instance IDs")
   private @Nullable String sourceName;
 
   @Option(
       names = "--table",
       paramLabel = "FILE",
-      description = "For the table from old ids to new keys, as CSV; else in ~/.local/state/skep")
+      description = "CSV file that maps source IDs to new keys (default: in ~/.local/state/skep)")
   private @Nullable Path table;
 
   @Option(
       names = "--journal",
       paramLabel = "FILE",
-      description = "For what an interrupted run leaves to the next; else in ~/.local/state/skep")
+      description = "Journal file for resuming an interrupted import (default: in ~/.local/state/skep)")
   private @Nullable Path journal;
 
-  @Option(names = "--verbose", description = "Tells of each instance, as a dry run does")
+  @Option(names = "--verbose", description = "Report on each instance, as a dry run does")
   private boolean verbose;
 
   @Option(
       names = "--json",
-      description = "A line of JSON for each file and instance, and a summary")
+      description = "Print one line of JSON for each file and instance, and a summary")
   private boolean json;
 
   @Mixin private ProgressBar progress;
@@ -176,7 +176,7 @@ public final class ImportCommand implements Runnable {
     if (summary.isWhole()) return;
     throw new Problem(
         summary.problems().isEmpty()
-            ? "Expected to move everything, but some is refused"
+            ? "Expected to import everything, but some items were refused"
             : String.join("\n", summary.problems()));
   }
 
@@ -191,14 +191,14 @@ public final class ImportCommand implements Runnable {
               .formatted(locations.isEmpty() ? "neither" : locations));
     if (kind == null && locations.getFirst().matches("(?i)https?://.*"))
       throw new Problem.Misuse(
-          "Expected a file, but got an address. Say by --from what is there, such as --from skep");
+          "Expected a file, but got an address. Specify the type of source, such as --from skep");
     if (suspendsSource && deletesSource)
       throw new Problem.Misuse("Expected --suspend-source or --delete-source, but got both");
     Stream<String> named =
         Stream.of(processIds, tenantIds, instanceIds, tenants.keySet(), tenants.values())
             .flatMap(values -> values.stream());
     if (named.anyMatch(String::isBlank) || (sourceName != null && sourceName.isBlank()))
-      throw new Problem.Misuse("Expected ids and names, but one is empty");
+      throw new Problem.Misuse("Expected IDs and names, but one is empty");
   }
 
   private Source openFile(Scope scope) {
@@ -209,7 +209,7 @@ public final class ImportCommand implements Runnable {
           ? FileSource.of(System.in, "standard input", scope)
           : FileSource.of(Path.of(name), scope);
     } catch (InvalidPathException _) {
-      throw new Problem.Misuse("Expected a file, but '%s' is no path".formatted(name));
+      throw new Problem.Misuse("Expected a file, but '%s' is not a valid path".formatted(name));
     }
   }
 

@@ -119,7 +119,7 @@ final class ImportReport implements Observer {
     summary.losses().forEach(this::print);
     if (!summary.heldStartTimers().isEmpty())
       print(
-          "Timer start events %s paused here: %s. Once those of the source are off, run this again with --models-only --start-timers"
+          "Timer start events %s paused here: %s. After you stop them at the source, run this again with --models-only --start-timers"
               .formatted(
                   options.has(Flag.DRY_RUN) ? "would be" : "are",
                   summary.heldStartTimers().stream().map(Name::id).collect(joining(", "))));
@@ -135,10 +135,10 @@ final class ImportReport implements Observer {
     print(counts.toString());
     if (summary.instances(Outcome.State.MAY_MOVE) > 0)
       print(
-          "The cluster checks an instance, and works out what it lacks, by its deployed model. Run this with --models-only in place of --dry-run, then the dry run again");
-    if (hasKeys(summary)) print("Old ids and new keys: " + options.table());
+          "The cluster needs the deployed model to validate an instance and derive missing data. Run this with --models-only instead of --dry-run, then repeat the dry run");
+    if (hasKeys(summary)) print("Source IDs and new keys: " + options.table());
     if (summary.instances(Outcome.State.MOVED) > 0 && !options.changesSource() && !source.isFile())
-      print("The source is unchanged: see that its instances do not go on there");
+      print("The source is unchanged. Make sure that its instances do not continue there");
   }
 
   private boolean hasKeys(Summary summary) {
@@ -171,7 +171,7 @@ final class ImportReport implements Observer {
 
   private static String words(Enum<?> constant) {
     return switch (constant.name()) {
-      case "KEPT_NEWEST" -> "deployed again to stay the newest";
+      case "KEPT_NEWEST" -> "redeployed to remain the latest version";
       case "MAY_MOVE" -> "read but not checked";
       case "ENDED" -> "ended at the source meanwhile";
       default -> constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -17,7 +17,7 @@ final class SourceOptions {
 
   /// Adds them to a command, and the kinds to its help.
   SourceOptions(CommandSpec command) {
-    var kinds = new ArrayList<>(List.of("", "Sources behind --from:"));
+    var kinds = new ArrayList<>(List.of("", "Sources for --from:"));
     for (SourceKind kind : Sources.all()) {
       kinds.add(escaped("- " + String.join(", ", kind.names()) + " " + kind.description()));
       for (SourceKind.Option option : kind.options())
@@ -40,7 +40,7 @@ final class SourceOptions {
       String name = option.longestName();
       if (kind == null || !takes(kind, name))
         throw new Problem.Misuse(
-            "Expected %s with --from %s, but the source is another".formatted(name, takers(name)));
+            "Expected %s only with --from %s, but got a different source".formatted(name, takers(name)));
       given.put(name, values);
     }
     return given;

@@ -16,7 +16,7 @@ public final class Output {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
-  @Option(names = "--json", description = "Shows what the server answered, as JSON")
+  @Option(names = "--json", description = "Print the server's response as JSON")
   private boolean json;
 
   /// Whether a program reads along; then the answer was written and there is nothing to add.

@@ -21,8 +21,8 @@ public class Problem extends RuntimeException {
   public static String reason(IOException failure) {
     return switch (failure) {
       case NoSuchFileException _ -> "there is no such file";
-      case AccessDeniedException _ -> "you may not read it";
-      case CharacterCodingException _ -> "it is no text in UTF-8";
+      case AccessDeniedException _ -> "permission is denied";
+      case CharacterCodingException _ -> "it is not UTF-8 text";
       default -> "that failed: " + failure.getMessage();
     };
   }

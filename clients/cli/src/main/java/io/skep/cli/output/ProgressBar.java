@@ -17,7 +17,7 @@ public final class ProgressBar {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
-  @Option(names = "--no-progress", description = "Does not tell how far it is")
+  @Option(names = "--no-progress", description = "Do not show progress")
   private boolean isOff;
 
   private Keyboard keyboard = Keyboard.ofProcess();

@@ -18,10 +18,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "durations",
     description =
-        "Shows how long the instances of a process take, by version, and its elements, the slowest"
-            + " first. Counts what has ended in the period; durations are at most 2.5%% too low.")
+        "Shows the durations of a process's instances by version, and of its elements, slowest"
+            + " first. Counts those that ended in the period; durations are at most 2.5%% too low.")
 public final class Durations implements Runnable {
-  @Parameters(paramLabel = "PROCESS", description = "Its id")
+  @Parameters(paramLabel = "PROCESS", description = "Process ID")
   private String process = "";
 
   @Mixin private TimeFilter filter;

@@ -16,19 +16,19 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "throughput",
-    description = "Shows how many instances have started and ended, and incidents, over time.")
+    description = "Shows the number of started and finished instances and of incidents over time.")
 public final class Throughput implements Runnable {
 
   /// What a terminal shows without scrolling.
   private static final int USUAL_ROWS = 31;
 
-  @Parameters(arity = "0..1", paramLabel = "PROCESS", description = "Only those of this process")
+  @Parameters(arity = "0..1", paramLabel = "PROCESS", description = "Filter by process ID")
   private @Nullable String process;
 
   @Option(
       names = "--every",
       paramLabel = "SPAN",
-      description = "How much time a row has, such as 15m; else a round span for about 30 rows")
+      description = "Interval per row, such as 15m (default: an interval that gives about 30 rows)")
   private @Nullable String every;
 
   @Mixin private TimeFilter filter;

@@ -7,12 +7,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "assign", description = "Assigns a user task to a user, whoever has it now.")
+@Command(name = "assign", description = "Assigns a user task to a user, replacing any current assignee.")
 public final class Assign implements Runnable {
-  @Parameters(paramLabel = "KEY", description = "Of the task")
+  @Parameters(paramLabel = "KEY", description = "User task key")
   private long key;
 
-  @Parameters(paramLabel = "USER", description = "Who does it")
+  @Parameters(paramLabel = "USER", description = "Assignee")
   private String user;
 
   @Mixin private Server server;
@@ -22,6 +22,6 @@ public final class Assign implements Runnable {
   public void run() {
     var body = Json.object().put("assignee", user);
     var answer = TaskChange.run(server, key, path -> server.post(path + "/assignment", body));
-    if (!output.tookJson(answer)) output.say("%s has it", user);
+    if (!output.tookJson(answer)) output.say("Assigned to %s", user);
   }
 }

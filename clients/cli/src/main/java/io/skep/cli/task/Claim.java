@@ -11,13 +11,13 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "claim", description = "Assigns an unassigned user task to a user.")
 public final class Claim implements Runnable {
-  @Parameters(paramLabel = "KEY", description = "Of the task")
+  @Parameters(paramLabel = "KEY", description = "User task key")
   private long key;
 
-  @Parameters(paramLabel = "USER", description = "Who does it")
+  @Parameters(paramLabel = "USER", description = "Assignee")
   private String user;
 
-  @Option(names = "--force", description = "Also if it is assigned")
+  @Option(names = "--force", description = "Claim the task even if it is already assigned")
   private boolean force;
 
   @Mixin private Server server;
@@ -28,6 +28,6 @@ public final class Claim implements Runnable {
     var body = Json.object();
     body.put("assignee", user).put("allowOverride", force);
     var answer = TaskChange.run(server, key, path -> server.post(path + "/assignment", body));
-    if (!output.tookJson(answer)) output.say("%s has it", Table.printable(user));
+    if (!output.tookJson(answer)) output.say("Assigned to %s", Table.printable(user));
   }
 }

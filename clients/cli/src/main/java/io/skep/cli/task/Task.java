@@ -15,20 +15,20 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "task",
     description =
-        "Shows a task for people with what was entered, or changes its dates or priority.")
+        "Shows a user task with its submitted values, or changes its dates or priority.")
 public final class Task implements Runnable {
   private static final String NONE = "none";
 
-  @Parameters(paramLabel = "KEY", description = "Of the task")
+  @Parameters(paramLabel = "KEY", description = "User task key")
   private long key;
 
   @Option(names = "--due", paramLabel = "TIME", description = TaskTime.FORMS + "; or none")
   private @Nullable String due;
 
-  @Option(names = "--follow-up", paramLabel = "TIME", description = "As --due")
+  @Option(names = "--follow-up", paramLabel = "TIME", description = "Follow-up date, in the same format as --due")
   private @Nullable String followUp;
 
-  @Option(names = "--priority", paramLabel = "N", description = "From 0 to 100")
+  @Option(names = "--priority", paramLabel = "N", description = "Priority, from 0 to 100")
   private @Nullable Integer priority;
 
   @Mixin private Server server;
@@ -61,7 +61,7 @@ public final class Task implements Runnable {
     output.say("%s: %s", name(task), task.state());
     fact("Process", task.processDefinitionId());
     fact("Instance", task.processInstanceKey());
-    fact("Business id", task.businessId());
+    fact("Business ID", task.businessId());
     fact("Assignee", task.assignee());
     fact("Groups", String.join(", ", task.candidateGroups()));
     fact("Users", String.join(", ", task.candidateUsers()));

@@ -18,7 +18,7 @@ final class TaskChange {
     } catch (Problem.Refusal e) {
       if (!e.isNotFound() || !hasJob(server, key)) throw e;
       throw new Problem(
-          "Expected a task that takes this change, but %d is a job and stays as its model says. It can be completed, and assigned once all brokers are upgraded. Add zeebe:userTask to the model for more"
+          "Expected a user task that supports this change, but %d is job-based. It can be completed, and assigned once all brokers are upgraded. For other changes, add zeebe:userTask to the model"
               .formatted(key),
           e);
     }

@@ -9,7 +9,7 @@ import java.time.temporal.ChronoUnit;
 
 /// The times of tasks, as people type them. Unlike other [TimeArguments] they lie ahead.
 final class TaskTime {
-  static final String FORMS = "2026-03-01 (its end), 2026-03-01T09:30, now, or from now on: 4h, 2d";
+  static final String FORMS = "2026-03-01 (end of day), 2026-03-01T09:30, now, or an offset such as 4h or 2d";
 
   private TaskTime() {}
 
@@ -21,7 +21,7 @@ final class TaskTime {
       return time(option, text).truncatedTo(ChronoUnit.SECONDS).toString();
     } catch (Problem.Misuse _) {
       throw new Problem.Misuse(
-          "Expected %s to be a time, but it is '%s'. Write %s".formatted(option, text, FORMS));
+          "Expected %s to be a time, but got '%s'. Use %s".formatted(option, text, FORMS));
     }
   }
 

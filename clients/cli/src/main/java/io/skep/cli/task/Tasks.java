@@ -23,33 +23,33 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "tasks", description = "Lists open tasks for people, those with jobs too.")
+@Command(name = "tasks", description = "Lists open user tasks, including job-based ones.")
 public final class Tasks implements Runnable {
   /// So many tasks' variables does the server give at once.
   private static final int TASKS_AT_ONCE = 100;
 
-  @Option(names = "--assignee", paramLabel = "USER", description = "Only those that this user has")
+  @Option(names = "--assignee", paramLabel = "USER", description = "Filter by assignee")
   private @Nullable String assignee;
 
-  @Option(names = "--unassigned", description = "Only those that nobody has")
+  @Option(names = "--unassigned", description = "Show only unassigned tasks")
   private boolean unassigned;
 
-  @Option(names = "--group", paramLabel = "GROUP", description = "Only those for this group")
+  @Option(names = "--group", paramLabel = "GROUP", description = "Filter by candidate group")
   private @Nullable String group;
 
-  @Option(names = "--process", paramLabel = "ID", description = "Only those of this process")
+  @Option(names = "--process", paramLabel = "ID", description = "Filter by process ID")
   private @Nullable String process;
 
-  @Option(names = "--business-id", paramLabel = "ID", description = "Of the instance; * is wild")
+  @Option(names = "--business-id", paramLabel = "ID", description = "Filter by the instance's business ID; * matches any text")
   private @Nullable String businessId;
 
   @Option(
       names = "--due-before",
       paramLabel = "TIME",
-      description = "Only those that are due by then; " + TaskTime.FORMS)
+      description = "Show only tasks due by this time: " + TaskTime.FORMS)
   private @Nullable String dueBefore;
 
-  @Option(names = "--completed", description = "Completed ones instead, the latest first")
+  @Option(names = "--completed", description = "List completed tasks instead, latest first")
   private boolean completed;
 
   @Option(
@@ -59,7 +59,7 @@ public final class Tasks implements Runnable {
       description = "Variables to show as columns")
   private List<String> shown = List.of();
 
-  @Option(names = "--limit", paramLabel = "N", description = "How many at most: 50")
+  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private VariableFilter where;
@@ -86,12 +86,12 @@ public final class Tasks implements Runnable {
         cells.add(requireNonNull(variables.get(task.userTaskKey())).path(name).asText(""));
       table.row(cells.toArray());
     }
-    output.page(answer, answer.page(), table, "There are no such tasks");
+    output.page(answer, answer.page(), table, "No matching tasks");
   }
 
   private Search search() {
     if (unassigned && assignee != null)
-      throw new Problem.Misuse("Expected --assignee or --unassigned, but there are both");
+      throw new Problem.Misuse("Expected either --assignee or --unassigned, but got both");
     var search =
         new Search("tasks")
             .where("state", completed ? "COMPLETED" : "CREATED")

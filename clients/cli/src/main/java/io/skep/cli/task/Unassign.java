@@ -6,9 +6,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "unassign", description = "Takes a user task from its assignee.")
+@Command(name = "unassign", description = "Removes the assignee of a user task.")
 public final class Unassign implements Runnable {
-  @Parameters(paramLabel = "KEY", description = "Of the task")
+  @Parameters(paramLabel = "KEY", description = "User task key")
   private long key;
 
   @Mixin private Server server;

@@ -28,13 +28,13 @@ class ValuesTest {
       quoteCharacter = '`',
       textBlock =
           """
-          {"a":1,}     | line 1, column 8: there is a comma too many
-          [1,2,]       | line 1, column 6: there is a comma too many
+          {"a":1,}     | line 1, column 8: there is an extra comma
+          [1,2,]       | line 1, column 6: there is an extra comma
           {"a":1       | line 1, column 7: it ends too early
-          {"a":Ada}    | a text needs double quotes
+          {"a":Ada}    | a string needs double quotes
           {'a':1}      | line 1, column 2:
           {"a":NaN}    | Non-standard token 'NaN'. If
-          {"a":1} {}   | line 1, column 9: more follows after its end
+          {"a":1} {}   | line 1, column 9: there is more text after the value
           [1} | line 1, column 3: Unexpected close marker '}': expected ']'. If
           """)
   void shouldRefuseABrokenValueWithItsPlace(String value, String words) {
@@ -53,8 +53,8 @@ class ValuesTest {
       delimiter = '|',
       textBlock =
           """
-          {~"password": "secret",~} | it is broken at line 3, column 1: there is a comma too many
-          {~"password": secret~}    | it is broken at line 2
+          {~"password": "secret",~} | it is invalid at line 3, column 1: there is an extra comma
+          {~"password": secret~}    | it is invalid at line 2
           ["secret"]                | it is a JSON array
           ~                         | it is empty
           """)

@@ -78,7 +78,7 @@ public final class BpmnConversion {
       report.error(
           definitions,
           "Expected a model of Camunda 7 or Operaton, but it has settings of Flowable.",
-          "Replace their namespace by http://camunda.org/schema/1.0/bpmn: most have the same names.");
+          "Replace the Flowable namespace with http://camunda.org/schema/1.0/bpmn: most settings have the same names.");
       return false;
     }
     if (definitions.uses(Model.ZEEBE) || (platform.isEmpty() && hasOnlyFeel()))
@@ -91,7 +91,7 @@ public final class BpmnConversion {
       report.error(
           definitions,
           "No process of the file is executable.",
-          "Set isExecutable=\"true\" on those that are to run.");
+          "Set isExecutable=\"true\" on the processes that should run.");
     List<Element> converted = executable.isEmpty() ? processes : executable;
     converted.forEach(this::convertProcess);
     events.convertNames();
@@ -141,7 +141,7 @@ public final class BpmnConversion {
     if (Model.SOURCES.stream().anyMatch(definitions::uses)) {
       report.review(
           definitions,
-          "The file has settings for both Zeebe and Camunda 7. Of the latter only assignments are converted; the rest has no effect.",
+          "The file has settings for both Zeebe and Camunda 7. Of the Camunda 7 settings, only assignments are converted; the others have no effect.",
           "Convert the original, or check what is left.");
     }
     return isChanged;
@@ -155,7 +155,7 @@ public final class BpmnConversion {
     if (!Model.take(process, "historyTimeToLive").isEmpty()) {
       report.noteOnce(
           process,
-          "historyTimeToLive is left out: the history has one retention for all processes.",
+          "historyTimeToLive is removed: the history has one retention period for all processes.",
           "Set it in the broker's configuration.");
     }
     if (Model.isTrue(process.get(Model.SOURCES.get(1), "isStartableInTasklist")))
@@ -256,13 +256,13 @@ public final class BpmnConversion {
           report.error(
               event,
               "Cancel events are not supported.",
-              "Throw a compensation event and then an error within the sub-process, and catch the error on its edge.");
+              "Throw a compensation event and then an error within the sub-process, and catch the error with a boundary event.");
       case "compensate" -> {
         if (event.is("startEvent"))
           report.error(
               event,
               "Event sub-processes for compensation are not supported.",
-              "Put a compensation event on the edge of the sub-process, with these steps as its handler.");
+              "Attach a compensation boundary event to the sub-process, with these steps as its handler.");
       }
       default -> {}
     }

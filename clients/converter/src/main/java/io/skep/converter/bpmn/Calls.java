@@ -23,7 +23,7 @@ final class Calls {
     Element called = Model.zeebe(call, "calledElement");
     if (process.isEmpty()) {
       String source = Model.take(call, "caseRef");
-      String reason = source.isEmpty() ? "no process is named" : "it is a case of CMMN";
+      String reason = source.isEmpty() ? "no process is named" : "it calls a CMMN case";
       called.set("processId", "=" + expressions.failing(call, source, reason).text());
     } else {
       called.set("processId", expressions.attribute(call, process));
@@ -52,14 +52,14 @@ final class Calls {
         && (Model.hasOnItsEdge(call, "error") || Model.hasOnItsEdge(call, "escalation"))) {
       report.handwork(
           call,
-          "Variables came back with an error or an escalation too. Now they come back only when the called process completes.",
-          "If the path behind the boundary event needs them, let the called process complete, and branch on a variable.");
+          "In Camunda 7, variables were also returned on an error or an escalation. Now they are returned only when the called process completes.",
+          "If the path after the boundary event needs them, let the called process complete, and branch on a variable.");
     }
     for (Element out : outs) {
       if (!Model.isTrue(out.get("local"))) continue;
       report.review(
           out,
-          "A variable that came back as a local one now goes to the scopes around the call activity.",
+          "A variable that was returned as a local variable is now propagated to the parent scopes of the call activity.",
           "Check that it overwrites nothing there.");
     }
   }
@@ -78,7 +78,7 @@ final class Calls {
       case "version" ->
           report.handwork(
               node,
-              "It was bound to the version %s, and now takes the latest."
+              "It was bound to the version %s, and now uses the latest."
                   .formatted(Report.quote(version)),
               "Give that version a tag, and bind to the tag.");
       default -> {}
@@ -87,7 +87,7 @@ final class Calls {
     if (!tenant.isEmpty()) {
       report.review(
           node,
-          "It named the tenant %s, and now keeps to that of its instance."
+          "It named the tenant %s, and now uses the tenant of its instance."
               .formatted(Report.quote(tenant)),
           "Deploy what it calls to each tenant that needs it.");
     }
@@ -118,12 +118,12 @@ final class Calls {
     if (!Mappings.targets(call, "output").isEmpty() || Mappings.hasOutputParameters(call)) {
       report.handwork(
           call,
-          "All variables came back, and some were mapped besides. Now only those of the output mappings come back.",
+          "In Camunda 7, all variables were returned in addition to the mapped ones. Now only the output mappings are returned.",
           "Add an output mapping for each variable that the process needs.");
     } else if (!Mappings.targets(call, "input").isEmpty()) {
       report.review(
           call,
-          "All variables come back, but changes of %s stay in the call activity, whose input mappings have made them local."
+          "All variables are returned, but changes to %s stay in the call activity, because its input mappings make them local."
               .formatted(Mappings.targets(call, "input")),
           "If the called process changes them, map out each variable that the process needs.");
     }

@@ -62,7 +62,7 @@ final class Events {
       report.review(
           node,
           "The element named no message, and now waits for the message '%s'.".formatted(node.id()),
-          "Publish that message where the execution was signalled.");
+          "Publish that message where the execution was signaled.");
     }
     if (message.get("name").isBlank()) message.set("name", message.id());
     boolean startsProcess = node.is("startEvent") && Model.parentOf(node).is("process");
@@ -75,7 +75,7 @@ final class Events {
           node,
           "The message %s is correlated by the instance's business id, or by its key if it has none."
               .formatted(Report.quote(message.get("name"))),
-          "Publish it with that as its correlation key. If senders chose by a variable, name it with --message-key.");
+          "Publish the message with that correlation key. If senders correlated by a variable, name it with --message-key.");
     }
   }
 
@@ -105,7 +105,7 @@ final class Events {
       if (kind.equals("error") && !isCaught(event, code)) {
         report.review(
             event,
-            "Nothing around it catches the error %s. If no caller does either, that is an incident now; in Camunda 7 the path just ended."
+            "No enclosing scope catches the error %s. If no parent process does either, it now raises an incident; in Camunda 7 the path just ended."
                 .formatted(Report.quote(code)),
             "Catch it, or use a plain end event.");
       }
@@ -117,7 +117,7 @@ final class Events {
           event,
           "The event caught exceptions of the class %s, and now catches that code only."
               .formatted(code),
-          "Have the worker throw a BPMN error with that code.");
+          "Throw a BPMN error with that code from the worker.");
     }
     String variable = Model.take(definition, kind + "CodeVariable");
     if (!variable.isEmpty() && !code.isEmpty())
@@ -139,7 +139,7 @@ final class Events {
     report.handwork(
         event,
         "The variable '%s' is not set to the %s of what was thrown.".formatted(variable, part),
-        "Have the worker throw it with a variable of that name.");
+        "Set a variable of that name when the worker throws the error.");
   }
 
   /// By an event on the edge or in an event sub-process of a scope around it.
@@ -188,7 +188,7 @@ final class Events {
     else if (language.contains("/") && JuelParser.hasExpression(source)) language = "";
     Feel feel;
     if (language.isEmpty() && resource.isEmpty() && !JuelParser.hasExpression(source)) {
-      feel = expressions.failing(condition, source, "it is plain text, and no condition");
+      feel = expressions.failing(condition, source, "it is plain text, not a condition");
     } else {
       feel = expressions.script(condition, language, source, resource);
     }

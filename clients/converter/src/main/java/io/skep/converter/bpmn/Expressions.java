@@ -80,7 +80,7 @@ final class Expressions {
     if (translation.variables().contains("nrOfInstances") && !at.is("completionCondition")) {
       report.review(
           at,
-          "nrOfInstances is computed anew from the loop's collection or cardinality.",
+          "nrOfInstances is recomputed from the loop's collection or cardinality.",
           "Check that these do not change while the loop runs.");
     }
     return translation.feel();
@@ -104,7 +104,7 @@ final class Expressions {
   ///
   /// @param resource the file that has it; empty if it stands in the model
   Feel script(Element at, String language, String source, String resource) {
-    if (!resource.isEmpty()) return failing(at, resource, "it is a script in a file of its own");
+    if (!resource.isEmpty()) return failing(at, resource, "it is a script in an external file");
     return switch (language.toLowerCase(Locale.ROOT)) {
       case "", "juel" -> feel(at, source);
       case "feel" -> ownFeel(at, source);
@@ -145,7 +145,7 @@ final class Expressions {
         at,
         "The %s script %s was read like JUEL, and became %s."
             .formatted(language, Report.quote(source), Report.quote(feel.text())),
-        "Check that it does not rely on texts, numbers or lists counting as true.");
+        "Check that it does not rely on strings, numbers or lists counting as true.");
     return feel;
   }
 

@@ -97,7 +97,7 @@ final class Flows {
       scope.swap(tested.get(i), tested.get(tested.size() - 1 - i));
     report.noteOnce(
         gateway,
-        "Where several conditions of an exclusive gateway hold, Camunda 7 takes the first flow of the file and Skep the last. Their order is reversed, so the same one is taken.",
+        "If several conditions of an exclusive gateway are true, Camunda 7 takes the first flow in the file and Skep the last. Their order is reversed, so the same flow is taken.",
         "Nothing. Conditions that exclude each other do not depend on the order.");
   }
 

@@ -72,7 +72,7 @@ final class Forms {
     else if (key.startsWith("embedded:") || !node.is("userTask"))
       report.handwork(
           node, message, "Build it as a form file in the Modeler, and name its id as formId.");
-    else report.review(node, message, "Have your task application read externalFormReference.");
+    else report.review(node, message, "Read externalFormReference in your task application.");
   }
 
   private void generate(Element node) {
@@ -84,7 +84,7 @@ final class Forms {
           data,
           "The field '%s' is a variable now, and not the business key."
               .formatted(data.get("businessKey")),
-          "Give the business id when the instance is created.");
+          "Set the business ID when you create the instance.");
     }
     fields.addAll(Model.takeExtensions(node, "formProperty"));
     if (fields.isEmpty()) return;

@@ -65,14 +65,14 @@ final class Leftovers {
           report.review(
               at,
               message,
-              "Grant the permission to create instances of this process to those who may start it.");
+              "Grant the permission to create instances of this process to the users who may start it.");
       case "errorMessage" ->
           report.review(
               at,
               message,
               "If a catching event needs the text, set a variable before the error is thrown.");
       case "initiator" ->
-          report.handwork(at, message, "Give that variable when the instance is created.");
+          report.handwork(at, message, "Set that variable when you create the instance.");
       case "executionListener" ->
           report.handwork(
               at, message, "Put a service task there, or move the listener to an activity.");
@@ -80,7 +80,7 @@ final class Leftovers {
           report.handwork(
               at,
               message,
-              "For a timeout, put a timer that does not interrupt on the task's edge.");
+              "For a timeout, attach a non-interrupting timer boundary event to the task.");
       case "variableMappingClass", "variableMappingDelegateExpression" ->
           report.handwork(at, message, "Write what the class does as input and output mappings.");
       default -> report.handwork(at, message, "Model what it did by other means, or remove it.");

@@ -116,7 +116,7 @@ final class Listeners {
           || syntax instanceof Juel.Null
           || syntax instanceof Juel.Numeral)) continue;
       listener.remove();
-      report.note(listener, "The listener did nothing, and is left out.", "Nothing.");
+      report.note(listener, "The listener did nothing, and is removed.", "Nothing.");
     }
   }
 

@@ -59,9 +59,9 @@ final class Mappings {
       if (!earlierTargets.contains(name)) continue;
       report.review(
           at,
-          "This mapping reads '%s', and gets the value that a mapping before it has set. In Camunda 7 it may have got the former value."
+          "This mapping reads '%s', and gets the value that an earlier mapping set. In Camunda 7 it may have read the previous value."
               .formatted(name),
-          "If the former value is meant, put this mapping first.");
+          "If you need the previous value, put this mapping first.");
     }
   }
 
@@ -75,7 +75,7 @@ final class Mappings {
           at,
           "A mapping cannot set the variable %s, and sets '%s' instead."
               .formatted(Report.quote(target), name),
-          "Give it a name of letters, digits and _ that is no word of FEEL, here and wherever it is read.");
+          "Rename it everywhere, using only letters, digits and _, and no FEEL keyword.");
     }
     Element mapping = Model.zeebe(node, "ioMapping").add(direction);
     if (direction.equals("input")) mapping.moveBehind(Set.of("input"));

@@ -33,7 +33,7 @@ final class Retries {
       if (pauses.isEmpty() || !pauses.stream().allMatch(Retries::isDuration)) {
         report.review(
             cycle,
-            "The retry cycle %s is neither a count with a duration nor a list of durations, so jobs have 3 retries and no back-off."
+            "The retry cycle %s is neither a count with a duration nor a list of durations, so jobs have 3 retries and no backoff."
                 .formatted(Report.quote(cycle.text())),
             "Set 'retries', and the property skep.retry.backoff.");
         continue;

@@ -124,7 +124,7 @@ final class Tasks {
     report.noteOnce(
         node,
         "Topics of external tasks are job types now.",
-        "Change their workers to a client of Camunda 8.");
+        "Change their workers to use a Camunda 8 client.");
     // Workers could fetch these with the task.
     for (Element properties : Model.extensions(node, "properties"))
       for (Element each : properties.children())
@@ -133,9 +133,9 @@ final class Tasks {
     for (Element rule : Model.takeExtensions(node, "errorEventDefinition")) {
       report.handwork(
           rule,
-          "The engine threw the error '%s' when %s held for the worker's answer. Now it does not."
+          "The engine threw the error '%s' when %s was true for the worker's result. Now it does not."
               .formatted(rule.get("errorRef"), Report.quote(rule.get("expression"))),
-          "Have the worker throw the error.");
+          "Throw the error from the worker.");
     }
     priority(node, Model.take(settings, "taskPriority"));
   }
@@ -249,7 +249,7 @@ final class Tasks {
         Model.zeebe(node, "taskHeaders"), "resultExpression", results.toString());
     report.review(
         connector,
-        "The http-connector is now the REST connector. That fails on a status from 400 on, parses an answer in JSON, and shows no process variables to its resultExpression.",
-        "Switch connectors on and allow the host. Give an errorExpression if the process handles such a status.");
+        "The http-connector is now the REST connector, which fails on a status of 400 or higher, parses JSON responses, and does not expose process variables to its resultExpression.",
+        "Enable connectors and allow the host. Set an errorExpression if the process handles such a status.");
   }
 }

@@ -76,8 +76,8 @@ final class Timers {
     if (value.type() == Feel.Type.MOMENT) return value.text();
     report.noteOnce(
         at,
-        "A date that an expression gives as a text without an offset was in the server's time zone, and is now in UTC.",
-        "If the server had another zone, give such texts an offset, as in 2027-01-31T09:00:00+01:00.");
+        "A date that an expression returns as a string without an offset was in the server's time zone, and is now in UTC.",
+        "If the server had another zone, add an offset to such strings, as in 2027-01-31T09:00:00+01:00.");
     String text = value.within(Feel.Binding.ATOM);
     String withTime = "replace(%s, \"^([0-9-]{10})$\", \"$1T00:00\")".formatted(text);
     String withOffset = "replace(%s, \"(T[0-9:.]+)$\", \"$1Z\")".formatted(withTime);
@@ -109,9 +109,9 @@ final class Timers {
       feel = "substring after(%s, \"/\")".formatted(feel);
       report.review(
           time,
-          "The event occurs once, so its cycle %s is now the duration behind the slash."
+          "The event occurs once, so its cycle %s is now the duration after the slash."
               .formatted(Report.quote(source)),
-          "Check that the cycle is like R3/PT1H, and no cron expression.");
+          "Check that the cycle is like R3/PT1H, and not a cron expression.");
     } else if (time.is("timeCycle")) {
       report.review(
           time,
@@ -134,7 +134,7 @@ final class Timers {
     if (!source.startsWith("R")) {
       time.setText(cron(time, source));
       if (!repeats)
-        unsupported(time, source, "the event occurs once, and takes no cron expression");
+        unsupported(time, source, "the event occurs once, and does not accept a cron expression");
       return;
     }
     String[] parts = source.split("/", -1);
@@ -147,7 +147,7 @@ final class Timers {
       time.rename("timeDuration");
       time.setText(parts[1]);
     } else {
-      unsupported(time, source, "the event occurs once, and takes no cycle with a start");
+      unsupported(time, source, "the event occurs once, and does not accept a cycle with a start date");
     }
   }
 
@@ -171,7 +171,7 @@ final class Timers {
     if (fields.size() != 6) {
       report.error(
           time,
-          "The cycle %s is no cron expression of six fields; years are not supported."
+          "The cycle %s is not a cron expression of six fields; years are not supported."
               .formatted(Report.quote(source)),
           "Leave the year out, or use a date.");
       return source;

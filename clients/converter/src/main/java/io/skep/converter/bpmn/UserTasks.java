@@ -119,7 +119,7 @@ final class UserTasks {
     if (!source.matches("-?\\d{1,18}")) {
       report.review(
           task,
-          "The priority %s has to give a number from 0 to 100, else there is an incident."
+          "The priority %s must evaluate to a number from 0 to 100, or an incident is raised."
               .formatted(Report.quote(source)),
           "Check its values.");
       return "=" + expressions.feel(task, source).text();
@@ -129,7 +129,7 @@ final class UserTasks {
     if (priority != given) {
       report.review(
           task,
-          "Priorities go from 0 to 100, so %d is now %d.".formatted(given, priority),
+          "Priorities range from 0 to 100, so %d is now %d.".formatted(given, priority),
           "Check its order among the others.");
     }
     return String.valueOf(priority);

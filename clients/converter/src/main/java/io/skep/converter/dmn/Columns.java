@@ -38,7 +38,7 @@ final class Columns {
       output.set("typeRef", "dateTime");
       report.review(
           output,
-          "Dates of this column are texts without an offset now, which timers and due dates do not take.",
+          "Dates in this column are now strings without an offset, which timers and due dates do not accept.",
           "Append an offset such as Z to them where the process needs one.");
     }
   }
@@ -51,7 +51,7 @@ final class Columns {
       text.setText("date and time(substring(string(%s), 1, 19))".formatted(text.text()));
       report.review(
           expression,
-          "Dates are texts in ISO 8601 now. This one is compared by its local time, without its offset.",
+          "Dates are now ISO 8601 strings. This one is compared by its local time, without its offset.",
           "Check that it is written in the time zone of the entries.");
     } else if (!type.equals("string") || entries.stream().anyMatch(Columns::spellsValue)) {
       fit(text, type);

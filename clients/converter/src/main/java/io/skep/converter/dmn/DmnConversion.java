@@ -73,7 +73,7 @@ public final class DmnConversion {
     if (!take(decision, "historyTimeToLive").isEmpty()) {
       report.noteOnce(
           decision,
-          "historyTimeToLive is left out: the history has one retention for all decisions.",
+          "historyTimeToLive is removed: the history has one retention period for all decisions.",
           "Set it in the broker's configuration.");
     }
     if (decision.get("name").isEmpty()) decision.set("name", decision.id());

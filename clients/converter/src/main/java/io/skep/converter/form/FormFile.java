@@ -39,7 +39,7 @@ public final class FormFile {
   public static FormFile parse(String text) throws UnreadableException {
     try {
       if (JSON.readTree(text) instanceof ObjectNode form) return new FormFile(form);
-      throw new UnreadableException(1, "Expected a form, but the file has no object in JSON");
+      throw new UnreadableException(1, "Expected a form, but the file is not a JSON object");
     } catch (JsonProcessingException e) {
       throw new UnreadableException(
           e.getLocation() == null ? 0 : e.getLocation().getLineNr(),
@@ -65,7 +65,7 @@ public final class FormFile {
               Severity.REVIEW,
               field.path("id").asText(""),
               0,
-              "The default value has an expression of JUEL, which is shown as text.",
+              "The default value contains a JUEL expression, which is shown as text.",
               "Set the field's variable by an input mapping of the task."));
     }
     return true;

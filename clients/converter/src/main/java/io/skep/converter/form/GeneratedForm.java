@@ -47,7 +47,7 @@ public final class GeneratedForm {
         || !field.get("expression").isEmpty()) {
       report.handwork(
           field,
-          "The field %s has an expression, or an id that is no plain name. It is copied as it is."
+          "The field %s has an expression, or an ID that is not a plain name. It is copied unchanged."
               .formatted(Report.quote(key)),
           "Change it in the form file.");
     }
@@ -71,7 +71,7 @@ public final class GeneratedForm {
             .remove("label");
         report.review(
             field,
-            "The date field %s gives a text such as 2027-01-31 now."
+            "The date field %s now returns a string such as 2027-01-31."
                 .formatted(Report.quote(field.id())),
             "Where a timer or a comparison needs a time of day, add one.");
       }
@@ -88,7 +88,7 @@ public final class GeneratedForm {
             field,
             "The field's own type %s is now a text field."
                 .formatted(Report.quote(field.get("type"))),
-            "Choose a fitting field in the form file.");
+            "Choose a suitable field type in the form file.");
       }
     }
   }
@@ -103,7 +103,7 @@ public final class GeneratedForm {
         || (type.equals("long") && !value.matches(WHOLE))) {
       report.handwork(
           field,
-          "The default value %s is left out: forms take plain ones only."
+          "The default value %s is removed: forms support only static default values."
               .formatted(Report.quote(value)),
           "Set the variable '%s' before the task.".formatted(field.id()));
     } else if (type.equals("long")) {
@@ -131,7 +131,7 @@ public final class GeneratedForm {
     } else {
       report.handwork(
           constraint,
-          "The constraint %s is left out.".formatted(Report.quote(name + " " + config)),
+          "The constraint %s is removed.".formatted(Report.quote(name + " " + config)),
           "Give the field a pattern, or check the value in a 'completing' task listener.");
     }
   }

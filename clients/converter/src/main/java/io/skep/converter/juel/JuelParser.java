@@ -232,6 +232,6 @@ public final class JuelParser {
 
   private UntranslatableException expected(String what) {
     return new UntranslatableException(
-        "it is no JUEL (expected %s at character %d)".formatted(what, at + 1));
+        "it is not valid JUEL (expected %s at character %d)".formatted(what, at + 1));
   }
 }

@@ -129,7 +129,7 @@ final class Methods {
         yield call(BOOLEAN, "matches", target, whole.calculate("+", Feel.string(")$"), STRING));
       }
       case "split" -> {
-        doubts.add("Java's split() drops empty texts at the end, and FEEL's keeps them");
+        doubts.add("Java's split() drops trailing empty strings, and FEEL's keeps them");
         yield call(LIST, "split", target, argument);
       }
       case "after", "isAfter" ->

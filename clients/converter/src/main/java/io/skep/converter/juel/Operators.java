@@ -118,7 +118,7 @@ final class Operators {
       throw new UntranslatableException("FEEL has no order of booleans");
     if ((left.type() == ANY && right.plainString().matches(NUMERAL))
         || (right.type() == ANY && left.plainString().matches(NUMERAL)))
-      doubts.add("it compares with a number in quotes, which in FEEL is a text");
+      doubts.add("it compares with a number in quotes, which in FEEL is a string");
     Feel result = comparable(left, right).compare(operator, comparable(right, left));
     if (right.isNullable()) result = right.compare("!=", Feel.NULL).and(result);
     if (left.isNullable()) result = left.compare("!=", Feel.NULL).and(result);
@@ -138,9 +138,9 @@ final class Operators {
 
   private Feel arithmetic(String operator, Feel left, Feel right) {
     if (operator.equals("+") && left.type() == ANY && right.type() == ANY)
-      doubts.add("if both operands of + are texts, JUEL adds their numbers and FEEL joins them");
+      doubts.add("if both operands of + are strings, JUEL adds them as numbers and FEEL concatenates them");
     if (operator.equals("+") && (isWord(left) || isWord(right)))
-      throw new UntranslatableException("it adds a text, and + joins no texts in JUEL");
+      throw new UntranslatableException("it adds a string, and + does not concatenate strings in JUEL");
     Feel first = asNumber(left);
     Feel second = asNumber(right);
     boolean isDouble = operator.equals("/") || first.type() == DOUBLE || second.type() == DOUBLE;

@@ -92,7 +92,7 @@ public final class Translator {
     if (name.matches("nrOf(Active|Completed)?Instances"))
       throw new UntranslatableException(name + " is known to completion conditions only");
     if (name.equals("loopCounter"))
-      doubts.add("a loopCounter that a calling process hands down counts from 1 here, not from 0");
+      doubts.add("a loopCounter that a parent process passes down counts from 1 here, not from 0");
     return Feel.any(Feel.name(name));
   }
 

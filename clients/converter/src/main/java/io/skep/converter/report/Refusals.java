@@ -16,7 +16,7 @@ public final class Refusals {
   private static final Pattern PLACE = Pattern.compile("- (?:Element|Process): (\\S*).*");
 
   private static final String ERROR = "- ERROR: ";
-  private static final String PREFIX = "A deployment refuses it: ";
+  private static final String PREFIX = "Deployment would reject it: ";
 
   private Refusals() {}
 
@@ -41,7 +41,7 @@ public final class Refusals {
               "",
               0,
               PREFIX + problem,
-              "Repair the model. A line that is named here is one of the result."));
+              "Fix the model. Line numbers refer to the converted file."));
       return;
     }
     Element at = definitions;

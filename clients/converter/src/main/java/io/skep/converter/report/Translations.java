@@ -41,8 +41,8 @@ public final class Translations {
     if (!translation.variables().isEmpty()) {
       report.noteOnce(
           at,
-          "Names in expressions are taken for variables of the types that they are used as. FEEL knows no beans, does not take the text \"5\" for a number, and reads an unknown name as null.",
-          "Have a worker put into variables what beans gave.");
+          "Names in expressions are assumed to be variables of the types that they are used as. FEEL has no beans, does not convert the string \"5\" to a number, and reads an unknown name as null.",
+          "Use a worker to store the values from beans in variables.");
     }
     return translation;
   }
@@ -53,9 +53,9 @@ public final class Translations {
   public Translation failing(Element at, String source, String reason) {
     report.handwork(
         at,
-        "%s has no FEEL: %s. An instance that gets here has an incident."
+        "%s has no FEEL equivalent: %s. An instance that reaches it raises an incident."
             .formatted(source.isBlank() ? "The element" : Report.quote(source), reason),
-        "Replace the assert() by FEEL, or have a worker put the value into a variable before.");
+        "Replace the assert() with a FEEL expression, or store the value in a variable from an earlier worker.");
     return new Translation(
         Feel.failing("Not converted: " + (source.isBlank() ? reason : source.strip())),
         List.of(),

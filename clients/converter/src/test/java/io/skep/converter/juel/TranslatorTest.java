@@ -129,7 +129,7 @@ class TranslatorTest {
           ${currentUser()} => currentUser()
           ${execution.processDefinitionId} => processDefinitionId
           ${execution.getVariable(name)} => computes the name
-          ${'a' + b} => joins no texts
+          ${'a' + b} => does not concatenate strings
           ${nrOfActiveInstances} => completion conditions
           """)
   void shouldSayWhatHasNoFeel(String juel, String reason) {

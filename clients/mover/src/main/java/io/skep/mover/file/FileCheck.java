@@ -47,7 +47,7 @@ final class FileCheck {
   /// @throws ClientException with the place of the first fault
   void run() {
     Entry entry = entries.next();
-    if (entry == null) throw entries.fault(1, "Expected instances, but the file has nothing");
+    if (entry == null) throw entries.fault(1, "Expected instances, but the file is empty");
     hasHeader = entry.json().path("format").asText().equals(Kinds.FORMAT);
     if (hasHeader) {
       checkHeader(entry);
@@ -67,7 +67,7 @@ final class FileCheck {
     if (hasHeader)
       throw entries.fault(
           entries.line(),
-          "Expected a last line with \"end\" behind this one, but there is none. The file is cut: get it again");
+          "Expected a last line with \"end\" after this one, but there is none. The file is truncated: export or copy it again");
   }
 
   List<Deployment> deployments() {
@@ -82,7 +82,7 @@ final class FileCheck {
   private ClientException foreign(Entry entry) {
     var names = entry.json().propertyStream().map(Map.Entry::getKey).limit(4).toList();
     String hint =
-        entry.json().has("valueType") ? ". Records are read by skep import --from records" : "";
+        entry.json().has("valueType") ? ". To import records, use skep import --from records" : "";
     return entries.fault(
         entry.line(),
         "Expected %s, but it is an object with %s%s"
@@ -112,7 +112,7 @@ final class FileCheck {
     if (more != null)
       throw entries.fault(
           more.line(),
-          "Expected nothing behind the end, but there is more. Import each file alone");
+          "Expected nothing after the end, but there is more. Import each file separately");
   }
 
   private void checkCount(Entry entry, String kind, long found) {
@@ -121,7 +121,7 @@ final class FileCheck {
       throw entries.fault(
           entry,
           "$.end." + kind,
-          "Expected the number of %s in the file, %d, but it is '%s'. Lines are lost or added; correct the number if that is meant"
+          "Expected the number of %s in the file, %d, but it is '%s'. Lines were removed or added; correct the number if that is intended"
               .formatted(kind, found, told.asText()));
   }
 
@@ -129,7 +129,7 @@ final class FileCheck {
     ObjectNode json = entry.json();
     String id = json.path("id").asText("");
     if (id.isEmpty())
-      throw entries.fault(entry, "$.id", "Expected the instance's id, but it has none");
+      throw entries.fault(entry, "$.id", "Expected the instance's ID, but it has none");
     String whole = InstanceTree.tenantOf(json) + "\n" + json.path("source").asText() + "\n" + id;
     int before = instanceLines.add(whole, entry.line());
     if (before != 0)
@@ -152,7 +152,7 @@ final class FileCheck {
     String tenantId = InstanceTree.tenantOf(deployment);
     JsonNode files = deployment.path("files");
     if (!files.isArray() || files.isEmpty())
-      throw entries.fault(entry, "$.deployment.files", "Expected a list of files, but it is none");
+      throw entries.fault(entry, "$.deployment.files", "Expected a list of files, but got something else");
     var resources = new ArrayList<Resource>();
     for (int i = 0; i < files.size(); i++) {
       String path = "$.deployment.files[" + i + "]";
@@ -163,7 +163,7 @@ final class FileCheck {
           throw entries.fault(
               entry,
               path + ".versions",
-              "Expected versions that ascend, but %s follows version %d"
+              "Expected versions in ascending order, but %s follows version %d"
                   .formatted(version, before));
       }
       resources.add(file);
@@ -178,7 +178,7 @@ final class FileCheck {
         throw entries.fault(
             entry,
             path + ".versions." + each.getKey(),
-            "Expected a version from 1, but it is " + each.getValue());
+            "Expected a version of 1 or higher, but it is " + each.getValue());
       versions.put(each.getKey(), each.getValue().asInt());
     }
     byte[] content =
@@ -198,6 +198,6 @@ final class FileCheck {
 
   private String text(Entry entry, String path, JsonNode object, String member) {
     if (object.path(member).isTextual()) return object.path(member).asText();
-    throw entries.fault(entry, path + "." + member, "Expected a text, but there is none");
+    throw entries.fault(entry, path + "." + member, "Expected a string, but there is none");
   }
 }

@@ -159,7 +159,7 @@ public final class FileSource implements Source {
   public List<String> losses() {
     if (hasHeader || count == 1) return List.of();
     return List.of(
-        "The file has instances only, and no last line that counts them: check that %d are all"
+        "The file has instances only, and no last line that counts them: check that %d is the correct total"
             .formatted(count));
   }
 

@@ -56,7 +56,7 @@ public final class SourceEndpoint {
     String url = variable(environment, "TOKEN_URL");
     if (client.secret().isEmpty() || url.isEmpty())
       throw new ClientException.Misuse(
-          "Expected SKEP_SOURCE_CLIENT_SECRET and SKEP_SOURCE_TOKEN_URL beside SKEP_SOURCE_CLIENT_ID, but one is not set");
+          "Expected SKEP_SOURCE_CLIENT_SECRET and SKEP_SOURCE_TOKEN_URL with SKEP_SOURCE_CLIENT_ID, but one is not set");
     return new ClientTokens(client, address(url), environment);
   }
 

@@ -142,7 +142,7 @@ public final class Journal implements AutoCloseable {
       // Told below.
     }
     throw new ClientException(
-        "Expected a journal of skep import in '%s', but it has something else. Name another by --journal"
+        "Expected a journal of skep import in '%s', but it has other content. Choose another file with --journal"
             .formatted(file));
   }
 
@@ -161,7 +161,7 @@ public final class Journal implements AutoCloseable {
     }
     opened.close();
     throw new ClientException.Unavailable(
-        "Expected to be the only import from this source, but another has the journal '%s'"
+        "Expected to be the only import from this source, but another import is using the journal '%s'"
             .formatted(path),
         null);
   }
@@ -176,7 +176,7 @@ public final class Journal implements AutoCloseable {
 
   private ClientException unusable(IOException failure) {
     return new ClientException.Unavailable(
-        "Expected to keep a journal in '%s', but %s. Name another file by --journal"
+        "Expected to keep a journal in '%s', but %s. Choose another file with --journal"
             .formatted(file, SavedFile.reason(failure)),
         failure);
   }

@@ -84,7 +84,7 @@ public final class KeyTable implements AutoCloseable {
     long whole = 0;
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       if (whole == 0 && !line.equals(HEADER))
-        throw new IOException("it has something else than " + HEADER + " in its first line");
+        throw new IOException("it has something other than " + HEADER + " in its first line");
       long end = whole + line.getBytes(UTF_8).length + 1;
       if (end > size) break;
       earlier.add(line, 1);
@@ -112,7 +112,7 @@ public final class KeyTable implements AutoCloseable {
 
   private static ClientException unusable(Path file, String reason, @Nullable IOException cause) {
     return new ClientException.Unavailable(
-        "Expected to write the table of keys to '%s', but %s. Name another file by --table"
+        "Expected to write the table of keys to '%s', but %s. Choose another file with --table"
             .formatted(file, reason),
         cause);
   }

@@ -63,7 +63,7 @@ final class Calls {
     for (Activity call : calls)
       member
           .notes()
-          .workedOut(call.node.id(), "Which instance it has called, by the order of their ids");
+          .workedOut(call.node.id(), "Its child instance, from the order of the IDs");
     return found;
   }
 
@@ -84,7 +84,7 @@ final class Calls {
           || instance <= call
           || !fits(calls.get(i), processIdOf.apply(called.get(i))))
         throw new ClientException(
-            "Expected to find out which of %d instances '%s' has called, but neither the history nor the ids tell it. Import again when fewer of them run"
+            "Expected to determine which of %d instances '%s' has called, but neither the history nor the IDs identify it. Import again when fewer of them are running"
                 .formatted(called.size(), calls.get(i).node.id()));
       found.put(calls.get(i), called.get(i));
       before = instance;

@@ -10,7 +10,7 @@ final class Changed extends ClientException {
   /// @param finding what does not fit, to stand behind "but"
   Changed(String finding) {
     super(
-        "Expected the instance to stand still while it is read, but %s. Suspend it at the source, and import again"
+        "Expected the instance to remain unchanged while it is read, but %s. Suspend it at the source, and import again"
             .formatted(finding));
   }
 }

@@ -34,7 +34,7 @@ final class Compensations {
           member
               .notes()
               .workedOut(
-                  event.id(), "What can be undone is shared evenly among the scopes that run");
+                  event.id(), "What can be compensated is divided evenly among the active scopes");
       }
       scope.members.withArray("compensable").addObject().put("eventId", event.id());
     }
@@ -84,7 +84,7 @@ final class Compensations {
     }
     if (thrower == null)
       throw new ClientException(
-          "Expected the event that has '%s' run, but none is active. Let the compensation end at the source, and import again"
+          "Expected the event that triggered '%s', but none is active. Let the compensation end at the source, and import again"
               .formatted(handler.node.id()));
     thrower.adopt(handler);
     thrower.members.withArray("compensable").addObject().put("eventId", event.id());

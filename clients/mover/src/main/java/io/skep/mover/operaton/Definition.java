@@ -18,7 +18,7 @@ record Definition(String processId, int version, Outline model) {
     Node node = find(activityId);
     if (node != null) return node;
     throw new ClientException(
-        "Expected an element '%s' in version %d of '%s', but the model has none. Keep the ids of elements when you mend a model"
+        "Expected an element '%s' in version %d of '%s', but the model has none. Keep the element IDs when you edit a model"
             .formatted(activityId, version, processId));
   }
 

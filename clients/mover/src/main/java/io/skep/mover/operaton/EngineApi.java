@@ -59,7 +59,7 @@ final class EngineApi implements Control {
       if (e.status() != 404) throw e;
     }
     throw new ClientException(
-        "Expected the REST API of Operaton or Camunda 7 at %s, but something else answers. Give its whole address, such as http://old:8080/engine-rest"
+        "Expected the REST API of Operaton or Camunda 7 at %s, but something else responded. Use the full address, such as http://old:8080/engine-rest"
             .formatted(address()));
   }
 

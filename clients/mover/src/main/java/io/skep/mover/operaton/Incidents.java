@@ -26,7 +26,7 @@ final class Incidents {
             .notes()
             .read(
                 job.activityId(),
-                "Its job has failed and has retries left: it is tried again here");
+                "Its job has failed and has retries left: it is retried here");
       if (job.told().path("suspended").asBoolean() && !member.isSuspended())
         member.notes().lost(job.activityId(), "The suspension of its job: it runs here");
     }

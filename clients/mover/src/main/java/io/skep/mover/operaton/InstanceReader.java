@@ -61,7 +61,7 @@ final class InstanceReader {
         ObjectNode root =
             Json.object().put("formatVersion", 1).put("source", SOURCE).put("tenantId", tenantId);
         if (!text(instance, "caseInstanceId").isEmpty())
-          notes.lost("", "The CMMN case that it belongs to, which does not learn of its end");
+          notes.lost("", "The CMMN case that it belongs to, which is not notified when it ends");
         return new Reading(root.setAll(member(instance, tenantId, notes)), notes);
       } catch (Changed e) {
         if (attempt == ATTEMPTS) throw e;
@@ -101,7 +101,7 @@ final class InstanceReader {
     if (!isSuspended
         && !ActivityTree.shapeOf(told)
             .equals(ActivityTree.shapeOf(api.get("/process-instance/%s/activity-instances", id))))
-      throw new Changed("it goes on all the time");
+      throw new Changed("it keeps advancing");
     return tree.root().toJson();
   }
 
@@ -176,7 +176,7 @@ final class InstanceReader {
     // It has to be the same at each import of the instance, wherever that stands by then.
     root.startedAt = Times.inId(member.id());
     if (root.startedAt == null) member.notes().lost("", "The start time: there is no history");
-    else member.notes().workedOut("", "Start times, from the ids: there is no history");
+    else member.notes().workedOut("", "Start times, from the IDs: there is no history");
   }
 
   /// The engine runs a process' start listeners behind the `asyncBefore` of its start event.

@@ -90,7 +90,7 @@ final class Models {
               + String.join(", ", sharing));
     if (toReview + toWrite > 0)
       warnings.add(
-          "Places in the converted models that need handwork: %d; that may behave differently: %d. %s"
+          "Places in the converted models that need manual changes: %d; that may behave differently: %d. %s"
               .formatted(toWrite, toReview, copies.whereFindingsAre()));
     return all;
   }
@@ -117,7 +117,7 @@ final class Models {
     JsonNode told = definitions.get(use.definitionId);
     if (told == null)
       throw new ClientException(
-          "Expected the model %s, but the engine has not listed it. Import again if it is new; else allow the user to read it"
+          "Expected the model %s, but the engine has not listed it. Import again if it is new; otherwise allow the user to read it"
               .formatted(use.definitionId));
     String processId = text(told, "key");
     int version = told.path("version").asInt();
@@ -128,7 +128,7 @@ final class Models {
               .formatted(version, processId, use.tenantId, tenantOf(told)));
     if (!file.faults().isEmpty())
       throw new ClientException(
-          "Expected version %d of '%s', but '%s' cannot be converted. Mend it with --models. %s"
+          "Expected version %d of '%s', but '%s' cannot be converted. Provide a fixed model with --models. %s"
               .formatted(version, processId, file.name(), String.join(" ", file.faults())));
     return new Definition(processId, version, Outline.of(file.name(), file.content()));
   }

@@ -34,7 +34,7 @@ public final class OperatonKind implements SourceKind {
         new Option(
             MODELS,
             "DIRECTORY",
-            "Writes the converted models and their findings there. A file that is there already is deployed as you have left it."),
+            "Directory for the converted models and their findings. A file that already exists there is deployed unchanged."),
         new Option(KEY, "FEEL", "The correlation key of all messages. Default: the business key."),
         new Option(KEY_OF, "NAME=FEEL", "The correlation key of one message. May be repeated."));
   }
@@ -65,7 +65,7 @@ public final class OperatonKind implements SourceKind {
         int cut = pair.indexOf('=');
         if (cut < 1)
           throw new ClientException.Misuse(
-              "Expected NAME=FEEL behind %s, but got '%s'".formatted(KEY_OF, pair));
+              "Expected NAME=FEEL after %s, but got '%s'".formatted(KEY_OF, pair));
         options = options.withCorrelationKey(pair.substring(0, cut), pair.substring(cut + 1));
       }
     } catch (IllegalArgumentException e) {

@@ -62,8 +62,8 @@ final class Tasks {
         .lost(
             activity.node.id(),
             (hasFailed
-                    ? "The result of worker '%s', if it is trying again just now: the job is handed out here from %s on"
-                    : "The result of worker '%s', which has locked the task until %s: the job is handed out again here")
+                    ? "The result of worker '%s', if it is retrying right now: the job can be activated here from %s"
+                    : "The result of worker '%s', which has locked the task until %s: the job can be activated again here")
                 .formatted(text(task, "workerId"), lockedUntil));
   }
 
@@ -78,7 +78,7 @@ final class Tasks {
     activity.existedAt(createdAt);
     Notes notes = member.notes();
     if (activity.node.tag().child("extensionElements", "userTask") == null) {
-      notes.lost(elementId, "The task's assignment and dates: the model has it done by a job");
+      notes.lost(elementId, "The task's assignment and dates: the model implements it as a job");
       return;
     }
     ObjectNode userTask = activity.members.putObject("userTask").put("id", text(task, "id"));
@@ -114,7 +114,7 @@ final class Tasks {
       notes.lost(elementId, "The task's owner '%s'".formatted(text(task, "owner")));
     String name = text(task, "name");
     if (!name.isEmpty() && !name.equals(activity.node.tag().attribute("name")))
-      notes.lost(elementId, "The task's own name: it has that of the model here");
+      notes.lost(elementId, "The task's own name: it has the name from the model here");
   }
 
   private static void candidates(List<JsonNode> links, String field, ArrayNode names) {

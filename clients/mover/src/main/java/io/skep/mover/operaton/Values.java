@@ -96,7 +96,7 @@ final class Values {
       if (failure.isEmpty()) {
         notes.read(
             elementId,
-            "Variable '%s', a serialised %s, is the JSON that the engine makes of it"
+            "Variable '%s', a serialized %s, becomes the JSON that the engine produces for it"
                 .formatted(name, className));
         return told.hasNonNull("value") ? told.get("value") : NullNode.getInstance();
       }
@@ -107,7 +107,7 @@ final class Values {
     }
     notes.lost(
         elementId,
-        "The value of variable '%s', a serialised %s: the engine makes no JSON of it (%s). Its bytes become a document"
+        "The value of variable '%s', a serialized %s: the engine cannot convert it to JSON (%s). Its bytes become a document"
             .formatted(name, className, failure));
     return reference("value", variable, serialised(variable), name + ".ser", JAVA);
   }
@@ -125,7 +125,7 @@ final class Values {
     }
     notes.workedOut(
         elementId,
-        "Variable '%s' is declared as JSON but is none, and stays a text"
+        "Variable '%s' is declared as JSON but is not valid JSON, and stays a string"
             .formatted(text(variable, "name")));
     return value;
   }

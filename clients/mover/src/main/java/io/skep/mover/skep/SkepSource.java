@@ -101,7 +101,7 @@ public final class SkepSource implements Source {
       if (part.hasActivatedJob())
         notes.read(
             part.elementId(),
-            "A worker has the job. It is handed out here when that worker's time is over");
+            "A worker has activated the job. It can be activated here after the job timeout");
     return new Reading(instance, notes);
   }
 
@@ -145,7 +145,7 @@ public final class SkepSource implements Source {
       long count = search.count(api);
       if (count != 0) losses.add(text + (count < 0 ? "many" : Long.toString(count)));
     } catch (Refusal _) {
-      losses.add(text + "not told how many");
+      losses.add(text + "an unknown number");
     }
   }
 

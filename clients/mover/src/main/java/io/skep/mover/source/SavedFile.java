@@ -42,8 +42,8 @@ public final class SavedFile {
   public static String reason(IOException failure) {
     return switch (failure) {
       case NoSuchFileException _ -> "there is no such file or directory";
-      case AccessDeniedException _ -> "you have no permission";
-      case CharacterCodingException _ -> "it is no text in UTF-8";
+      case AccessDeniedException _ -> "permission is denied";
+      case CharacterCodingException _ -> "it is not UTF-8 text";
       default -> "that failed: " + failure.getMessage();
     };
   }

@@ -86,15 +86,15 @@ class FileSourceTest {
       delimiter = '|',
       value = {
         "\"id\":\"2\" | \"id\":\"1\" | line 3, $.id: Expected each instance once, but '1' is in line 2",
-        "\"id\":\"2\", | | line 3, $.id: Expected the instance's id",
+        "\"id\":\"2\", | | line 3, $.id: Expected the instance's ID",
         "\"id\":\"2\" | \"id\":\"2\",\"id\":\"3\" | line 3, column",
         "\"instances\":2 | \"instances\":3 | line 7, $.end.instances: Expected the number",
         "\"version\":1 | \"version\":2 | line 1, $.version: Expected 1",
-        "\"p\":4 | \"p\":3 | line 6, $.deployment.files[0].versions: Expected versions that ascend",
+        "\"p\":4 | \"p\":3 | line 6, $.deployment.files[0].versions: Expected versions in ascending order",
         "/wAB | ! | line 4, $.document.base64: Expected Base64",
         "\"format\" | \"valueType\" | line 1: Expected an instance, or the first line of skep export",
         "{\"format\" | <definitions/> | line 1, column",
-        "\"documents\":1}} | \"documents\":1}} {} | line 7: Expected nothing behind the end",
+        "\"documents\":1}} | \"documents\":1}} {} | line 7: Expected nothing after the end",
       })
   void shouldRefuseWithThePlace(String from, String to, String expected) throws IOException {
     int at = whole().indexOf(from);

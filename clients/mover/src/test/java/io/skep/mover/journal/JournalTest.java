@@ -71,7 +71,7 @@ class JournalTest {
 
       var refusal = assertThrows(ClientException.class, () -> Journal.at(file));
 
-      assertTrue(refusal.getMessage().contains("another has the journal"));
+      assertTrue(refusal.getMessage().contains("another import is using the journal"));
     }
   }
 

@@ -124,7 +124,7 @@ final class InstanceReaderTest {
 
     // then
     assertEquals(withHistory, sketch(reading.instance()));
-    assertNoted(reading, Notes.Kind.WORKED_OUT, "by the order of their ids");
+    assertNoted(reading, Notes.Kind.WORKED_OUT, "from the order of the IDs");
   }
 
   @Test

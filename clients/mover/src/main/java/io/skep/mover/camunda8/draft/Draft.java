@@ -107,7 +107,7 @@ public final class Draft {
   /// For an instance that is between two states which the source tells.
   public static ClientException unsettled(String elementId, String what) {
     return new UnsettledException(
-        "Expected the instance at rest, but '%s' %s. Let the source finish that step, and run the import again"
+        "Expected the instance in a wait state, but '%s' %s. Let the source finish that step, and run the import again"
             .formatted(elementId, what));
   }
 }

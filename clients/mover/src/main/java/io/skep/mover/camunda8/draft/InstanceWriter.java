@@ -62,7 +62,7 @@ public final class InstanceWriter {
   private ObjectNode element(Visit visit, Model model, ObjectNode json, boolean mayEnd) {
     if (++depth > MAX_DEPTH)
       throw new ClientException(
-          "Expected at most %d elements and called instances within each other, but there are more"
+          "Expected at most %d levels of nested elements and child instances, but there are more"
               .formatted(MAX_DEPTH));
     Node node = model.node(visit.elementId);
     json.put("id", Long.toString(visit.key)).put("startedAt", visit.startedAtMs);
@@ -110,7 +110,7 @@ public final class InstanceWriter {
     Node event = ending == null ? null : model.find(ending.elementId());
     if (ending == null || event == null) {
       if (visit.state == State.TERMINATING && !mayEnd)
-        throw Draft.unsettled(visit.elementId, "is being terminated, and what follows is not told");
+        throw Draft.unsettled(visit.elementId, "is being terminated, and the source does not report what follows");
       return false;
     }
     Node around = event.parent();
@@ -131,7 +131,7 @@ public final class InstanceWriter {
       if (isScope) json.set("interruptedBy", json(trigger.elementId(), trigger));
       else json.set("occurredWith", Values.unmasked(trigger.variables()));
     } else if (node.isEventSubProcess() || isBehindGateway(node) || (isScope && hasEvents(node))) {
-      throw Draft.unsettled(node.id(), "is being entered by an event that is not told");
+      throw Draft.unsettled(node.id(), "is being entered by an event that the source does not report");
     }
   }
 
@@ -176,7 +176,7 @@ public final class InstanceWriter {
       String eventId = wait.json().path("eventId").asText();
       if (!seen.add(eventId)) continue;
       if (model.find(eventId) != null) json.withArray(wait.list()).insert(0, wait.json());
-      else notes.lost(eventId, "It was waited for before a migration, and the model lacks it now");
+      else notes.lost(eventId, "The subscription dates from before a migration, and the model no longer has its event");
     }
   }
 

@@ -105,7 +105,7 @@ public final class Library {
     var losses = new ArrayList<>(replaced);
     if (!missing.isEmpty())
       losses.add(
-          "The source does not tell these files that its models refer to; deploy them yourself: "
+          "The source does not provide these files that its models refer to; deploy them yourself: "
               + String.join(", ", missing));
     return losses;
   }
@@ -128,7 +128,7 @@ public final class Library {
     }
     standIns.computeIfAbsent(model.key(), _ -> new LinkedHashSet<>()).add(nearest.getFirst());
     replaced.add(
-        "The source does not tell the %s '%s' that was deployed with version %d of '%s'. Its version %d stands in"
+        "The source does not identify the %s '%s' that was deployed with version %d of '%s'. Version %d is used instead"
             .formatted(
                 reference.word(),
                 reference.name().id(),

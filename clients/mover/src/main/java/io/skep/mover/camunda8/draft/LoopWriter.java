@@ -54,7 +54,7 @@ final class LoopWriter {
       if (results.isArray()) progress.put("size", results.size());
       notes.workedOut(
           node.id(),
-          "The items that are left, from the variables as they are now and not as they were");
+          "The remaining items, from the current variable values instead of the original ones");
     } else if (!loop.itemsFrom.equals(body.seenBy(expression))) {
       progress.set("items", Values.evaluate(expression, loop.itemsFrom, model.tenantId, evaluator));
       notes.workedOut(node.id(), "The items, from the variables as they were when the loop began");
@@ -80,6 +80,6 @@ final class LoopWriter {
         && node.tag().child("completionCondition") != null)
       notes.lost(
           node.id(),
-          "Whether the completion condition has held already. It is evaluated again when the next activity ends");
+          "Whether the completion condition was already met. It is evaluated again when the next activity ends");
   }
 }

@@ -35,7 +35,7 @@ public final class Values {
       // Its message would show the value.
     }
     throw new ClientException(
-        "Expected JSON as the value of '%s', but it is cut or is something else".formatted(name));
+        "Expected JSON as the value of '%s', but it is truncated or invalid".formatted(name));
   }
 
   /// @throws ClientException if one is no JSON, or is masked

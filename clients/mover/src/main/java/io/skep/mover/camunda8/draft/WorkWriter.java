@@ -62,7 +62,7 @@ final class WorkWriter {
     change.put("assignee", name);
     json.remove("assignee");
     if (change.get("to") instanceof ObjectNode to) to.remove("assignee");
-    notes.workedOut(node.id(), "Who gets the task once it is created, from the model");
+    notes.workedOut(node.id(), "The task's assignment, from the model");
   }
 
   /// By how many have answered: a listener's job type may be an expression.

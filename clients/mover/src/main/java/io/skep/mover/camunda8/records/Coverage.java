@@ -125,7 +125,7 @@ final class Coverage {
   /// @param partition 0 if neither it nor the position is known
   void unreadable(int partition, long position, String place) {
     var end = new Mark(partition == 0 ? Long.MAX_VALUE : position, 0);
-    gaps.add(new Gap(partition, "", end, false, "The record in %s is cut".formatted(place)));
+    gaps.add(new Gap(partition, "", end, false, "The record in %s is truncated".formatted(place)));
   }
 
   /// @param sentence for [#losses]
@@ -216,7 +216,7 @@ final class Coverage {
     var losses = new ArrayList<>(warnings);
     for (int partition : missingPartitions())
       losses.add(
-          "There are no records of partition %d: its instances and buffered messages stay behind"
+          "There are no records of partition %d: its instances and buffered messages are not imported"
               .formatted(partition));
     for (Gap gap : gaps) {
       if (gap.type().isEmpty() || gap.type().equals(STEPS))

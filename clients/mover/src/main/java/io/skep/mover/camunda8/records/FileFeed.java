@@ -68,7 +68,7 @@ final class FileFeed implements Feed {
   private void report(Cut cut, String place, Coverage coverage) {
     if (!allowsGaps)
       throw new ClientException(
-          "Expected a record in %s, but the line is cut or is no JSON, and its record does not come again. --allow-gaps goes on without it"
+          "Expected a record in %s, but the line is truncated or not JSON, and the record is not repeated. Use --allow-gaps to continue without it"
               .formatted(place));
     coverage.unreadable(cut.partition(), cut.position(), place);
   }
@@ -153,7 +153,7 @@ final class FileFeed implements Feed {
 
   private static ClientException foreign(String place) {
     return new ClientException(
-        "Expected one exported record a line, as JSON with partitionId, position, recordType, valueType and intent, but %s has something else"
+        "Expected one exported record per line, as JSON with partitionId, position, recordType, valueType and intent, but %s has something else"
             .formatted(place));
   }
 

@@ -46,7 +46,7 @@ final class IndexFeed implements Feed {
   public void read(Consumer<JsonNode> records, Coverage coverage) {
     for (int turn = 0; turn < MAX_TURNS; turn++) if (!readNew(records)) return;
     coverage.warn(
-        "Zeebe still exports: what it does from now on stays behind, and is done here again. Stop it first");
+        "Zeebe is still exporting: its further progress is not imported, and that work would be repeated here. Stop it first");
   }
 
   /// @return whether there was anything new
@@ -121,7 +121,7 @@ final class IndexFeed implements Feed {
 
   private static ClientException foreign(JsonNode hit) {
     return new ClientException(
-        "Expected exported records in the order of their positions, but document '%s' of index '%s' is something else. --index-prefix names the exporter's indices"
+        "Expected exported records in the order of their positions, but document '%s' of index '%s' is something else. Use --index-prefix to select the exporter's indices"
             .formatted(hit.path("_id").asText(), hit.path("_index").asText()));
   }
 }

@@ -102,10 +102,10 @@ final class KeptMessages {
   List<String> losses() {
     var losses = new ArrayList<String>();
     if (masked > 0)
-      losses.add("Buffered messages whose variables are masked stay behind: %d".formatted(masked));
+      losses.add("Buffered messages with masked variables are not imported: %d".formatted(masked));
     if (halfway > 0)
       losses.add(
-          "Messages that are no longer kept and have no record of their arrival at an instance: %d. Publish them again"
+          "Messages that are no longer buffered and have no record of a correlation: %d. Publish them again"
               .formatted(halfway));
     return losses;
   }

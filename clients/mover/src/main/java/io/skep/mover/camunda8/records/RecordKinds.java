@@ -68,15 +68,15 @@ public enum RecordKinds implements SourceKind {
       new Option(
           "--index-prefix",
           "TEXT",
-          "What the exporter's indices begin with. Default: " + IndexFeed.DEFAULT_PREFIX);
+          "Prefix of the exporter's indices. Default: " + IndexFeed.DEFAULT_PREFIX);
   static final Option MODEL =
       new Option(
           "--model",
           "FILE[@VERSION]",
-          "A BPMN file for the versions of its processes whose records are gone. May be repeated.");
+          "BPMN file for process versions whose deployment records are missing. Can be repeated.");
   static final Option ALLOW_GAPS =
-      new Option("--allow-gaps", "", "Moves instances although some of their records are missing.");
+      new Option("--allow-gaps", "", "Import instances even if some of their records are missing.");
   static final Option TEMP_DIRECTORY =
       new Option(
-          "--temp-directory", "DIRECTORY", "Where records are sorted. Default: that of the system");
+          "--temp-directory", "DIRECTORY", "Directory for sorting records. Default: the system's temporary directory");
 }

@@ -103,7 +103,7 @@ final class RecordSource implements Source {
     long parentKey = instance(key).parentKey();
     if (parentKey > 0)
       throw new ClientException(
-          "Expected the records of instance %d, which has called this one, but they are missing"
+          "Expected the records of the parent instance %d, but they are missing"
               .formatted(parentKey));
     var writer = new InstanceWriter(library, evaluator, called -> replay(called, notes), notes);
     return new Reading(writer.write(replay(key, notes)).put("readAt", lastTimeMs), notes);
@@ -151,7 +151,7 @@ final class RecordSource implements Source {
     List<String> gaps = coverage.gapsSince(first.partition(), begin);
     if (!gaps.isEmpty() && !allowsGaps)
       throw new ClientException(
-          "Expected all records since the instance has begun, but: %s. --allow-gaps moves it as the others tell it"
+          "Expected all records since the instance started, but: %s. Use --allow-gaps to import it from the remaining records"
               .formatted(String.join("; ", gaps)));
     for (String gap : gaps) notes.lost("", gap + ", and may be about this instance");
     for (String gap : coverage.unlikelyGapsSince(first.partition(), begin))
@@ -168,7 +168,7 @@ final class RecordSource implements Source {
     var losses = new ArrayList<>(coverage.losses());
     if (running.withoutSteps() > 0)
       losses.add(
-          "Instances that have records, but none of the value type PROCESS_INSTANCE, stay behind: %d"
+          "Instances that have records, but none of the value type PROCESS_INSTANCE, are not imported: %d"
               .formatted(running.withoutSteps()));
     losses.addAll(lostFiles);
     losses.addAll(library.losses());

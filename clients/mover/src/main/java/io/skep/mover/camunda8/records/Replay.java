@@ -51,7 +51,7 @@ final class Replay {
 
   private static ClientException noModel(Event event) {
     return new ClientException(
-        "Expected version %d of process '%s' among the records, but it is not. --model names its BPMN file"
+        "Expected version %d of process '%s' among the records, but it is missing. Use --model to provide its BPMN file"
             .formatted(event.number("version"), event.text("bpmnProcessId")));
   }
 
@@ -240,7 +240,7 @@ final class Replay {
         continue;
       }
       if (parts.expectsProgress(visit) && !isHeld)
-        throw cut(visit.elementId, "has got what it waited for and is not left");
+        throw cut(visit.elementId, "has been triggered but has not completed");
       String next = nextOf(visit);
       if (next != null && visit.ending == null) throw cut(next, "is about to be entered");
     }

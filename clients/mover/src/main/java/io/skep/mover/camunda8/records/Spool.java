@@ -135,7 +135,7 @@ final class Spool implements AutoCloseable {
 
   private static ClientException failure(Path directory, IOException cause) {
     return new ClientException.Unavailable(
-        "Expected to sort the records in %s, but %s. --temp-directory names another place"
+        "Expected to sort the records in %s, but %s. Choose another directory with --temp-directory"
             .formatted(directory, SavedFile.reason(cause)),
         cause);
   }

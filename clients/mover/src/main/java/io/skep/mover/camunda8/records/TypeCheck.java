@@ -118,7 +118,7 @@ final class TypeCheck {
     if (hasBegunWork && !haveWork.contains(visit.key)) {
       if (isNative)
         prove(USER_TASK, visit, "its assignee, candidates and dates would come from the model");
-      if (hasJob) prove(JOB, visit, "its job would lose its retries, back-off and priority");
+      if (hasJob) prove(JOB, visit, "its job would lose its retries, backoff and priority");
     }
     if (visit.job != null) doubt(JOB, node, "the job may have failed or changed since");
     if (visit.task != null) doubt(USER_TASK, node, "the task may have changed since");
@@ -181,7 +181,7 @@ final class TypeCheck {
           "The PROCESS_INSTANCE records lack the intent ELEMENT_ACTIVATED, as in Optimize mode");
     if (types.lacks(VARIABLE) && types.hasSetVariables())
       prove(VARIABLE, root, "other records show that variables were set, and all would be lost");
-    else doubt(VARIABLE, process, "variables that were set are not here");
+    else doubt(VARIABLE, process, "variables that were set are not imported");
     if (wasMigrated)
       doubt(
           PROCESS_INSTANCE_MIGRATION,

@@ -57,15 +57,15 @@ final class TypeWarnings {
       RecordType type, boolean keepsMessages, boolean lacksFiles) {
     return switch (type) {
       case PROCESS_INSTANCE -> "running instances are not seen";
-      case PROCESS -> "the models stay behind";
-      case INCIDENT -> "open incidents are not here";
-      case MESSAGE -> "buffered messages stay behind";
+      case PROCESS -> "the models are not imported";
+      case INCIDENT -> "open incidents are not imported";
+      case MESSAGE -> "buffered messages are not imported";
       case PROCESS_INSTANCE_CREATION ->
-          "instructions to terminate an instance after an element stay behind";
+          "instructions to terminate an instance after an element are not imported";
       case MESSAGE_SUBSCRIPTION, MESSAGE_START_EVENT_SUBSCRIPTION ->
           keepsMessages ? "a process may get a buffered message a second time" : null;
-      case DECISION_REQUIREMENTS -> lacksFiles ? "decisions stay behind" : null;
-      case FORM -> lacksFiles ? "forms stay behind" : null;
+      case DECISION_REQUIREMENTS -> lacksFiles ? "decisions are not imported" : null;
+      case FORM -> lacksFiles ? "forms are not imported" : null;
       case VARIABLE,
           JOB,
           USER_TASK,

@@ -130,7 +130,7 @@ final class InstanceSearch {
               item.path("customHeaders"),
               0);
       if (state.equals("FAILED") && retries > 0)
-        notes.workedOut(visit.elementId, "The job is handed out at once: its back-off is not told");
+        notes.workedOut(visit.elementId, "The job can be activated immediately: the source does not report its backoff");
     }
   }
 
@@ -159,7 +159,7 @@ final class InstanceSearch {
     if (isJob || state.equals("COMPLETED") || state.equals("CANCELED")) return;
     if (state.equals("COMPLETING"))
       throw Draft.unsettled(
-          visit.elementId, "is being completed, with variables that are not told");
+          visit.elementId, "is being completed, with variables that the source does not report");
     ObjectNode attributes = Task.attributesOf(item);
     ObjectNode change = state.endsWith("ING") ? change(state, visit) : null;
     if (change != null && state.equals("ASSIGNING")) restoreAssignee(attributes, change, visit);
@@ -180,7 +180,7 @@ final class InstanceSearch {
     // Only the first assignment, which the model makes, has no action.
     if (!change.path("action").asText().isEmpty())
       throw Draft.unsettled(
-          visit.elementId, "is being assigned, and its former assignee is not told");
+          visit.elementId, "is being assigned, and the source does not report its previous assignee");
     attributes.remove("assignee");
   }
 
@@ -189,7 +189,7 @@ final class InstanceSearch {
     ObjectNode change = Json.object().put("event", state);
     if (visit.job == null) {
       if (state.equals("CREATING")) return change;
-      throw Draft.unsettled(visit.elementId, "is being changed in a way that is not told");
+      throw Draft.unsettled(visit.elementId, "is being changed in a way that the source does not report");
     }
     ObjectNode told = Json.object();
     for (var header : visit.job.headers().properties())
@@ -197,7 +197,7 @@ final class InstanceSearch {
         told.set(header.getKey().substring(Job.HEADER.length()), header.getValue());
     if (state.equals("UPDATING")
         && told.path("changedAttributes").asText("").contains("\"variables\""))
-      throw Draft.unsettled(visit.elementId, "is being given variables that are not told");
+      throw Draft.unsettled(visit.elementId, "is being given variables that the source does not report");
     change.put("action", told.path("action").asText(""));
     return change.set("to", Task.attributesOf(told));
   }
@@ -249,18 +249,18 @@ final class InstanceSearch {
       new JoinTokens(model, trail.in(visit), this::takenFlows, notes).addTo(visit);
     visit.state = Stages.of(visit, model, done.contains(visit.key));
     if (visit.state == State.ACTIVE && visit.job == null && done.contains(visit.key))
-      throw Draft.unsettled(visit.elementId, "has got what it waited for and is not left");
+      throw Draft.unsettled(visit.elementId, "has been triggered but has not completed");
     if (visit.state != State.ACTIVE && visit.job == null)
       notes.workedOut(visit.elementId, "It is %s, by its incident".formatted(visit.state));
     if (!visit.compensable.isEmpty())
       notes.workedOut(
-          visit.elementId, "What can be undone, from the activities that have completed");
+          visit.elementId, "What can be compensated, from the activities that have completed");
     if (visit.state != State.ACTIVE) return;
     SearchedTimers.addCounted(visit, model, trail);
     List<Node> timers = SearchedTimers.untold(visit, model);
     for (Node timer : timers)
       notes.workedOut(
-          timer.id(), "When it is due, from the model and the variables as they are now");
+          timer.id(), "The due date, from the model and the current variables");
     // Timers count from the start of their element. That of the root tells it from other imports.
     if (!timers.isEmpty() && visit.scope != null)
       visit.startedAtMs = Math.max(visit.startedAtMs, waitingSinceMs.getOrDefault(visit.key, 0L));

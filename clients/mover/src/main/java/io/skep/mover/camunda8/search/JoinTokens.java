@@ -83,7 +83,7 @@ final class JoinTokens {
     if (!others.isEmpty() && (!excludesOthers || others.stream().anyMatch(this::endsAtJoin)))
       notes.workedOut(
           source.id(),
-          "Flow '%s' counts as taken each time. The source tells only that it was taken some time"
+          "Flow '%s' is assumed to be taken each time. The source reports only that it was taken at least once"
               .formatted(flow.id()));
     return true;
   }

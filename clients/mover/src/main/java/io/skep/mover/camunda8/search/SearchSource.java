@@ -52,7 +52,7 @@ final class SearchSource implements Source {
     evaluator = settings.evaluator();
     if (!searches.has("jobs"))
       throw new ClientException(
-          "Expected Camunda 8.8 or newer at %s, but it has no search for jobs. Older versions are read by --from elasticsearch or --from records"
+          "Expected Camunda 8.8 or newer at %s, but it has no job search. For older versions, use --from elasticsearch or --from records"
               .formatted(api.base()));
     abilities =
         new Abilities(
@@ -117,7 +117,7 @@ final class SearchSource implements Source {
       }
     }
     throw new ClientException(
-        "Expected the instance at rest, but it has changed in each of %d readings. Stop its workers and senders"
+        "Expected the instance in a wait state, but it changed during each of %d reads. Stop its workers and senders"
             .formatted(MAX_TURNS));
   }
 
@@ -163,8 +163,8 @@ final class SearchSource implements Source {
   @Override
   public List<String> losses() {
     var losses = new ArrayList<>(library.losses());
-    losses.add("Buffered messages are not told by /v2, and stay behind: publish them again");
-    losses.add("Runtime instructions and cluster variables, if there are any, stay behind");
+    losses.add("Buffered messages are not available through /v2, and are not imported: publish them again");
+    losses.add("Runtime instructions and cluster variables, if there are any, are not imported");
     return losses;
   }
 

@@ -224,7 +224,7 @@ class RecordSourceTest {
     // when, then
     try (Source source = open(Map.of("--model", List.of(model + "@2")))) {
       assertRefused("from its beginning", () -> source.instances().toList().getFirst().read());
-      assertRefused("--model names", () -> source.instances().toList().getLast().read());
+      assertRefused("Use --model", () -> source.instances().toList().getLast().read());
       assertTrue(source.losses().toString().contains("missing before position 5"));
     }
     try (Source source = open(Map.of("--model", List.of(model + "@1")))) {
@@ -272,7 +272,7 @@ class RecordSourceTest {
   void shouldRefuseAnInstanceWhoseRecordsEndWithinAStep() {
     deployedOrder();
     log.job("COMPLETED", pay + 1, pay);
-    assertRefused("'pay' has got what it waited for", this::read);
+    assertRefused("'pay' has been triggered but has not completed", this::read);
     log.step(pay, "COMPLETING");
     assertRefused("'pay' is COMPLETING and waits for nothing", this::read);
     log.step(pay, "COMPLETED");
@@ -319,7 +319,7 @@ class RecordSourceTest {
                   2 * BEGIN_MS,
                   List.of("order"))),
           source.messages().toList());
-      assertTrue(source.losses().toString().contains("arrival at an instance: 1"));
+      assertTrue(source.losses().toString().contains("record of a correlation: 1"));
     }
   }
 

@@ -1,0 +1,48 @@
+package io.skep.cli.connection;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.URI;
+import java.security.cert.CertificateException;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+import org.junit.jupiter.api.Test;
+
+class ApiTest {
+  private static final URI PLAIN = URI.create("http://localhost:8080");
+  private static final URI SECURE = URI.create("https://localhost:8080");
+  private static final String NO_BYTES = "HTTP/1.1 header parser received no bytes";
+
+  @Test
+  void shouldSuggestHttpsIfAPlainConnectionIsClosedWithoutAResponse() {
+    String message = Api.connectionFailure(PLAIN, new IOException(NO_BYTES));
+
+    assertTrue(message.endsWith("use an address with https://"), message);
+  }
+
+  @Test
+  void shouldNotSuggestHttpsIfTheAddressHasIt() {
+    assertEquals(
+        "Lost the connection to https://localhost:8080: " + NO_BYTES,
+        Api.connectionFailure(SECURE, new IOException(NO_BYTES)));
+  }
+
+  @Test
+  void shouldSuggestATrustStoreIfTheCertificateIsRejected() {
+    var failure =
+        new SSLHandshakeException("PKIX path building failed", new CertificateException("PKIX"));
+
+    String message = Api.connectionFailure(SECURE, failure);
+
+    assertTrue(message.contains("-Djavax.net.ssl.trustStore=FILE"), message);
+  }
+
+  @Test
+  void shouldSuggestHttpIfTheServerDoesNotUseTls() {
+    String message = Api.connectionFailure(SECURE, new SSLException("Unrecognized SSL message"));
+
+    assertTrue(message.endsWith("use an address with http://"), message);
+  }
+}
